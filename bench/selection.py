@@ -8,7 +8,7 @@ from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 
 HOSTS = 1000
 DEVICES = 60
@@ -72,7 +72,7 @@ def seconds() -> float:
 
 def _once(seen: Facts, wanted: CephClusterSpec) -> float:
     started = time.perf_counter()
-    devices = Survey(spec=wanted, facts=seen, fsid=FSID).devices
+    devices = DiskInventory(spec=wanted, facts=seen, fsid=FSID).devices
     took = time.perf_counter() - started
     selected = sum(one.state is State.SELECTED for one in devices)
     if len(devices) != HOSTS * DEVICES or selected != HOSTS * 24:

@@ -10,7 +10,7 @@ import yaml
 
 from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
-from orchestrator.kinds.object_stores import addresses
+from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests, certificates, unreadable_secrets
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import prometheus
@@ -114,7 +114,7 @@ def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]
     known = (
         (host.name, addresses.of_host(host)) for host in hosts if host.reachable or host.address
     )
-    return wanted.with_silent_peers(known, name, facts)
+    return wanted.with_unreachable_peers(known, name, facts)
 
 
 def _chosen(cluster: CephCluster, facts: Facts) -> list[Host]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
-from orchestrator.kinds.object_stores import addresses
+from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.derived import grouped
@@ -18,7 +18,7 @@ from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.disks import refusals
+from orchestrator.planning.disks import unusable_devices
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.shared.stored import ORCH_MODULE
 
@@ -153,10 +153,10 @@ def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
 def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
     disk, tree, fsid = (
         decision.disk,
-        refusals.Tree(host=host),
+        unusable_devices.Tree(host=host),
         facts.cluster.fsid if facts.cluster else None,
     )
-    why = [text for _, text in refusals.refusals(disk, tree, fsid)]
+    why = [text for _, text in unusable_devices.refusals(disk, tree, fsid)]
     return {
         **{
             name: getattr(disk, name)

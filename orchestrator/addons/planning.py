@@ -9,7 +9,7 @@ from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.daemon_sets import ports
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
@@ -19,7 +19,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning import firewall, new_daemons
 from orchestrator.planning.inputs import Inputs
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 Work = tuple[Change, Addon | None]
@@ -128,7 +128,7 @@ def _installed(addon: Addon) -> FoundAddon | None:
 
 
 def _is_usable(view: View, host: Host) -> bool:
-    return host.reachable and not any(view.turn(host, daemon).rest for daemon in host.daemons)
+    return host.reachable and not any(view.directive(host, daemon).rest for daemon in host.daemons)
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
@@ -149,7 +149,7 @@ def _port_field(addon: Addon, port: int) -> str:
     return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
 
-def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Order]]:
+def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, PackageRequest]]:
     """Ask for the packages of new add-ons on Red Hat's family, whose own repositories lack most.
 
     Debian and Ubuntu have all. An upgrade needs the hosts' one answer for Ceph's own packages.
@@ -164,7 +164,7 @@ def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Or
         host = view.hosts[name]
         if _is_usable(view, host) and host.packages.manager == "dnf" and not host.packages.offers:
             others = tuple(sorted({package for addon in addons for package in addon.packages}))
-            yield name, Order(names=(), others=others, release=_release(host))
+            yield name, PackageRequest(names=(), others=others, release=_release(host))
 
 
 def _release(host: Host) -> str:
@@ -212,7 +212,7 @@ def _change(addon: Addon) -> Change | None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
         return replace(change, reason=f"{addon.reason}{packages}{news}")
     if installed.record != addon.record:
-        text, differs = records.compare(addon.record, installed.described)
+        text, differs = config_hashes.compare(addon.record, installed.described)
         return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
     if installed.drifted:
         return replace(change, action=Action.REPAIR, reason="; ".join(installed.drifted))

@@ -14,8 +14,8 @@ from typing import Any
 from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.nfs import servers
-from orchestrator.kinds.object_stores import gateways, options
-from orchestrator.model import addon_requests, adoption, certificates, consent
+from orchestrator.kinds.object_stores.rgw import gateways, options
+from orchestrator.model import addon_requests, adoption, certificates, confirmations
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child, Objects
@@ -149,7 +149,7 @@ class _Address:
 
     def _addresses(self, hosts: Iterable[Host], program: str) -> Mapping[str, str]:
         present = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
-        return wanted.with_silent_peers(present, f"{program}.{self.service}", self.facts)
+        return wanted.with_unreachable_peers(present, f"{program}.{self.service}", self.facts)
 
     @cached_property
     def _peers(self) -> Mapping[str, str]:
@@ -207,7 +207,7 @@ class _Address:
                     code="SecretMissing", message=f"{where}: HTTPS needs the Secret {name}"
                 )
             served = certificates.names_of_store(self.child.key.name, self.facts)
-            confirmed = consent.names_to_lose(self.child.annotations)
+            confirmed = confirmations.names_to_lose(self.child.annotations)
             yield from certificates.lost_names(name, user, served, confirmed, self.facts)
 
     def _mistakes(self, others: Sequence["_Address"]) -> Iterator[str]:

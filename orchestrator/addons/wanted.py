@@ -6,11 +6,11 @@ from functools import cache
 from importlib.resources import files
 from typing import Any
 
-from orchestrator.kinds.object_stores import addresses
+from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.plan import Reason, SecretKey
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 from orchestrator.shared import arguments
 
 
@@ -45,10 +45,12 @@ class Addon:
     def record(self) -> str:
         sources = (source for listed in self.given_files.values() for source in listed)
         digests = [self.host.secrets.get(source.name, {}).get(source.key) for source in sources]
-        given = {"its Secret": records.config_hash(digests=digests)[:6]} if digests else {}
+        given = {"its Secret": config_hashes.config_hash(digests=digests)[:6]} if digests else {}
         shown = {**self.shown, "hosts": " ".join(self.peers), **given}
-        whole = records.config_hash(unit=self.unit, files=self.files, probe=self.probe, **given)
-        return Description(whole, records.as_texts(shown))
+        whole = config_hashes.config_hash(
+            unit=self.unit, files=self.files, probe=self.probe, **given
+        )
+        return Description(whole, config_hashes.as_texts(shown))
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -108,7 +110,9 @@ def endpoint(address: str, port: int) -> str:
     return addresses.url("", address, port).removeprefix("://")
 
 
-def with_silent_peers(peers: Iterable[tuple[str, str]], name: str, facts: Facts) -> dict[str, str]:
+def with_unreachable_peers(
+    peers: Iterable[tuple[str, str]], name: str, facts: Facts
+) -> dict[str, str]:
     """Return the peers' addresses by host, plus unreachable hosts that the add-on already has.
 
     Such a host stays in the files, because it may be back at any time.

@@ -11,7 +11,7 @@ This package does no I/O.
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from orchestrator.adoption import addons, cluster_spec, notes, refusals, resources, trial
+from orchestrator.adoption import addons, blockers, cluster_spec, notes, resources, trial
 from orchestrator.adoption.cephadm import running
 from orchestrator.adoption.documents import Document, as_yaml
 from orchestrator.model.facts import Facts
@@ -36,7 +36,7 @@ def describe(
     `variables` has the names of all variables in the Ansible inventory.
     """
     facts, cluster = cluster_hosts.drop_unrelated_hosts(gathered), gathered.cluster
-    refused = tuple(refusals.find_refusals(facts, take_options=take_options))
+    refused = tuple(blockers.find_blockers(facts, take_options=take_options))
     if refused or cluster is None:
         return Description(refused=refused)
     spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
@@ -46,7 +46,7 @@ def describe(
         main, *others = (
             running.placed(document, facts, cluster.cephadm) for document in (main, *others)
         )
-    if refused := tuple(trial.cluster_refusals(main, gathered)):
+    if refused := tuple(trial.cluster_blockers(main, gathered)):
         return Description(refused=refused)
     kept, left_out = trial.keep_exact_resources(main, others, facts)
     return Description(

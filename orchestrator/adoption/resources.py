@@ -7,7 +7,8 @@ from orchestrator.adoption import addons
 from orchestrator.adoption.documents import Document, Fields, without_empty
 from orchestrator.kinds.clients import rules as client_rules
 from orchestrator.kinds.filesystems import mds
-from orchestrator.kinds.object_stores import found_gateways, gateways, zone_pools
+from orchestrator.kinds.object_stores import zone_pools
+from orchestrator.kinds.object_stores.rgw import foreign_gateways, gateways
 from orchestrator.kinds.pools import owners, statistics
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import certificates
@@ -112,16 +113,18 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     Each CephObjectStore gets the name of its zone.
     """
     pools = {pool.name: pool for pool in cluster.pools or ()}
-    zones: dict[str, list[found_gateways.FoundGateway]] = {}
+    zones: dict[str, list[foreign_gateways.ForeignGateway]] = {}
     for host, daemon in facts.daemons(DaemonType.RGW):
-        gateway = found_gateways.read_gateway(host, daemon, cluster)
+        gateway = foreign_gateways.read_gateway(host, daemon, cluster)
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
     for zone, zone_gateways in zones.items():
         *names, data = zone_pools.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
         foreign = [
-            gateway for gateway in zone_gateways if not found_gateways.is_made_here(gateway.daemon)
+            gateway
+            for gateway in zone_gateways
+            if not foreign_gateways.is_made_here(gateway.daemon)
         ]
         daemons = tuple(gateway.daemon.name for gateway in foreign)
         described = {} if foreign else zone_gateways[0].daemon.described
@@ -147,16 +150,16 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         )
 
 
-def _given_options(zone_gateways: list[found_gateways.FoundGateway]) -> dict[str, str]:
+def _given_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:
     """Return the common options of gateways that we made, without those of the realm.
 
     These gateways get their realm and zone group from the store's name.
     """
     shared = _common_options(zone_gateways).items()
-    return {name: value for name, value in shared if name not in found_gateways.REALM_OPTIONS}
+    return {name: value for name, value in shared if name not in foreign_gateways.REALM_OPTIONS}
 
 
-def _common_options(zone_gateways: list[found_gateways.FoundGateway]) -> dict[str, str]:
+def _common_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:
     """Return the Ceph options that have the same value on all given RGW gateways.
 
     New gateways will need these options too. Only gateway-specific options count.

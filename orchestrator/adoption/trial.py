@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator.adoption import refusals
+from orchestrator.adoption import blockers
 from orchestrator.adoption.documents import Document, parse
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
@@ -13,11 +13,11 @@ from orchestrator.planning.daemons.daemon_repair import CONF
 from orchestrator.reconcile import planner
 
 
-def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
+def cluster_blockers(main: Document, facts: Facts) -> Iterator[Reason]:
     try:
         plan = _plan(facts, main)
     except SpecError as error:
-        yield refusals.reason(f"no CephCluster can describe it: {_problems(error)}")
+        yield blockers.reason(f"no CephCluster can describe it: {_problems(error)}")
         return
     yield from plan.blocked
     for step in plan.steps:
@@ -27,7 +27,7 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
             copied = change.action is Action.SET and change.subject.noun is Noun.OPTION
             if not copied and not _is_harmless(change):
                 text = f"{_first_run_message(change)}; settle that by hand first"
-                yield refusals.reason(text, change.host)
+                yield blockers.reason(text, change.host)
 
 
 def keep_exact_resources(

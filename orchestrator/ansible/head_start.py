@@ -14,14 +14,14 @@ from typing import Any, Self
 
 from orchestrator.ansible import launch, processes
 from orchestrator.ansible.inventories import InventoryError
-from orchestrator.ansible.launch import Launch, OnEvent, Order, Setup
+from orchestrator.ansible.launch import Launch, OnEvent, PlaybookRequest, Setup
 from orchestrator.ansible.launching import holding
 
 
 class HeadStart(Launch):
     """A launch whose process starts with the first `with` statement, and ends with it."""
 
-    def __init__(self, setup: Setup, request: Order) -> None:
+    def __init__(self, setup: Setup, request: PlaybookRequest) -> None:
         super().__init__(setup, request)
         self._lock = threading.Lock()
         self._early_events: list[dict[str, Any]] = []
@@ -65,9 +65,11 @@ class HeadStart(Launch):
 
 
 @contextmanager
-def first_look(inventories: Sequence[Path], *, thorough: bool) -> Iterator[HeadStart | None]:
+def start_gathering_facts(
+    inventories: Sequence[Path], *, thorough: bool
+) -> Iterator[HeadStart | None]:
     """Start the fact gathering, and yield it, or None if it cannot start. The block ends it."""
-    request = launch.look_order({"facts_thorough": True} if thorough else {})
+    request = launch.facts_request({"facts_thorough": True} if thorough else {})
     with ExitStack() as stack:
         started = None
         with suppress(OSError, InventoryError):  # the usual start meets it again, and reports it

@@ -32,10 +32,10 @@ from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.model import deltas
 from orchestrator.model.names import HostName
 
-LOOK = "facts.yml"
+FACTS_PLAYBOOK = "facts.yml"
 PLAYBOOK, INVENTORY = "ansible-playbook", "ansible-inventory"
 CANCEL_SECONDS = 1
-LOOKING_FORKS = 25
+FACTS_FORKS = 25
 SLOW_SECONDS = 5.0
 """The time after which a host counts as slow while facts are gathered.
 
@@ -47,7 +47,7 @@ OnEvent = Callable[[dict[str, Any]], None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Order:
+class PlaybookRequest:
     """The parameters of one playbook run. Without `limit`, it runs on all inventory hosts."""
 
     playbook: str
@@ -72,12 +72,12 @@ class Order:
     """Whether the run also lists the inventory, which saves a start of Ansible."""
 
 
-def look_order(extra: Mapping[str, Any]) -> Order:
+def facts_request(extra: Mapping[str, Any]) -> PlaybookRequest:
     """Return the parameters of the run that gathers facts from all hosts."""
-    return Order(
-        playbook=LOOK,
+    return PlaybookRequest(
+        playbook=FACTS_PLAYBOOK,
         extra=extra,
-        forks=LOOKING_FORKS,
+        forks=FACTS_FORKS,
         slow_after=SLOW_SECONDS,
         lists_inventory=True,
     )
@@ -112,7 +112,7 @@ class Launch:
 
     folder: Path
 
-    def __init__(self, setup: Setup, order: Order) -> None:
+    def __init__(self, setup: Setup, order: PlaybookRequest) -> None:
         self.setup, self.order = setup, order
         self.name = _new_run_id(order.playbook)
         self.token = processes.new_token(self.name)
@@ -190,7 +190,7 @@ class Launch:
         environment = {
             **around.environment(order.forks),
             **ansible_environment.PLAYS,
-            **(around.patience() if order.playbook == LOOK else {}),
+            **(around.patience() if order.playbook == FACTS_PLAYBOOK else {}),
             workers.SLOW_AFTER: str(order.slow_after),
             **self.setup.environment,
             "ANSIBLE_COLLECTIONS_PATH": around.collections(collections),
@@ -199,7 +199,7 @@ class Launch:
         }
         if order.lists_inventory:
             words = _listing_options(self.setup, self.folder)
-            environment[listing.ORDER] = json.dumps(
+            environment[listing.REQUEST_VARIABLE] = json.dumps(
                 [str(self.folder), _program_path(INVENTORY), *words]
             )
         return environment

@@ -18,12 +18,12 @@ from orchestrator.ansible import launch, lock_renewal, private
 from orchestrator.ansible.arguments import role_defaults, variable_files
 from orchestrator.ansible.arguments.variables import Variables, osd_query_variables
 from orchestrator.ansible.inventories import InventoryError, error_messages, inventory, ssh_keys
-from orchestrator.ansible.launch import LOOK, Launch, Order, Setup
+from orchestrator.ansible.launch import FACTS_PLAYBOOK, Launch, PlaybookRequest, Setup
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.results import artifacts, secret_pipe
 from orchestrator.ansible.results.artifacts import Artifacts
-from orchestrator.ansible.results.events import Fold, Progress
+from orchestrator.ansible.results.events import EventCollector, Progress
 from orchestrator.ansible.results.facts import Member, fallback_reporting_host, reporting_host
 from orchestrator.ansible.results.late_hosts import LateHosts
 from orchestrator.ansible.results.progress_queue import report_in_background
@@ -144,7 +144,7 @@ class Runner:
             answer = self._reporting_host and self._ask_for_ceph_state(self._reporting_host, asked)
             if answer and (answer.canceled or reporting_host(answer)):
                 return answer
-        request, keys = launch.look_order(asked | self._late.variables()), self._setup.keys
+        request, keys = launch.facts_request(asked | self._late.variables()), self._setup.keys
         outcome = self.run(request)
         if outcome.unreachable and not outcome.canceled:
             with suppress(InventoryError):  # `members` reports it
@@ -170,7 +170,9 @@ class Runner:
 
     def _ask_for_ceph_state(self, host: HostName, extra: Mapping[str, Any]) -> Outcome:
         asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
-        request = Order(playbook=LOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1)
+        request = PlaybookRequest(
+            playbook=FACTS_PLAYBOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1
+        )
         return self.run(request)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
@@ -207,7 +209,7 @@ class Runner:
         """
         with secret_pipe.open_pipe() as pipe:
             extra = {**variables, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
-            request = Order(
+            request = PlaybookRequest(
                 playbook="credentials.yml", extra=extra, limit=[host], targets=[host], forks=1
             )
             return self.run(request), pipe.read()
@@ -215,7 +217,7 @@ class Runner:
     def _run_on_step_hosts(
         self, variables: Variables, callbacks: Callbacks, *, check: bool = False
     ) -> Outcome:
-        request = Order(
+        request = PlaybookRequest(
             playbook=variables.playbook,
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
@@ -233,7 +235,7 @@ class Runner:
         has one `Lock` object, which describes the new holder.
         """
         hosts = variables.extra["lock_renewal_hosts"]
-        request = Order(
+        request = PlaybookRequest(
             playbook="lock.yml",
             extra={**variables.extra, "lock_hosts": hosts, "lock_renew": True},
             overlay=inventory.step_inventory(variables),
@@ -245,10 +247,12 @@ class Runner:
             shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
         return (outcome.holder,) if outcome.holder else ()
 
-    def run(self, order: Order, callbacks: Callbacks | None = None) -> Outcome:
+    def run(self, order: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
         process = self._launch(order)
         awaited = dict.fromkeys(order.targets, "")
-        fold = Fold(run=process.name, playbook=order.playbook, check=order.check, awaited=awaited)
+        fold = EventCollector(
+            run=process.name, playbook=order.playbook, check=order.check, awaited=awaited
+        )
         run_artifacts = Artifacts(self._artifacts / process.name)
         started = time.monotonic()
         try:
@@ -265,7 +269,7 @@ class Runner:
             rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=output
         )
 
-    def _launch(self, request: Order) -> Launch:
+    def _launch(self, request: PlaybookRequest) -> Launch:
         request = replace(
             request,
             extra={**request.extra, **self._overrides},
@@ -277,7 +281,11 @@ class Runner:
         return Launch(self._setup, request)
 
     def _run_playbook(
-        self, process: Launch, callbacks: Callbacks, collector: Fold, run_artifacts: Artifacts
+        self,
+        process: Launch,
+        callbacks: Callbacks,
+        collector: EventCollector,
+        run_artifacts: Artifacts,
     ) -> tuple[int, bool]:
         """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
         with (
@@ -321,7 +329,7 @@ def _parse_inventory_hosts(listing: Mapping[str, Any], stderr: str) -> tuple[Mem
 
 
 def _event_handler(
-    collector: Fold, run_artifacts: Artifacts, on_progress: OnProgress
+    collector: EventCollector, run_artifacts: Artifacts, on_progress: OnProgress
 ) -> launch.OnEvent:
     def handle(event: dict[str, Any]) -> None:
         run_artifacts.keep(event)

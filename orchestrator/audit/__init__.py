@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from orchestrator.audit.findings import Finding, Seen, Severity
+from orchestrator.audit.findings import CheckInputs, Finding, Severity
 from orchestrator.audit.table import CHECKS
 from orchestrator.model.daemons import survival
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Ask, Judge, LossVerdict
+from orchestrator.planning.moves.what_if import Ask, LossEvaluator, LossResult
 
 __all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "severities"]
 
@@ -30,7 +30,11 @@ class Audit:
 
 def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKED) -> Audit:
     """Run all checks. `ask` queries the PGs, only if the pools' CRUSH rules leave a doubt."""
-    evaluator, levels, forecast = Judge(facts, cluster), survival.levels(cluster), _NOT_ASKED
+    evaluator, levels, forecast = (
+        LossEvaluator(facts, cluster),
+        survival.levels(cluster),
+        _NOT_ASKED,
+    )
     losses = {
         level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
         for level in levels
@@ -42,7 +46,7 @@ def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKE
         forecast = ask({"each": levels, "healings": _HEALINGS * may_fill})
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast, ask) for level in levels}
-    inputs = Seen(facts=facts, cluster=cluster, judge=evaluator, today=today, losses=losses)
+    inputs = CheckInputs(facts=facts, cluster=cluster, judge=evaluator, today=today, losses=losses)
     findings = sorted(_findings(inputs), key=lambda finding: -finding.severity)
     every = [result for results in losses.values() for result in results]
     return Audit(findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(every, forecast))))
@@ -72,7 +76,7 @@ def _may_fill(cluster: Cluster) -> bool:
     return sum(osd.used for osd in usage) >= limit
 
 
-def _findings(inputs: Seen) -> Iterator[Finding]:
+def _findings(inputs: CheckInputs) -> Iterator[Finding]:
     # In a cluster of ours, the finding's `field` stands in for the commands of cephadm.
     is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
     foreign = ("ceph orch ",) if is_ours else ()
@@ -94,7 +98,7 @@ def _findings(inputs: Seen) -> Iterator[Finding]:
             )
 
 
-def _unknown(results: list[LossVerdict], forecast: Forecast) -> Iterator[str]:
+def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
     """Yield what could not be evaluated. What may stop or be lost is a finding already."""
     if forecast.error and forecast is not _NOT_ASKED:
         yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"

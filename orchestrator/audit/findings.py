@@ -6,7 +6,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Judge, LossVerdict
+from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
 
 
 class Severity(IntEnum):
@@ -21,7 +21,7 @@ class Severity(IntEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Seen:
+class CheckInputs:
     """The input of a check.
 
     `losses` has the results of the single losses at each CRUSH level, the worst first. `today` is
@@ -30,12 +30,12 @@ class Seen:
 
     facts: Facts
     cluster: Cluster
-    judge: Judge
-    today: LossVerdict
-    losses: Mapping[str, Sequence[LossVerdict]]
+    judge: LossEvaluator
+    today: LossResult
+    losses: Mapping[str, Sequence[LossResult]]
 
 
-class Found(NamedTuple):
+class Problem(NamedTuple):
     """One problem that a check has found.
 
     `affected` has all names of a loss, of which the evidence may list only the first.
@@ -56,7 +56,7 @@ class Check:
     danger: str
     remedy: str
     field: str
-    find: Callable[[Seen], Iterable[Found]]
+    find: Callable[[CheckInputs], Iterable[Problem]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,30 +4,30 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.audit import remedies
-from orchestrator.audit.findings import Found, Seen, Severity
+from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks.forecast import Damage
-from orchestrator.planning.moves.what_if import LossVerdict
+from orchestrator.planning.moves.what_if import LossResult
 from orchestrator.shared.wording import join_limited
 
 _MOST_PARTS = 3
 _TREE = "ceph osd df tree"
 
 
-def lost_data(inputs: Seen) -> Iterator[Found]:
+def lost_data(inputs: CheckInputs) -> Iterator[Problem]:
     filled = {
         pool.name
         for pool in inputs.cluster.pools or ()
         if redundancy.has_data(pool, inputs.cluster)
     }
 
-    def pools(result: LossVerdict) -> set[str]:
+    def pools(result: LossResult) -> set[str]:
         return filled & {*result.damage.lost_pgs, *result.damage.may_lose}
 
     for level, names, results in _first_hit(inputs, pools):
         verb = "loses" if any(result.pools_losing_data for result in results) else "can lose"
         text = f"{_loss(results, inputs)} {verb} data of {_pools(names)}"
-        yield Found(
+        yield Problem(
             _severity(level, Severity.CRITICAL, inputs),
             text,
             _for_pools(names, inputs),
@@ -35,12 +35,12 @@ def lost_data(inputs: Seen) -> Iterator[Found]:
         )
 
 
-def lost_quorum(inputs: Seen) -> Iterator[Found]:
+def lost_quorum(inputs: CheckInputs) -> Iterator[Problem]:
     for level, _, results in _first_hit(
         inputs, lambda result: set() if result.has_quorum else {"mons"}
     ):
         text = f"{_parts(results)} leaves {results[0].mons_left} of {results[0].mons} mons"
-        yield Found(
+        yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
             ["ceph mon stat", _export("mon")],
@@ -48,14 +48,14 @@ def lost_quorum(inputs: Seen) -> Iterator[Found]:
         )
 
 
-def stopped_pools(inputs: Seen) -> Iterator[Found]:
-    def pools(result: LossVerdict) -> set[str]:
+def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
+    def pools(result: LossResult) -> set[str]:
         return {*result.damage.inactive_pgs, *result.damage.may_stop}
 
     for level, names, results in _first_hit(inputs, pools):
         verb = "stops" if any(result.damage.inactive_pgs for result in results) else "can stop"
         text = f"{_loss(results, inputs)} {verb} {_pools(names)}"
-        yield Found(
+        yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
             _for_pools(names, inputs),
@@ -63,17 +63,17 @@ def stopped_pools(inputs: Seen) -> Iterator[Found]:
         )
 
 
-def stopped_services(inputs: Seen) -> Iterator[Found]:
+def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the services that one loss stops, except those that stop with a pool or the quorum."""
 
-    def services(result: LossVerdict) -> set[str]:
+    def services(result: LossResult) -> set[str]:
         alone = inputs.judge.verdict(result.lost, Damage())
         names = {*(f"mds.{name}" for name in alone.filesystems), *alone.gateways}
         return names if alone.has_quorum else set()
 
     for level, names, results in _first_hit(inputs, services):
         text = f"{_parts(results)} leaves nothing to stand in for {join_limited(names)}"
-        yield Found(
+        yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
             list(map(_export, names)),
@@ -81,28 +81,28 @@ def stopped_services(inputs: Seen) -> Iterator[Found]:
         )
 
 
-def no_room(inputs: Seen) -> Iterator[Found]:
+def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
     for level, _, results in _first_hit(
         inputs, lambda result: {"room"} if result.healing.overfull else set()
     ):
         osd = results[0].healing.fullest
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
         text = f"to recover from {_loss(results, inputs)}, Ceph would have to fill {fill}"
-        yield Found(_severity(level, Severity.WARNING, inputs), text, [_TREE], _hit(results))
+        yield Problem(_severity(level, Severity.WARNING, inputs), text, [_TREE], _hit(results))
 
 
-def no_spare_domain(inputs: Seen) -> Iterator[Found]:
+def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield a hint if a pool has no spare failure domain. Three copies on three hosts are usual."""
     for part in (*inputs.judge.representatives("host"), *inputs.judge.representatives("osd")):
         if short := inputs.judge.rules.healing(part.osds, "").short_pgs:
             text = f"without {part}, no place is left for a replica of {_pools(sorted(short))}"
-            yield Found(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
+            yield Problem(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
             return
 
 
 def _first_hit(
-    inputs: Seen, hit: Callable[[LossVerdict], Collection[str]]
-) -> Iterator[tuple[str, list[str], list[LossVerdict]]]:
+    inputs: CheckInputs, hit: Callable[[LossResult], Collection[str]]
+) -> Iterator[tuple[str, list[str], list[LossResult]]]:
     """Yield each CRUSH level with the names that a loss there first affects, and those losses.
 
     `hit` returns the names that a loss affects. Those that are affected already are left out.
@@ -117,7 +117,7 @@ def _first_hit(
             yield level, names, _with_alike(harmful, inputs) if are_samples else harmful
 
 
-def _with_alike(results: Sequence[LossVerdict], inputs: Seen) -> list[LossVerdict]:
+def _with_alike(results: Sequence[LossResult], inputs: CheckInputs) -> list[LossResult]:
     return [
         replace(result, lost=(part,))
         for result in results
@@ -125,7 +125,7 @@ def _with_alike(results: Sequence[LossVerdict], inputs: Seen) -> list[LossVerdic
     ]
 
 
-def _severity(level: str, worst: Severity, inputs: Seen) -> Severity:
+def _severity(level: str, worst: Severity, inputs: CheckInputs) -> Severity:
     """Return `worst`, or a lower severity for a level that no CRUSH rule spreads over.
 
     With fewer than three such buckets it is only a hint: of two racks, one has the majority.
@@ -135,18 +135,18 @@ def _severity(level: str, worst: Severity, inputs: Seen) -> Severity:
     return Severity.WARNING if len(inputs.losses[level]) >= remedies.COPIES else Severity.HINT
 
 
-def _hit(results: Sequence[LossVerdict], names: Sequence[str] = ()) -> list[str]:
+def _hit(results: Sequence[LossResult], names: Sequence[str] = ()) -> list[str]:
     return [*(str(result.lost[0]) for result in results), *names]
 
 
-def _parts(results: Sequence[LossVerdict]) -> str:
+def _parts(results: Sequence[LossResult]) -> str:
     names = [str(result.lost[0]) for result in results]
     if len(names) < _MOST_PARTS:
         return f"the loss of {' or '.join(names)}"
     return f"the loss of any of {join_limited(names, _MOST_PARTS)}"
 
 
-def _loss(results: Sequence[LossVerdict], inputs: Seen) -> str:
+def _loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
     down = [f"osd.{osd.id}" for osd in inputs.cluster.osds if osd.in_ and not osd.up]
     if down:
         return f"{_parts(results)} (with {join_limited(down, _MOST_PARTS)} down)"
@@ -161,7 +161,7 @@ def _pools(names: Sequence[str]) -> str:
     return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MOST_PARTS)}"
 
 
-def _for_pools(names: Collection[str], inputs: Seen) -> list[str]:
+def _for_pools(names: Collection[str], inputs: CheckInputs) -> list[str]:
     pools = (pool for pool in inputs.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in inputs.cluster.osds):
         return ["ceph osd tree down"]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from orchestrator.audit import remedies
-from orchestrator.audit.findings import Found, Seen, Severity
+from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import rule_places
@@ -15,7 +15,7 @@ _FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
 _LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 
 
-def few_copies(inputs: Seen) -> Iterator[Found]:
+def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
     for pool in inputs.cluster.pools or ():
         present = redundancy.of_pool(pool, inputs.cluster)
         if (fatal := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
@@ -23,7 +23,7 @@ def few_copies(inputs: Seen) -> Iterator[Found]:
             severity = Severity.CRITICAL if fatal == 1 and has_data else Severity.WARNING
             shape = f"m={fatal - 1}" if pool.erasure_coded else f"size {pool.size}"
             text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
-            yield Found(
+            yield Problem(
                 severity, text, [*remedies.more_copies(pool)] or [_new_profile(pool.data_chunks)]
             )
 
@@ -32,7 +32,7 @@ def _new_profile(chunks: int) -> str:
     return remedies.ceph("osd", "erasure-code-profile", "set", f"k{chunks}m2", f"k={chunks}", "m=2")
 
 
-def low_min_size(inputs: Seen) -> Iterator[Found]:
+def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools that accept writes without redundancy. In stretch mode, the mons decide."""
     for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
@@ -42,29 +42,29 @@ def low_min_size(inputs: Seen) -> Iterator[Found]:
             raised = (
                 _new_profile(needed) if is_last else remedies.set_pool(pool, "min_size", needed + 1)
             )
-            yield Found(Severity.WARNING, text, [*remedies.more_copies(pool), raised])
+            yield Problem(Severity.WARNING, text, [*remedies.more_copies(pool), raised])
 
 
-def narrow_rule(inputs: Seen) -> Iterator[Found]:
+def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
     for alike in inputs.judge.rules.alike:
         level = remedies.wider_level(alike.pools[0], inputs)
         for pool in alike.pools if level else ():
             text = f"pool {pool.name} spreads by {alike.domain}, and could by {level}"
             severity = Severity.WARNING if level == redundancy.HOST else Severity.HINT
-            yield Found(severity, text, list(remedies.spread(pool, level, inputs)))
+            yield Problem(severity, text, list(remedies.spread(pool, level, inputs)))
 
 
-def too_many_pgs(inputs: Seen) -> Iterator[Found]:
+def too_many_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     osds, replicas = pg_counts.osds_and_replicas(inputs.cluster)
     if replicas // osds > (limit := pg_counts.usual_limit(inputs.cluster)):
         text = f"each OSD has {replicas // osds} PGs, and Ceph's default limit is {limit}"
         pools = sorted(inputs.cluster.pools or (), key=lambda pool: -pool.pg_num)
         fixed = (pool for pool in pools if pool.parameters.get("pg_autoscale_mode") != "on")
         commands = [remedies.set_pool(pool, "pg_autoscale_mode", "on") for pool in fixed]
-        yield Found(Severity.WARNING, text, commands or ["ceph osd pool autoscale-status"])
+        yield Problem(Severity.WARNING, text, commands or ["ceph osd pool autoscale-status"])
 
 
-def too_few_pgs(inputs: Seen) -> Iterator[Found]:
+def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools with too few PGs for their data.
 
     As in the autoscaler, a pool gets the share of the PGs that it has of the disks.
@@ -84,10 +84,10 @@ def too_few_pgs(inputs: Seen) -> Iterator[Found]:
                 text = f"pool {pool.name} has {has}, and needs {wanted}"
                 is_autoscaled = pool.parameters.get("pg_autoscale_mode") == "on"
                 severity = Severity.HINT if is_autoscaled else Severity.WARNING
-                yield Found(severity, text, [remedies.set_pool(pool, "pg_num", wanted)])
+                yield Problem(severity, text, [remedies.set_pool(pool, "pg_num", wanted)])
 
 
-def imbalance(inputs: Seen) -> Iterator[Found]:
+def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the device classes that lose capacity: writes stop when the fullest OSD is full."""
     cluster, usage = inputs.cluster, inputs.cluster.osd_usage or {}
     osds = (osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size)
@@ -105,4 +105,4 @@ def imbalance(inputs: Seen) -> Iterator[Found]:
             )
             hurts = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
             commands = ["ceph balancer mode upmap", "ceph balancer on"]
-            yield Found(Severity.WARNING if hurts else Severity.HINT, text, commands)
+            yield Problem(Severity.WARNING if hurts else Severity.HINT, text, commands)

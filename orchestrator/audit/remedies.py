@@ -3,7 +3,7 @@
 import shlex
 from collections.abc import Iterator
 
-from orchestrator.audit.findings import Seen
+from orchestrator.audit.findings import CheckInputs
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Pool
@@ -19,7 +19,7 @@ def set_pool(pool: Pool, name: str, value: object) -> str:
     return ceph("osd", "pool", "set", pool.name, name, value)
 
 
-def wider_level(pool: Pool, inputs: Seen) -> str:
+def wider_level(pool: Pool, inputs: CheckInputs) -> str:
     """Return a wider CRUSH bucket type over which the pool could spread its copies, or ""."""
     rule = redundancy.find_rule(pool.rule, inputs.cluster)
     spread = redundancy.spread_of(rule)
@@ -37,7 +37,7 @@ def wider_level(pool: Pool, inputs: Seen) -> str:
     return ""
 
 
-def spread(pool: Pool, level: str, inputs: Seen) -> Iterator[str]:
+def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[str]:
     if not (rule := redundancy.find_rule(pool.rule, inputs.cluster)):
         return
     classes = [rule.device_class] if rule.device_class else []
@@ -58,7 +58,7 @@ def more_copies(pool: Pool) -> Iterator[str]:
         yield set_pool(pool, "size", COPIES)
 
 
-def survive(pool: Pool, inputs: Seen) -> Iterator[str]:
+def survive(pool: Pool, inputs: CheckInputs) -> Iterator[str]:
     """Yield what helps a pool that a single loss can stop."""
     if level := wider_level(pool, inputs):
         yield from spread(pool, level, inputs)

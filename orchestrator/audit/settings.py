@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from orchestrator.audit.findings import Found, Seen, Severity
+from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph, set_pool
 from orchestrator.model.applications import redundancy
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.planning.config import osd_release
 from orchestrator.planning.options import option_values
@@ -41,19 +41,19 @@ _INSECURE_OPTIONS = {
 """The value that is insecure, and the one that is not."""
 
 
-def flags(inputs: Seen) -> Iterator[Found]:
+def flags(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the flags that were left on. Those of an open maintenance or upgrade do not count."""
     planned = {
         (request.bucket, "noout")
-        for request in retirement.host_requests(inputs.facts)
+        for request in decommissioning.host_requests(inputs.facts)
         if request.noout
     }
-    planned |= {("", autoscaler.FLAG)} if autoscaler.is_held(inputs.cluster) else set()
+    planned |= {("", autoscaler.FLAG)} if autoscaler.is_paused_by_us(inputs.cluster) else set()
     for who, names in inputs.cluster.osd_flags.items():
         for flag in (flag for flag in names if flag in _FLAGS and (who, flag) not in planned):
             name = "pause" if flag == "pauserd" else flag
             command = ceph("osd", "unset-group", name, who) if who else ceph("osd", "unset", name)
-            yield Found(
+            yield Problem(
                 Severity.HINT if flag in _MILD_FLAGS else Severity.WARNING,
                 f"{name} is set{who and ' for '}{who}: {_FLAGS[flag]}",
                 ["ceph osd pool unset noautoscale" if flag == "noautoscale" else command],
@@ -62,52 +62,52 @@ def flags(inputs: Seen) -> Iterator[Found]:
         for name, (off, text) in redundancy.UNCHECKED.items():
             if pool.parameters.get(name) == off:
                 command = set_pool(pool, name, "crc32c" if name == "csum_type" else 0)
-                yield Found(
+                yield Problem(
                     Severity.WARNING, f"pool {pool.name} has {name} {off}: {text}", [command]
                 )
 
 
-def faulty_version(inputs: Seen) -> Iterator[Found]:
+def faulty_version(inputs: CheckInputs) -> Iterator[Problem]:
     for version in sorted(releases.count_daemons_by_version(inputs.cluster, "overall")):
         for text, fixed in version_warnings.faults(version):
-            yield Found(Severity.WARNING, text, [_upgrade(fixed)])
+            yield Problem(Severity.WARNING, text, [_upgrade(fixed)])
 
 
-def mixed_versions(inputs: Seen) -> Iterator[Found]:
+def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:
     versions = sorted(releases.count_daemons_by_version(inputs.cluster, "overall"))
     if versions[1:]:
         names = list(map(releases.format_version, versions))
         severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
-        yield Found(severity, f"daemons run {', '.join(names)}", [_upgrade(names[-1])])
+        yield Problem(severity, f"daemons run {', '.join(names)}", [_upgrade(names[-1])])
 
 
 def _upgrade(version: str) -> str:
     return f"ceph orch upgrade start --ceph-version {version}"
 
 
-def unfinished_upgrade(inputs: Seen) -> Iterator[Found]:
+def unfinished_upgrade(inputs: CheckInputs) -> Iterator[Problem]:
     release = osd_release.release_to_require(inputs.cluster)
     if releases.major_version(release):
         text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"
-        yield Found(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
+        yield Problem(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
 
 
-def memory(inputs: Seen) -> Iterator[Found]:
+def memory(inputs: CheckInputs) -> Iterator[Problem]:
     for host in () if "config" in inputs.cluster.unanswered else inputs.facts.hosts.values():
-        if (budget := osd_memory.promise(host, inputs.cluster)).is_tight:
+        if (budget := osd_memory.memory_targets(host, inputs.cluster)).is_tight:
             mask = osd_memory.mask_of(host)
             command = ceph("config", "set", mask, osd_memory.OPTION, budget.fitting)
-            yield Found(
+            yield Problem(
                 Severity.WARNING if budget.is_beyond else Severity.HINT, str(budget), [command]
             )
 
 
-def insecure_cephx(inputs: Seen) -> Iterator[Found]:
+def insecure_cephx(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the insecure cephx options and health checks. Muted checks count too."""
     checks = mapping_at(inputs.cluster.status, "health", "checks")
     for code in (code for code in _INSECURE_CHECKS if code in checks):
         text = text_at(checks, code, "summary", "message") or code
-        yield Found(Severity.WARNING, text, [_INSECURE_CHECKS[code]])
+        yield Problem(Severity.WARNING, text, [_INSECURE_CHECKS[code]])
     stored = {(entry.who, entry.name, entry.value) for entry in inputs.cluster.config}
     sections = (pair for host in inputs.facts.hosts.values() for pair in host.conf.sections.items())
     in_files = {("", *option) for _, options in sections for option in options.items()}
@@ -117,6 +117,6 @@ def insecure_cephx(inputs: Seen) -> Iterator[Found]:
         insecure, secure = _INSECURE_OPTIONS[name]
         if option_values.are_equivalent(value, insecure):
             text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
-            yield Found(
+            yield Problem(
                 Severity.WARNING, text, [ceph("config", "set", who or "global", name, secure)]
             )

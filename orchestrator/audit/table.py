@@ -50,7 +50,7 @@ CHECKS = (
         danger="Recovery stops half-way, and the next failure finds replicas missing.",
         remedy="Add disks where the fullest OSDs are, or delete data.",
         field=_DISKS,
-        find=losses.no_room,
+        find=losses.no_recovery_space,
     ),
     Check(
         name="TooFewCopies",

@@ -55,7 +55,7 @@ def adopt(  # noqa: PLR0913 - one for each option
     inventories: tuple[Path, ...],
     folder: Path,
     name: str,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
     *,
     take_options: bool,
     specs: tuple[Path, ...],

@@ -54,7 +54,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     inventories: tuple[Path, ...],
     output: str,
     target: Path | None,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
     *,
     peer_token: bool,
 ) -> NoReturn:
@@ -74,11 +74,11 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     parsed = reading.manifest(manifest, name, warn=False)
     child = _find_resource(parsed.children, kind, called)
     given = passwords.prompt_for_passwords(asked)
-    station = on_hosts.build_workstation(
+    workstation = on_hosts.build_workstation(
         parsed, inventories, reading.state_directory(), reading.quiet_progress_view(), given
     )
-    shown, outcome = station.credentials(child, grant)
-    ending.exit_if_no_facts(station, outcome)
+    shown, outcome = workstation.credentials(child, grant)
+    ending.exit_if_no_facts(workstation, outcome)
     if shown.access.problem:
         ending.print_to_stderr(f"Error: {child.key}: {shown.access.problem}")
         sys.exit(ending.BLOCKED)

@@ -21,7 +21,7 @@ from orchestrator.console.output import echo
 @click.option("-y", "--yes", is_flag=True, help="Delete without asking.")
 @click.option("--check", is_flag=True, help="Only show what would be deleted.")
 @options.output_option
-@options.patience_option
+@options.timeout_option
 @options.lock_option
 @passwords.password_options
 @ending.report_user_errors
@@ -35,7 +35,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     output: str,
     patience: float,
     lock_seconds: float,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
 ) -> NoReturn:
     """Remove the cluster from its hosts, or only the objects that are named.
 
@@ -60,16 +60,16 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     cluster = replace(parsed.cluster, deleting=not objects)
     parsed = replace(parsed, cluster=cluster)
     given = passwords.prompt_for_passwords(asked)
-    station = on_hosts.build_workstation(
+    workstation = on_hosts.build_workstation(
         parsed, inventories, reading.state_directory(), view, given
     )
     if objects:
         with view.showing(check=True):
-            wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))
+            wanted = object_deletion.plan(workstation, dict(zip(objects, kinds, strict=True)))
         what, lost = " ".join(objects), object_deletion.LOST
     else:
-        wanted, outcome = station.plan()
-        ending.exit_if_no_facts(station, outcome)
+        wanted, outcome = workstation.plan()
+        ending.exit_if_no_facts(workstation, outcome)
         what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
     if check or (objects and wanted.blocked):
         echo(plans.plan_text(cluster.key, wanted), err=output == "json")
@@ -81,10 +81,10 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     elif not yes:
         patience = 0  # after a wait, the plan could have steps that nobody has confirmed
     with view.showing():
-        result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+        result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
-    ending.finish(station, result)
+    ending.finish(workstation, result)
 
 
 def _has_terminal() -> bool:

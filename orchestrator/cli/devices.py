@@ -21,23 +21,25 @@ from orchestrator.console.output import echo
     help="Light the slot of a disk: osd.3, HOST:DEVICE, or a serial number.",
 )
 @click.option("--off", is_flag=True, help="With --locate: turn the light off.")
-@options.looks_first
+@options.gathers_facts_early
 @ending.report_user_errors
 def devices(target: options.Target, output: str, locate: str | None, *, off: bool) -> None:
     """Show every disk of every host: its health, whether it is used, and why."""
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.console import devices as device_lists
     from orchestrator.console import documents, styled
     from orchestrator.workstation.procedures import disks
 
     if not locate and (off or locate is not None):
         raise click.UsageError("name the disk with --locate")
-    station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
-    listing, outcome = station.devices()
-    ending.exit_if_no_facts(station, outcome)
-    with daemons.opened_shell(target, station) as shell:
+    workstation = workstations.build_workstation(
+        target, reading.quiet_progress_view(), preview=True
+    )
+    listing, outcome = workstation.devices()
+    ending.exit_if_no_facts(workstation, outcome)
+    with daemons.opened_shell(target, workstation) as shell:
         if locate:
-            if not (located := disks.named(daemons.look(station), locate)):
+            if not (located := disks.named(daemons.gather_facts(workstation), locate)):
                 raise click.UsageError(
                     f"--locate {locate}: no reachable host has this disk; name it as osd.3, as "
                     "HOST:DEVICE, or by its serial number"
@@ -48,7 +50,9 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
             )
             echo(text if output == "table" else documents.dumps({"lights": lit}, output))
             return
-        listing = replace(listing, smart=disks.health(shell, listing, daemons.look(station)))
+        listing = replace(
+            listing, smart=disks.health(shell, listing, daemons.gather_facts(workstation))
+        )
     if output == "table":
         console = styled.console(width=None if sys.stdout.isatty() else daemons.WIDE)
         console.print(device_lists.devices_table(listing), crop=False)

@@ -55,7 +55,7 @@ def init(  # noqa: PLR0913 - one for each option
     allow_loop_devices: bool,
     runtime: str | None,
     firewall: str | None,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
 ) -> NoReturn:
     """Check hosts for a new cluster, and write its inventory and manifests.
 
@@ -65,7 +65,7 @@ def init(  # noqa: PLR0913 - one for each option
     Exit codes: 0 written, 2 wrong usage, 3 something must be mended before `orchestrator run`.
     """
     from orchestrator.cli.common import reading
-    from orchestrator.workstation.init import survey
+    from orchestrator.workstation.init import discovery
 
     _check_arguments(name, folder)
     shared = {
@@ -78,7 +78,7 @@ def init(  # noqa: PLR0913 - one for each option
     }
     logins = [parse_login(word) for word in dict.fromkeys(hosts)]
     given = passwords.prompt_for_passwords(asked)
-    files, checks = survey.examine(name, logins, shared, reading.quiet_progress_view(), given)
+    files, checks = discovery.examine(name, logins, shared, reading.quiet_progress_view(), given)
     for check in checks:
         echo_line(f"{check.verdict:<8} {check.topic:<9} {check.text}")
     if not files:

@@ -18,19 +18,19 @@ from orchestrator.workstation import on_hosts
 LOST = "\nWhat is removed is lost. There is no way back."
 
 
-def plan(station: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
+def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """Return the plan that deletes the given resources, such as `CephBlockPool/rbd`.
 
     The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still
     has RBD images. The plan then has no steps, and `plan.blocked` gives the reasons.
     """
-    known, outcome = station.deletable()
-    ending.exit_if_no_facts(station, outcome)
-    station.world.memory.mode = ObjectDeletion(
+    known, outcome = workstation.deletable()
+    ending.exit_if_no_facts(workstation, outcome)
+    workstation.world.memory.mode = ObjectDeletion(
         tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
     )
-    deletion, _ = station.plan()
-    rehearsed = station.rehearse() if deletion.steps else ()
+    deletion, _ = workstation.plan()
+    rehearsed = workstation.rehearse() if deletion.steps else ()
     failures = [failure for _, outcome in rehearsed for failure in outcome.failures]
     texts = [*map(str, causes_of(failures))] or [failure.message for failure in failures]
     reasons = tuple(Reason(code="ObjectNotDeleted", message=text) for text in dict.fromkeys(texts))

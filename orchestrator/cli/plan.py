@@ -21,7 +21,7 @@ from orchestrator.console.output import echo
 @click.option("-v", "--verbose", is_flag=True, help="List each default option of a new cluster.")
 @options.thorough_option
 @report.page_option
-@options.looks_first
+@options.gathers_facts_early
 @ending.report_user_errors
 def plan(  # noqa: PLR0913 - one for each option
     target: options.Target,
@@ -37,34 +37,36 @@ def plan(  # noqa: PLR0913 - one for each option
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.console import differences, documents, forecasts, placements, plans
 
-    station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
-    station.world.thorough = thorough
-    wanted, outcome = station.plan()
-    ending.exit_if_no_facts(station, outcome)
-    rehearsed = station.rehearse() if diff else ()
+    workstation = workstations.build_workstation(
+        target, reading.quiet_progress_view(), preview=True
+    )
+    workstation.world.thorough = thorough
+    wanted, outcome = workstation.plan()
+    ending.exit_if_no_facts(workstation, outcome)
+    rehearsed = workstation.rehearse() if diff else ()
     if output == "text":
-        echo(plans.plan_text(station.cluster.key, wanted, verbose=verbose))
+        echo(plans.plan_text(workstation.cluster.key, wanted, verbose=verbose))
         if rehearsed:
             echo(differences.dry_run_text(rehearsed))
         if explain:
-            echo(placements.placements_text(station.placements(wanted)))
+            echo(placements.placements_text(workstation.placements(wanted)))
     else:
-        placed = placements.placements_document(station.placements(wanted))
+        placed = placements.placements_document(workstation.placements(wanted))
         written = {"differences": differences.dry_run_documents(rehearsed)} if diff else {}
         echo(documents.dumps({**documents.plan_document(wanted), **placed, **written}, output))
     if page:
         forecast = wanted.forecast
-        facts = daemons.look(station)
+        facts = daemons.gather_facts(workstation)
         if not (forecast and forecast.osds):
-            forecast = what_if.forecast(sources.asker(station), list(wanted.edits), facts.pace)
+            forecast = what_if.forecast(sources.asker(workstation), list(wanted.edits), facts.pace)
         rows = (
             *forecasts.summary(forecast),
             *(("blocked", blocker.message) for blocker in wanted.blocked),
         )
         report.write_picture(
-            page, facts.cluster, f"{station.cluster.key} after the plan", rows, forecast
+            page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
         )
     sys.exit(ending.plan_exit_code(wanted))

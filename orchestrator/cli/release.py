@@ -18,7 +18,7 @@ from orchestrator.console.output import echo
 @options.inventory_option
 @click.option("--check", is_flag=True, help="Only show what would be done.")
 @options.output_option
-@options.patience_option
+@options.timeout_option
 @options.lock_option
 @passwords.password_options
 @ending.report_user_errors
@@ -31,7 +31,7 @@ def release(  # noqa: PLR0913 - one for each option
     output: str,
     patience: float,
     lock_seconds: float,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
 ) -> NoReturn:
     """Stop managing a cluster. Its daemons keep running.
 
@@ -48,22 +48,22 @@ def release(  # noqa: PLR0913 - one for each option
     view, parsed = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
     parsed = replace(parsed, cluster=replace(parsed.cluster, deleting=False))
     given = passwords.prompt_for_passwords(asked)
-    station = on_hosts.build_workstation(
+    workstation = on_hosts.build_workstation(
         parsed,
         inventories,
         reading.state_directory(),
         reading.quiet_progress_view() if check else view,
         given,
     )
-    station.world.memory.mode = Release()
+    workstation.world.memory.mode = Release()
     if check:
-        wanted, outcome = station.plan()
-        ending.exit_if_no_facts(station, outcome)
+        wanted, outcome = workstation.plan()
+        ending.exit_if_no_facts(workstation, outcome)
         as_json = documents.dumps_line("check", documents.plan_document(wanted))
         echo(as_json if output == "json" else plans.plan_text(parsed.cluster.key, wanted))
         sys.exit(ending.plan_exit_code(wanted))
     with view.showing():
-        result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+        result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
-    ending.finish(station, result)
+    ending.finish(workstation, result)

@@ -15,7 +15,7 @@ from orchestrator.cli.common.sources import Sources
 from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
-    from orchestrator.console.findings import Shown
+    from orchestrator.console.findings import AuditReport
     from orchestrator.model.disks.forecast import Forecast
     from orchestrator.model.facts import Cluster
 
@@ -72,7 +72,7 @@ def write_picture(
     ending.print_to_stderr(f"the page is in {output}")
 
 
-def write_audit(output: Path, shown: "Shown") -> None:
+def write_audit(output: Path, shown: "AuditReport") -> None:
     from orchestrator.report import page
 
     write_whole(output, page.audit(shown, datetime.now(UTC)))

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 @click.command(epilog=ending.EXIT_CODES)
 @options.target_options
 @options.output_option
-@options.patience_option
+@options.timeout_option
 @options.lock_option
 @options.thorough_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
@@ -47,7 +47,7 @@ if TYPE_CHECKING:
     type=click.Path(dir_okay=False, path_type=Path),
     help="After each run, write the findings of `audit` there, for Prometheus' node exporter.",
 )
-@options.looks_first
+@options.gathers_facts_early
 @ending.report_user_errors
 def run(  # noqa: PLR0913 - one for each option
     target: options.Target,
@@ -64,7 +64,7 @@ def run(  # noqa: PLR0913 - one for each option
 ) -> NoReturn:
     """Change the hosts, or the daemons in Kubernetes, until they match the manifest."""
     from orchestrator.cli import watch
-    from orchestrator.cli.common import consent, reading, stations
+    from orchestrator.cli.common import confirmation, reading, workstations
     from orchestrator.console import documents
 
     if check and watching:
@@ -72,39 +72,41 @@ def run(  # noqa: PLR0913 - one for each option
     if metrics_file and not metrics_file.parent.is_dir():
         raise click.UsageError(f"--metrics-file {metrics_file}: its folder does not exist; make it")
     view = reading.progress_view(output)
-    asks = not yes and consent.has_terminal(target)
+    asks = not yes and confirmation.has_terminal(target)
 
-    def reconcile(station: on_hosts.Workstation) -> Result:
+    def reconcile(workstation: on_hosts.Workstation) -> Result:
         def once() -> Result:
             with view.showing():
-                return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+                return workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
 
-        station.world.thorough = thorough
+        workstation.world.thorough = thorough
         if asks and watching:
-            station.world.review = consent.hold_steps
-        result = consent.run_and_ask(station.world, once) if asks and not watching else once()
+            workstation.world.review = confirmation.block_unconfirmed_steps
+        result = (
+            confirmation.run_and_ask(workstation.world, once) if asks and not watching else once()
+        )
         if output == "json":
             echo(documents.dumps_line("result", documents.result_document(result)))
-        _write_metrics(metrics_file, station, result)
+        _write_metrics(metrics_file, workstation, result)
         return result
 
     if watching:
         watch.watch(target, view, reconcile, output=output, interval=interval)
-    station = stations.build_workstation(target, view)
-    if station.cluster.deleting and target.manifest and target.inventories:
+    workstation = workstations.build_workstation(target, view)
+    if workstation.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
-        station.world.thorough = thorough
-        _run_check_mode(station, view, output)
-    ending.finish(station, reconcile(station))
+        workstation.world.thorough = thorough
+        _run_check_mode(workstation, view, output)
+    ending.finish(workstation, reconcile(workstation))
 
 
-def _write_metrics(path: Path | None, station: on_hosts.Workstation, result: Result) -> None:
+def _write_metrics(path: Path | None, workstation: on_hosts.Workstation, result: Result) -> None:
     if path is None:
         return
     from orchestrator.console import findings
 
-    labels = {"namespace": station.cluster.key.namespace, "name": station.cluster.key.name}
+    labels = {"namespace": workstation.cluster.key.namespace, "name": workstation.cluster.key.name}
     try:
         report.write_whole(path, findings.metrics(labels, result.facts))
     except click.FileError as error:  # the cluster is kept all the same
@@ -112,15 +114,15 @@ def _write_metrics(path: Path | None, station: on_hosts.Workstation, result: Res
 
 
 def _run_check_mode(
-    station: on_hosts.Workstation, view: progress.ProgressView, output: str
+    workstation: on_hosts.Workstation, view: progress.ProgressView, output: str
 ) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
     from orchestrator.console import differences, documents, plans
 
     with view.showing(check=True):
-        wanted, outcome = station.plan()
-        ending.exit_if_no_facts(station, outcome)
-        rehearsed = station.rehearse()
+        wanted, outcome = workstation.plan()
+        ending.exit_if_no_facts(workstation, outcome)
+        rehearsed = workstation.rehearse()
     if output == "json":
         document = {
             **documents.plan_document(wanted),
@@ -128,6 +130,6 @@ def _run_check_mode(
         }
         echo(documents.dumps_line("check", document))
     else:
-        echo(plans.plan_text(station.cluster.key, wanted))
+        echo(plans.plan_text(workstation.cluster.key, wanted))
         echo(differences.dry_run_text(rehearsed))
     sys.exit(ending.plan_exit_code(wanted))

@@ -11,7 +11,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.shared import polling
 
 HEALTHY = "HEALTH_OK"
-Seen = tuple[ClusterKey, dict[str, Any], bool]
+StatusReading = tuple[ClusterKey, dict[str, Any], bool]
 """A tuple: (cluster key, cluster status, success).
 
 If `success` is True, the command exits with code 0. Without --wait, it is always True.
@@ -29,7 +29,7 @@ If `success` is True, the command exits with code 0. Without --wait, it is alway
     help="Seconds to wait for HEALTH_OK (needs -f and -i, or --kubeconfig); exit code 1 if it does "
     "not come.",
 )
-@options.looks_first
+@options.gathers_facts_early
 @ending.report_user_errors
 def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn:
     """Show the cluster's status, in the fields of Rook's CephCluster.
@@ -40,29 +40,31 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     from orchestrator.cli.common import kubernetes
     from orchestrator.console import documents, statuses, styled
 
-    read_status = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
+    read_status = _status_from_kubernetes if kubernetes.is_targeted(target) else _status_from_hosts
     key, cluster_status, healthy = read_status(target, wait_seconds)
     if not cluster_status:
-        where = "in Kubernetes yet" if kubernetes.is_meant(target) else "here"
+        where = "in Kubernetes yet" if kubernetes.is_targeted(target) else "here"
         text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
         ending.print_to_stderr(text)
         sys.exit(ending.FAILED)
     if output == "table":
-        unready = kubernetes.resources_not_ready(target, key) if kubernetes.is_meant(target) else ""
+        unready = (
+            kubernetes.resources_not_ready(target, key) if kubernetes.is_targeted(target) else ""
+        )
         styled.console().print(statuses.status_table(key, cluster_status, unready), crop=False)
     else:
         echo(documents.dumps(_status_document(key, cluster_status), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)
 
 
-def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
+def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> StatusReading:
     """Poll the status in Kubernetes until the cluster is healthy or the timeout expires.
 
     The operator updates this status.
     """
     from orchestrator.cli.common import kubernetes
 
-    def read_status() -> Seen:
+    def read_status() -> StatusReading:
         key, cluster_status = kubernetes.status(target)
         return (
             key,
@@ -73,7 +75,7 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
     return polling.wait_until(read_status, wait_seconds, 1.0, done=lambda reading: reading[-1])
 
 
-def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
+def _status_from_hosts(target: options.Target, wait_seconds: float) -> StatusReading:
     from orchestrator.cli.common import reading
     from orchestrator.workstation import on_hosts
 
@@ -86,13 +88,13 @@ def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
 
 
 def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
 
     if not target.inventories:
         return True
-    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    ending.exit_if_no_facts(station, station.refresh(wait_seconds=wait_seconds))
-    return not wait_seconds or station.health() == HEALTHY
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    ending.exit_if_no_facts(workstation, workstation.refresh(wait_seconds=wait_seconds))
+    return not wait_seconds or workstation.health() == HEALTHY
 
 
 def _status_document(key: ClusterKey, cluster_status: dict[str, object]) -> dict[str, object]:

@@ -47,7 +47,7 @@ def validate(  # noqa: PLR0913 - one for each option
     inventories: tuple[Path, ...],
     kubernetes: bool,
     strict: bool,
-    asked: passwords.Asked,
+    asked: passwords.PasswordOptions,
 ) -> None:
     """Check manifests and an inventory without reaching any host.
 
@@ -69,7 +69,7 @@ def validate(  # noqa: PLR0913 - one for each option
     checked = [f"CephCluster {parsed.cluster.key}", pluralize(len(parsed.children), "resource")]
     inventory = _read_inventory(inventories, asked) if inventories else None
     checked += [pluralize(len(inventory.hosts), "host")] if inventory else []
-    evaluation = reasons.judge(objects, platform, None if kubernetes else inventory)
+    evaluation = reasons.validate(objects, platform, None if kubernetes else inventory)
     errors = [*_lines(evaluation.mistakes, objects, manifest)]
     warnings = [*_lines(evaluation.warnings, objects, manifest)]
     if kubernetes:
@@ -84,7 +84,7 @@ def validate(  # noqa: PLR0913 - one for each option
     echo(f"valid: {', '.join(checked)}")
 
 
-def _read_inventory(inventories: tuple[Path, ...], asked: passwords.Asked) -> "Inventory":
+def _read_inventory(inventories: tuple[Path, ...], asked: passwords.PasswordOptions) -> "Inventory":
     from orchestrator.cli.common import reading
     from orchestrator.validation import inventory
     from orchestrator.workstation.without_manifest import Hosts

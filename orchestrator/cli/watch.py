@@ -27,7 +27,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import backups
-from orchestrator.workstation.watching.loop import Conclusion, UnusableError, Watch, Ways
+from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
 from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.systemd import Notifier
 
@@ -63,7 +63,7 @@ class Manifest:
         self.children = parsed.children
         return parsed.cluster
 
-    def station(
+    def workstation(
         self, cluster: CephCluster, view: ProgressView, ansible_passwords: Passwords
     ) -> on_hosts.Workstation:
         """Build the Workstation object for one run.
@@ -107,10 +107,10 @@ def watch(
         inventories=target.inventories,
         pace=Pace(interval=interval),
         notifier=Notifier.of(os.environ),
-        ways=Ways(
+        ways=Callbacks(
             files=partial(_files_to_watch, target.manifest),
             read=reader.read,
-            station=lambda cluster: reader.station(cluster, view, given),
+            workstation=lambda cluster: reader.workstation(cluster, view, given),
             run=run,
             conclude=_summarize_run,
             back_up=backups.after_run,
@@ -136,8 +136,8 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
         return ()  # this counts as a change, and the reading that follows reports the error
 
 
-def _summarize_run(station: on_hosts.Workstation, result: Result) -> Conclusion:
-    code, words = ending.exit_code_and_messages(station, result)
+def _summarize_run(workstation: on_hosts.Workstation, result: Result) -> Conclusion:
+    code, words = ending.exit_code_and_messages(workstation, result)
     return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from orchestrator.model.disks.forecast import Edit, Forecast
-    from orchestrator.planning.moves.what_if import Ask, Judge, LossVerdict, Part
+    from orchestrator.planning.moves.what_if import Ask, LossEvaluator, LossResult, Part
 
 EXIT_CODES = """
 \b
@@ -51,7 +51,7 @@ Exit codes: 0 clients would be served, 1 it cannot be told,
 )
 @report.page_option
 @options.output_format_option("text")
-@options.looks_first
+@options.gathers_facts_early
 @ending.report_user_errors
 def what_if(  # noqa: PLR0913 - one for each option
     target: options.Target,
@@ -71,7 +71,7 @@ def what_if(  # noqa: PLR0913 - one for each option
     it also reads the output of `ceph report`, or asks one host of any cluster.
     """
     from orchestrator.model.daemons import survival
-    from orchestrator.planning.moves.what_if import Judge, UnknownPartError
+    from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")
@@ -80,7 +80,7 @@ def what_if(  # noqa: PLR0913 - one for each option
             ending.print_to_stderr(
                 f"Warning: {'not known: ' * bool(named)}{'; '.join(source.lacks)}"
             )
-        evaluator = Judge(source.facts, source.cluster)
+        evaluator = LossEvaluator(source.facts, source.cluster)
         try:
             parts = [evaluator.find(name) for text in lose for name in text.split(",")]
             if moves:
@@ -99,7 +99,7 @@ def what_if(  # noqa: PLR0913 - one for each option
     sys.exit(code)
 
 
-def _exit_code(losses: Sequence[LossVerdict], *, must_heal: bool) -> int:
+def _exit_code(losses: Sequence[LossResult], *, must_heal: bool) -> int:
     if any(loss.stops or (must_heal and loss.cannot_heal) for loss in losses):
         return ending.BLOCKED
     is_sure = all(loss.survives and (loss.can_heal or not must_heal) for loss in losses)
@@ -107,7 +107,7 @@ def _exit_code(losses: Sequence[LossVerdict], *, must_heal: bool) -> int:
 
 
 def _show(
-    results: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
+    results: Sequence[LossResult], pace: int, output: str, *, is_fine: bool, is_chosen: bool
 ) -> None:
     from orchestrator.console import documents, what_if_answers
 
@@ -120,7 +120,11 @@ def _show(
 
 
 def _draw(
-    page: Path, source: sources.Source, evaluator: Judge, worst: LossVerdict, predicted: Forecast
+    page: Path,
+    source: sources.Source,
+    evaluator: LossEvaluator,
+    worst: LossResult,
+    predicted: Forecast,
 ) -> None:
     from orchestrator.console import what_if_answers
 
@@ -140,7 +144,7 @@ def _refuse(why: str) -> None:
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")
 
 
-def _lose(evaluator: Judge, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
+def _lose(evaluator: LossEvaluator, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
     """Evaluate the loss of these parts. Fail if the forecast has a transient error.
 
     That happens without a mgr. The PG states are then stale too, so CRUSH rules alone do not help.
@@ -151,8 +155,8 @@ def _lose(evaluator: Judge, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdic
 
 
 def _worst(
-    evaluator: Judge, levels: Sequence[str], ask: Ask
-) -> Iterator[tuple[LossVerdict, Forecast]]:
+    evaluator: LossEvaluator, levels: Sequence[str], ask: Ask
+) -> Iterator[tuple[LossResult, Forecast]]:
     known = dict.fromkeys(part.level for part in evaluator.parts.values())
     if unknown := [level for level in levels if level not in known]:
         raise click.UsageError(f"the cluster has no level {unknown[0]}; it has {', '.join(known)}")

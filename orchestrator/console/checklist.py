@@ -18,10 +18,10 @@ from orchestrator.model.plan import (
     Action,
     Change,
     ConfigStep,
+    DecommissionStep,
     ObjectStep,
     OsdStep,
     Plan,
-    RetirementStep,
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
@@ -195,5 +195,5 @@ def _daemons(
     if change.action is Action.PREPARE and change.host and subject.of:
         made = osds.get((change.host, subject.of.name), ())
         return [Subject(DaemonType.OSD, osd) for osd in made] or None
-    stays = change.action in _STARTS | _REDEPLOYS and not isinstance(line.step, RetirementStep)
+    stays = change.action in _STARTS | _REDEPLOYS and not isinstance(line.step, DecommissionStep)
     return [subject] if stays and isinstance(subject.noun, DaemonType) else []

@@ -20,7 +20,7 @@ _IN_FULL, _MOST_LINES = 2, 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shown:
+class AuditReport:
     """The findings of an audit, apart from the accepted ones. `unknown` lists unchecked things."""
 
     cluster: Cluster
@@ -61,7 +61,7 @@ def _count(findings: Sequence[Finding]) -> str:
     )
 
 
-def text(shown: Shown, *, whole: bool) -> str:
+def text(shown: AuditReport, *, whole: bool) -> str:
     findings = shown.findings
     full, rest = (findings, ()) if whole else (findings[:_IN_FULL], findings[_IN_FULL:])
     paragraphs = (
@@ -96,7 +96,7 @@ def _first(lines: Sequence[str], most: int | None) -> list[str]:
     return [*lines[:most], *([f"# --all shows {left} more"] if left else [])]
 
 
-def document(shown: Shown) -> dict[str, Any]:
+def document(shown: AuditReport) -> dict[str, Any]:
     return {
         "fsid": shown.cluster.fsid,
         "severity": shown.severity,

@@ -9,10 +9,10 @@ from orchestrator.model.plan import (
     Change,
     ConfigStep,
     CreationStep,
+    DecommissionStep,
     MonStep,
     MoveStep,
     Plan,
-    RetirementStep,
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
@@ -77,7 +77,7 @@ def verb(change: Change, plan: Plan) -> str:
         step = next((step for step in plan.steps if change in step.changes), None)
         if isinstance(step, MoveStep):
             return "backfill"
-        if isinstance(step, RetirementStep) and change.subject.noun is Noun.HOST:
+        if isinstance(step, DecommissionStep) and change.subject.noun is Noun.HOST:
             return "return"
     is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
     stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting

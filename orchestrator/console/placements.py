@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from orchestrator.console import escaping
-from orchestrator.model.daemons.placements import HostVerdict
+from orchestrator.model.daemons.placements import PlacementDecision
 
 
-def placements_text(decisions: Sequence[HostVerdict]) -> str:
+def placements_text(decisions: Sequence[PlacementDecision]) -> str:
     """Return one line per daemon type and host that says why the host was chosen or not."""
     width = max((len(decision.host) for decision in decisions), default=0)
     lines = [
@@ -17,7 +17,7 @@ def placements_text(decisions: Sequence[HostVerdict]) -> str:
     return escaping.lines(["", "placement:", *lines])
 
 
-def placements_document(decisions: Sequence[HostVerdict]) -> dict[str, Any]:
+def placements_document(decisions: Sequence[PlacementDecision]) -> dict[str, Any]:
     """Return the document `{placement: [{daemon, host, standing, reason}]}`."""
     return {
         "placement": [

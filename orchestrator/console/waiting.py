@@ -10,7 +10,7 @@ from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
 from orchestrator.shared import wording
 
-PATIENCE_SECONDS = 10.0
+SLOW_HOST_SECONDS = 10.0
 MOST_NAMES = 4
 
 Later = Callable[[float, Callable[[], None]], None]
@@ -46,7 +46,7 @@ class Waiting:
             self._awaited[progress.host] = None
             if not self._is_timed:
                 self._is_timed = True
-                self._later(PATIENCE_SECONDS, self._print_slow_hosts)
+                self._later(SLOW_HOST_SECONDS, self._print_slow_hosts)
         elif progress.host:
             self._awaited.pop(progress.host, None)
 

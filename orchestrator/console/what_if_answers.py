@@ -5,13 +5,13 @@ from typing import Any
 
 from orchestrator.console import escaping
 from orchestrator.model.disks.forecast import Healing, time_text
-from orchestrator.planning.moves.what_if import LossVerdict
+from orchestrator.planning.moves.what_if import LossResult
 from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 _MOST_POOLS = 3
 
 
-def headline(answer: LossVerdict) -> str:
+def headline(answer: LossResult) -> str:
     if answer.pools_losing_data:
         end = "DATA IS LOST"
     elif answer.survives:
@@ -21,13 +21,13 @@ def headline(answer: LossVerdict) -> str:
     return f"without {', '.join(map(str, answer.lost))}: {end}"
 
 
-def text(answer: LossVerdict, pace: float) -> str:
+def text(answer: LossResult, pace: float) -> str:
     return escaping.lines(
         (headline(answer), *(f"  {name:<12} {cell}" for name, cell in rows(answer, pace)))
     )
 
 
-def rows(answer: LossVerdict, pace: float) -> Iterator[tuple[str, str]]:
+def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     damage, healing = answer.damage, answer.healing
     quorum = "a quorum" if answer.has_quorum else "NO QUORUM"
     yield "mons", f"{answer.mons_left} of {answer.mons} are left: {quorum}"
@@ -52,7 +52,7 @@ def rows(answer: LossVerdict, pace: float) -> Iterator[tuple[str, str]]:
         yield "fullest OSD", f"osd.{osd.id}, {osd.after:.0%} afterwards (now {osd.now or 0:.0%})"
 
 
-def _data(answer: LossVerdict) -> str:
+def _data(answer: LossResult) -> str:
     damage = answer.damage
     if answer.pools_losing_data:
         groups = _groups({pool: damage.lost_pgs[pool] for pool in answer.pools_losing_data})
@@ -69,7 +69,7 @@ def _groups(counts: Mapping[str, int]) -> str:
     )
 
 
-def _healing(answer: LossVerdict, healing: Healing, pace: float) -> str:
+def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     if not answer.has_quorum or answer.damage.lost_pgs:
         return "no, not until what is lost comes back"
     if healing.short_pgs:
@@ -85,7 +85,7 @@ def _healing(answer: LossVerdict, healing: Healing, pace: float) -> str:
     )
 
 
-def document(answer: LossVerdict) -> dict[str, Any]:
+def document(answer: LossResult) -> dict[str, Any]:
     damage, healing = answer.damage, answer.healing
     osd = healing.fullest
     return {

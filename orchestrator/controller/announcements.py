@@ -25,7 +25,7 @@ EXPECTED = frozenset(
 """The notes about states that a user has asked for. Their Events are Normal, not Warning."""
 
 
-class Tell(Protocol):
+class EventWriter(Protocol):
     """A function that writes an Event, like `Events.tell`."""
 
     def __call__(
@@ -33,14 +33,14 @@ class Tell(Protocol):
     ) -> None: ...
 
 
-def announce_plan(tell: Tell, raw: Raw, plan: Plan) -> None:
+def announce_plan(tell: EventWriter, raw: Raw, plan: Plan) -> None:
     """Write Events for a plan. Transient blockers are left out while there are steps to run."""
     notices = (notice for notice in plan.notices if notice.code not in ABOUT_THE_PLAN)
     blocked = (reason for reason in plan.blocked if not (reason.transient and plan.steps))
     announce(tell, raw, (*notices, *blocked))
 
 
-def announce(tell: Tell, raw: Raw, reasons: Iterable[Reason]) -> None:
+def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
     """Keep one Event for each code and host, and more only if the texts do not fit into one."""
     by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
     for (code, host), topic_reasons in by_topic.items():

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from orchestrator import status
 from orchestrator.ansible.results import facts as answers
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.next_pass import RESYNC_SECONDS, Ending, Verdict
+from orchestrator.controller.next_pass import RESYNC_SECONDS, Ending, PassResult
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephCluster
 from orchestrator.shared.well_known import MON_ENDPOINTS, MON_SECRET, OPERATOR_CREDENTIALS
@@ -40,12 +40,12 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
 As in Rook, they are deleted together with the CephCluster.
 """
 
-Say = Callable[[Condition], None]
+SetCondition = Callable[[Condition], None]
 
 
 def connect_and_report(
-    managed: ManagedCluster, cluster: CephCluster, set_condition: Say
-) -> tuple[Verdict, Cluster | None]:
+    managed: ManagedCluster, cluster: CephCluster, set_condition: SetCondition
+) -> tuple[PassResult, Cluster | None]:
     """Ask the external cluster for its state, and write the status of the CephCluster.
 
     Returns the result of the reconcile pass, and the cluster's state. The state is None if
@@ -56,7 +56,7 @@ def connect_and_report(
     ceph_state, why = _query_cluster(managed)
     if ceph_state is None:
         set_condition(status.unreachable_condition(why))
-        return Verdict(ending=Ending.FAILED, backoff=True, text=why), None
+        return PassResult(ending=Ending.FAILED, backoff=True, text=why), None
     now = managed.world.now()
     facts = Facts(hosts={}, cluster=ceph_state)
     managed.statuses.change(
@@ -65,7 +65,7 @@ def connect_and_report(
             cluster, facts, status.connected_condition(), before, now
         ),
     )
-    return Verdict(ending=Ending.CONVERGED, again=RESYNC_SECONDS), ceph_state
+    return PassResult(ending=Ending.CONVERGED, again=RESYNC_SECONDS), ceph_state
 
 
 def delete_imported_objects(connection: Connection, managed: ManagedCluster) -> None:

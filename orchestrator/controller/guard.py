@@ -60,7 +60,7 @@ class ClusterAnsible(Ansible, Protocol):
     def pulse(self) -> Mapping[str, Any] | None:
         """Like `health`, with only `osds`, `pgmap` and `hosts`. It is cheap enough to poll."""
 
-    def image_trouble(self, image: str) -> str:
+    def upgrade_image_error(self, image: str) -> str:
         """Return why this image must not replace the one that runs, or "" if it may."""
 
 

@@ -26,8 +26,8 @@ from kubernetes.dynamic.exceptions import DynamicApiError
 from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
 from kubernetes.watch.watch import iter_resp_lines
 
-from orchestrator.controller.logs import log
-from orchestrator.controller.object_changes import News, SeenObjects, View, identity_text
+from orchestrator.controller.object_changes import ChangeType, SeenObjects, View, identity_text
+from orchestrator.controller.process.logs import log
 from orchestrator.model.formats.raw import Raw
 from orchestrator.stores.kubernetes import excerpts, pages
 from orchestrator.stores.kubernetes.connection import (
@@ -53,7 +53,7 @@ TRIED_BEFORE_LISTING = 3
 METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
 METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json"
 
-Told = Callable[[News, Raw], None]
+OnChange = Callable[[ChangeType, Raw], None]
 Failed = Callable[[Kind, Exception], None]
 
 
@@ -160,7 +160,7 @@ class Informer:
 
     connection: Connection
     subject: Subject
-    told: Told
+    told: OnChange
     failed: Failed = lambda _kind, _error: None
     resync_seconds: int = RESYNC_SECONDS
     synced: threading.Event = field(default_factory=threading.Event)
@@ -243,14 +243,14 @@ class Informer:
     def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
         news = self._seen_objects.seen(raw)
-        if news is not News.NONE and (self.subject.announced or self.synced.is_set()):
+        if news is not ChangeType.NONE and (self.subject.announced or self.synced.is_set()):
             self._report_change(news, raw)
 
     def _on_deleted(self, raw: dict[str, Any]) -> None:
-        if self._seen_objects.gone(raw) is not News.NONE:
-            self._report_change(News.DELETED, raw)
+        if self._seen_objects.gone(raw) is not ChangeType.NONE:
+            self._report_change(ChangeType.DELETED, raw)
 
-    def _report_change(self, change: News, raw: dict[str, Any]) -> None:
+    def _report_change(self, change: ChangeType, raw: dict[str, Any]) -> None:
         """Report the change of a Kubernetes object to the callback.
 
         If the callback raises an exception, two things happen:

@@ -7,7 +7,7 @@ from typing import Any
 
 from orchestrator.controller.guard import ChildRunner
 from orchestrator.controller.object_changes import cluster_view, must_cancel_pass
-from orchestrator.controller.tenant_reads import TenantReads
+from orchestrator.controller.resources.tenant_reads import TenantReads
 from orchestrator.controller.tokens import Cancellation, Token
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey

@@ -10,23 +10,25 @@ from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from orchestrator.controller import affected_claims, csi_drivers, object_changes
-from orchestrator.controller.backups import Backups
-from orchestrator.controller.budget_loop import WATCHED, BudgetLoop
-from orchestrator.controller.discovery_role import DiscoveryRole
-from orchestrator.controller.health_intervals import Intervals, intervals
+from orchestrator.controller import object_changes
+from orchestrator.controller.background import csi_drivers
+from orchestrator.controller.background.backups import Backups
+from orchestrator.controller.background.budget_loop import WATCHED, BudgetLoop
+from orchestrator.controller.background.discovery_role import DiscoveryRole
+from orchestrator.controller.background.health_intervals import Intervals, intervals
+from orchestrator.controller.background.monitor import Monitor
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
-from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.monitor import Monitor
 from orchestrator.controller.namespace_guard import NamespaceGuard
-from orchestrator.controller.next_pass import Verdict
-from orchestrator.controller.object_changes import News
-from orchestrator.controller.object_lane import ObjectLane, ObjectPass
+from orchestrator.controller.next_pass import PassResult
+from orchestrator.controller.object_changes import ChangeType
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.queue import WorkQueue
+from orchestrator.controller.resources import affected_claims
+from orchestrator.controller.resources.resource_thread import ObjectPass, ResourceThread
 from orchestrator.controller.tokens import Token
-from orchestrator.controller.worker import Pass, Turns, Worker
+from orchestrator.controller.worker import Pass, PassLocks, Worker
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest import SpecError, parse_object
@@ -89,7 +91,7 @@ A node changes several times while it starts or stops. One pass for all these ch
 enough.
 """
 
-LANE_SECONDS = 5.0
+RESOURCE_THREAD_SECONDS = 5.0
 """How long `Manager.stop` waits for the threads that reconcile child resources, such as pools."""
 
 MakeManagedCluster = Callable[[Raw], ManagedCluster]
@@ -117,7 +119,7 @@ class ManagerInputs:
     namespace: str = ""
     operator_namespace: str = ""
     resync_seconds: int = RESYNC_SECONDS
-    turns: Turns = field(default_factory=Turns)
+    turns: PassLocks = field(default_factory=PassLocks)
     settings_changed: Callable[[], None] = lambda: None
     awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
     backups: Backups | None = None
@@ -134,7 +136,7 @@ class Manager:
     inputs: ManagerInputs
     queue: WorkQueue = field(default_factory=WorkQueue)
     managed_clusters: dict[ClusterKey, ManagedCluster] = field(default_factory=dict)
-    lanes: dict[str, ObjectLane] = field(default_factory=dict)
+    lanes: dict[str, ResourceThread] = field(default_factory=dict)
     budget_loops: dict[ClusterKey, BudgetLoop] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
@@ -190,7 +192,7 @@ class Manager:
             stopper.start()
         ended = self.worker.stop()
         resource_threads_ended = [
-            thread.ended(LANE_SECONDS) for thread in tuple(self.lanes.values())
+            thread.ended(RESOURCE_THREAD_SECONDS) for thread in tuple(self.lanes.values())
         ]
         if self.inputs.namespace_guard:
             self.inputs.namespace_guard.report_at_exit(managed_clusters)
@@ -218,7 +220,7 @@ class Manager:
         ]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
-    def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
+    def _make_pass(self, managed: ManagedCluster, token: Token) -> PassResult:
         """Run a reconcile pass for one CephCluster.
 
         A separate thread upgrades the MDS daemons and gateways. Wake that thread if an upgrade
@@ -319,17 +321,17 @@ class Manager:
             ),
         ]
 
-    def _informer(self, subject: Subject, on_change: Callable[[News, Raw], None]) -> Informer:
+    def _informer(self, subject: Subject, on_change: Callable[[ChangeType, Raw], None]) -> Informer:
         return Informer(
             self.inputs.connection, subject, on_change, _log_watch_error, self.inputs.resync_seconds
         )
 
-    def _on_cluster(self, change: News, raw: Raw) -> None:
+    def _on_cluster(self, change: ChangeType, raw: Raw) -> None:
         key, uid = key_of(raw), uid_of(raw)
-        if change is News.DELETED:
+        if change is ChangeType.DELETED:
             self._stop_managing(key, uid)
             self._release_orphans(key.namespace)
-        elif change is News.ADDED:
+        elif change is ChangeType.ADDED:
             self._start_managing(key, raw)
         elif (known := self.managed_clusters.get(key)) and known.uid == uid:
             if known.edited(raw):
@@ -338,9 +340,9 @@ class Manager:
             self._wake_budget_loop(key)
             if is_thorough(raw):
                 self._wake_child_reconcilers(key.namespace)
-        if change is not News.CHANGED:
+        if change is not ChangeType.CHANGED:
             self._queue_other_clusters(key)
-        if change is not News.DELETED:
+        if change is not ChangeType.DELETED:
             self.queue.add(key)
 
     def _start_managing(self, key: ClusterKey, raw: Raw) -> None:
@@ -362,7 +364,7 @@ class Manager:
             metrics=self.inputs.metrics,
         )
         monitor.start()
-        lane = ObjectLane(managed=managed, make_pass=self.inputs.make_object_pass)
+        lane = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
         self.lanes[managed.uid] = lane
         lane.start()
 
@@ -390,11 +392,11 @@ class Manager:
             if other.namespace == key.namespace and other != key:
                 self.queue.add(other)
 
-    def _on_node(self, change: News, raw: Raw) -> None:
-        if change is not News.CHANGED:
+    def _on_node(self, change: ChangeType, raw: Raw) -> None:
+        if change is not ChangeType.CHANGED:
             self.discovery_role.due.set()
         for key, managed in tuple(self.managed_clusters.items()):
-            if change is News.CHANGED and raw.get("spec", {}).get("unschedulable"):
+            if change is ChangeType.CHANGED and raw.get("spec", {}).get("unschedulable"):
                 managed.cordoned(raw["metadata"]["name"])
             self.queue.wake(key, NODE_SECONDS)
             self._wake_budget_loop(key)
@@ -407,7 +409,7 @@ class Manager:
         for key in tuple(self.managed_clusters):
             self.queue.wake(key, 0)
 
-    def _on_discovery(self, change: News, raw: Raw) -> None:
+    def _on_discovery(self, change: ChangeType, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.
 
         If a cluster's last pass failed, the cluster still waits for its full retry delay. A
@@ -417,25 +419,25 @@ class Manager:
         for key in tuple(self.managed_clusters):
             self.queue.nudge(key, NODE_SECONDS)
 
-    def _on_volume_claim(self, kind: Kind, change: News, raw: Raw) -> None:
+    def _on_volume_claim(self, kind: Kind, change: ChangeType, raw: Raw) -> None:
         """Queue a pass for a deleted PVC at once: its daemon can be saved only while it runs."""
-        if self.inputs.namespace_guard and change is not News.DELETED:
+        if self.inputs.namespace_guard and change is not ChangeType.DELETED:
             self.inputs.namespace_guard.release_if_deleted(kind, raw)
         for key in tuple(self.managed_clusters):
-            if change is not News.ADDED and key.namespace == key_of(raw).namespace:
+            if change is not ChangeType.ADDED and key.namespace == key_of(raw).namespace:
                 self.queue.wake(key, NODE_SECONDS)
 
-    def _on_settings(self, change: News, raw: Raw) -> None:
-        if raw["metadata"]["name"] == SETTINGS and change is not News.DELETED:
+    def _on_settings(self, change: ChangeType, raw: Raw) -> None:
+        if raw["metadata"]["name"] == SETTINGS and change is not ChangeType.DELETED:
             self.inputs.settings_changed()
 
-    def _on_owned(self, change: News, raw: Raw) -> None:
+    def _on_owned(self, change: ChangeType, raw: Raw) -> None:
         """Queue a reconcile pass if an object that the operator owns was changed or deleted.
 
         A Deployment is an example of such an object. Added objects are ignored, because the
         operator has just created them itself.
         """
-        if change is News.ADDED:
+        if change is ChangeType.ADDED:
             return
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
@@ -452,7 +454,7 @@ class Manager:
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
                 lane.wake(only)
 
-    def _on_child(self, kind: str, change: News, raw: Raw) -> None:
+    def _on_child(self, kind: str, change: ChangeType, raw: Raw) -> None:
         """Handle a change of a child resource, such as a pool.
 
         All child resources in the same namespace are reconciled. If their CephCluster is being
@@ -468,14 +470,14 @@ class Manager:
         if is_being_deleted(raw):
             self._release_orphans(key_of(raw).namespace)
 
-    def _on_child_anywhere(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
+    def _on_child_anywhere(self, kind: kinds.Kind, change: ChangeType, raw: Raw) -> None:
         """Handle a changed resource that can be in any namespace, such as a bucket claim.
 
         The watch returns only metadata, so we don't know the resource's CephCluster. Therefore
         every cluster reconciles its child resources.
         """
         self._wake_all_child_reconcilers(kind.name, change, raw)
-        if change is not News.DELETED and is_being_deleted(raw):
+        if change is not ChangeType.DELETED and is_being_deleted(raw):
             watched_namespace = self.inputs.namespace
             with ExitStack() as releases:  # it calls all, also if one raises
                 for namespace in (
@@ -485,7 +487,7 @@ class Manager:
                 ):
                     releases.callback(self._release_orphans, namespace)
 
-    def _wake_all_child_reconcilers(self, kind: str, change: News, raw: Raw) -> None:
+    def _wake_all_child_reconcilers(self, kind: str, change: ChangeType, raw: Raw) -> None:
         del change
         for lane in tuple(self.lanes.values()):
             lane.wake(affected_claims.claims_concerned(kind, raw))

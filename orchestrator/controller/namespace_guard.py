@@ -6,15 +6,19 @@ from dataclasses import dataclass
 from functools import partial
 
 from orchestrator import status
-from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.process.logs import log
 from orchestrator.model.formats.raw import Raw
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import data_protection
 from orchestrator.stores.kubernetes.connection import Connection, Kind
-from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intents, namespace_message
+from orchestrator.stores.kubernetes.deletion_intent import (
+    INDIRECT,
+    DeletionIntents,
+    namespace_message,
+)
 
 REPORT_SECONDS = 5.0
 """The timeout for the last status, so that an unreachable API server cannot delay the exit."""
@@ -52,7 +56,7 @@ class NamespaceGuard:
         thread.join(REPORT_SECONDS)
 
     def _report(self, managed: ManagedCluster) -> None:
-        if not Intents(self.connection).is_terminating(managed.key.namespace):
+        if not DeletionIntents(self.connection).is_terminating(managed.key.namespace):
             return
         text, now = namespace_message(managed.key.namespace), managed.world.now()
         blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)

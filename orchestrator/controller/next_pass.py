@@ -34,7 +34,7 @@ class Ending(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Verdict:
+class PassResult:
     """How a reconcile pass of the operator ended, and when the next pass starts.
 
     - `again`: the seconds until the next pass. With None, the next pass needs a trigger, such
@@ -50,23 +50,23 @@ class Verdict:
     result: Result | None = None
 
 
-def from_result(result: Result) -> Verdict:
+def from_result(result: Result) -> PassResult:
     """Return a Verdict that says how a reconcile pass ended and when the next pass starts."""
     return replace(_classify_result(result), result=result)
 
 
-def _classify_result(result: Result) -> Verdict:
+def _classify_result(result: Result) -> PassResult:
     if result.outcome and result.outcome.canceled:
-        return Verdict(ending=Ending.CANCELED)
+        return PassResult(ending=Ending.CANCELED)
     if result.failed and result.outcome:
         text = "; ".join(str(failure) for failure in result.outcome.failures)
-        return Verdict(ending=Ending.FAILED, backoff=True, text=text)
+        return PassResult(ending=Ending.FAILED, backoff=True, text=text)
     if result.plan.steps:
-        return Verdict(ending=Ending.BLOCKED, again=TRANSIENT_SECONDS)
+        return PassResult(ending=Ending.BLOCKED, again=TRANSIENT_SECONDS)
     if result.plan.blocked:
         text = "; ".join(reason.message for reason in result.plan.blocked)
         is_transient = all(reason.transient for reason in result.plan.blocked)
         pause = TRANSIENT_SECONDS if is_transient else BLOCKED_SECONDS
-        return Verdict(ending=Ending.BLOCKED, again=pause, text="" if is_transient else text)
+        return PassResult(ending=Ending.BLOCKED, again=pause, text="" if is_transient else text)
     again = max(TRANSIENT_SECONDS, result.plan.again or RESYNC_SECONDS)
-    return Verdict(ending=Ending.CONVERGED, again=min(RESYNC_SECONDS, again))
+    return PassResult(ending=Ending.CONVERGED, again=min(RESYNC_SECONDS, again))

@@ -28,7 +28,7 @@ MON_ADDRESS = "network.rook.io/mon-ip"
 View = Callable[[Raw], Hashable]
 
 
-class News(StrEnum):
+class ChangeType(StrEnum):
     """How an object has changed since it was last seen."""
 
     NONE = "none"
@@ -48,18 +48,20 @@ class SeenObjects:
     view: View
     known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
 
-    def seen(self, raw: Raw) -> News:
+    def seen(self, raw: Raw) -> ChangeType:
         """Record the current version of a Kubernetes object. Returns ADDED, CHANGED or NONE."""
         name, view = identity(raw), self.view(raw)
         before = self.known.get(name)
         self.known[name] = view
         if before is None:
-            return News.ADDED
-        return News.NONE if before == view else News.CHANGED
+            return ChangeType.ADDED
+        return ChangeType.NONE if before == view else ChangeType.CHANGED
 
-    def gone(self, raw: Raw) -> News:
+    def gone(self, raw: Raw) -> ChangeType:
         """Forget a deleted object. Returns DELETED, or NONE if the object was not known."""
-        return News.NONE if self.known.pop(identity(raw), None) is None else News.DELETED
+        return (
+            ChangeType.NONE if self.known.pop(identity(raw), None) is None else ChangeType.DELETED
+        )
 
 
 def identity(raw: Raw) -> tuple[str, str, str]:

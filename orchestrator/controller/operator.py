@@ -16,23 +16,24 @@ from orchestrator import status
 from orchestrator.ansible.kubernetes import ClusterRunner, backups
 from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.ansible.run import Callbacks, OnProgress
-from orchestrator.controller import logs, server, tenant_reads
-from orchestrator.controller.announcements import Tell, announce_plan
-from orchestrator.controller.backups import Backups
-from orchestrator.controller.budget_loop import BudgetLoop
+from orchestrator.controller.announcements import EventWriter, announce_plan
+from orchestrator.controller.background.backups import Backups
+from orchestrator.controller.background.budget_loop import BudgetLoop
 from orchestrator.controller.guard import ChildRunner, ClusterAnsible, Guarded, UntilCanceled
 from orchestrator.controller.informers import RESYNC_SECONDS
-from orchestrator.controller.leadership import Leadership
-from orchestrator.controller.lease import Lease, Times
-from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import Manager, ManagerInputs
-from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.namespace_guard import NamespaceGuard
-from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
-from orchestrator.controller.server import Pages
-from orchestrator.controller.signals import Signals
+from orchestrator.controller.process import logs, server
+from orchestrator.controller.process.leadership import Leadership
+from orchestrator.controller.process.lease import Lease, Times
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.controller.process.server import Pages
+from orchestrator.controller.process.signals import Signals
+from orchestrator.controller.resources import tenant_reads
+from orchestrator.controller.resources.object_passes import ObjectPasses
 from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import Raw
@@ -95,7 +96,7 @@ def runner_for(
 
     def make_runner(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
-            cluster=lambda: source.counts_as(source.latest),
+            cluster=lambda: source.as_planned(source.latest),
             connection=source.connection,
             kubeconfig=settings.kubeconfig,
             artifacts=settings.home.runs(source.key),
@@ -219,7 +220,7 @@ def _warn_once(text: str) -> None:
 
 
 @cache  # one for all, because it remembers the text that each Event has
-def event_writer(connection: Connection) -> Tell:
+def event_writer(connection: Connection) -> EventWriter:
     """Return a function that writes Kubernetes Events.
 
     If an Event cannot be written, the function only logs a warning, so the reconcile pass

@@ -17,11 +17,11 @@ import structlog
 
 from orchestrator import status
 from orchestrator.controller import external, next_pass
-from orchestrator.controller.announcements import Tell, announce, announce_plan
-from orchestrator.controller.logs import log
+from orchestrator.controller.announcements import EventWriter, announce, announce_plan
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.next_pass import Ending, Verdict
+from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
+from orchestrator.controller.process.logs import log
 from orchestrator.controller.tokens import Token
 from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_KIND
 from orchestrator.model.facts import Cluster
@@ -29,7 +29,7 @@ from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.services.host_services import UNSERVED
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
 from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.status import condition_times
@@ -50,7 +50,7 @@ from orchestrator.stores.kubernetes.clusters import (
     uid_of,
 )
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
-from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intent, is_decided
+from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, DeletionIntent, is_decided
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
 from orchestrator.stores.kubernetes.identities import owns_ceph_cluster, owns_daemons
@@ -67,18 +67,18 @@ class Passes:
     """Reconciles CephClusters. The state of each cluster is in its ManagedCluster."""
 
     connection: Connection
-    tell: Tell
+    tell: EventWriter
     profiles: ClientProfiles
     patience_seconds: float = 0.0
 
-    def run(self, managed: ManagedCluster, token: Token) -> Verdict:
+    def run(self, managed: ManagedCluster, token: Token) -> PassResult:
         """Run one reconcile pass for a CephCluster.
 
         Raises CanceledError or StoreError. Any other exception is a bug.
         """
         raw = managed.source.read()
         if raw is None:
-            return Verdict(ending=Ending.GONE)
+            return PassResult(ending=Ending.GONE)
         view = cluster_view(raw)
         structlog.contextvars.bind_contextvars(generation=view.generation)
         if view.skipped:
@@ -86,13 +86,15 @@ class Passes:
             label = DO_NOT_RECONCILE if DO_NOT_RECONCILE in labels else OLDER_SKIP_LABEL
             text = f'reconcile of CephCluster "{managed.key}" is skipped: it has label {label}'
             self.tell(raw, NORMAL, "ReconcileSkipped", text)
-            return Verdict(ending=Ending.SKIPPED, text=text)
+            return PassResult(ending=Ending.SKIPPED, text=text)
         try:
             return self._check_and_reconcile(managed, raw, token)
         except SpecError as error:
             return self._report_invalid_spec(managed, raw, str(error))
 
-    def _check_and_reconcile(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+    def _check_and_reconcile(
+        self, managed: ManagedCluster, raw: Object, token: Token
+    ) -> PassResult:
         if is_being_deleted(raw) and (
             pass_result := self._keep_if_deleted_indirectly(managed, raw)
         ):
@@ -100,7 +102,7 @@ class Passes:
         rivals = self._other_cluster_names(managed)
         if is_being_deleted(raw) and rivals and not self._owns_ceph_cluster(managed):
             managed.source.release()
-            return Verdict(ending=Ending.GONE)
+            return PassResult(ending=Ending.GONE)
         manifest = parse_object(raw, source=f"CephCluster {managed.key}")
         cluster = manifest.cluster
         if is_being_deleted(raw):
@@ -116,17 +118,19 @@ class Passes:
             return self._connect_external(managed, cluster, raw)
         return self._converge_and_report(managed, raw, token)
 
-    def _keep_if_deleted_indirectly(self, managed: ManagedCluster, raw: Object) -> Verdict | None:
+    def _keep_if_deleted_indirectly(
+        self, managed: ManagedCluster, raw: Object
+    ) -> PassResult | None:
         """Keep the daemons and data of a deleted cluster. Return None if they are meant to go."""
         answer, orphans = managed.source.judge(raw), Orphans(self.connection)
-        if answer.intent is Intent.DELETE:
+        if answer.intent is DeletionIntent.DELETE:
             if is_decided(raw):
                 orphans.adopt(CLUSTER_KIND, raw)
             return None
-        if answer.intent is Intent.KEEP:
+        if answer.intent is DeletionIntent.KEEP:
             orphans.disown(CLUSTER_KIND, raw)
             managed.source.release()
-            return Verdict(ending=Ending.GONE)
+            return PassResult(ending=Ending.GONE)
         blocked = condition_times.deletion_condition(
             blocked=True, reason=answer.code, text=answer.message
         )
@@ -136,11 +140,11 @@ class Passes:
         if answer.code == INDIRECT:
             orphans.disown(CLUSTER_KIND, raw)
         again = next_pass.DEPENDENTS_SECONDS
-        return Verdict(ending=Ending.BLOCKED, again=again, text=answer.message)
+        return PassResult(ending=Ending.BLOCKED, again=again, text=answer.message)
 
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
-    ) -> Verdict:
+    ) -> PassResult:
         pass_result, ceph_state = external.connect_and_report(
             managed, cluster, lambda condition: self._write_condition(managed, condition)
         )
@@ -199,20 +203,20 @@ class Passes:
         """
         return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 
-    def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
+    def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> PassResult:
         """Report that the spec is invalid. No daemon is changed.
 
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
         """
         if is_being_deleted(raw) and not self._was_begun(managed, raw):
             managed.source.release()
-            return Verdict(ending=Ending.GONE)
+            return PassResult(ending=Ending.GONE)
         world = managed.world
         managed.statuses.change(
             managed.key, lambda before: status.for_invalid_manifest(text, before, world.now())
         )
         self._write_failure_event(raw, text)
-        return Verdict(ending=Ending.INVALID, text=text)
+        return PassResult(ending=Ending.INVALID, text=text)
 
     def _was_begun(self, managed: ManagedCluster, raw: Object) -> bool:
         """Return whether there may be daemons or data, even if the mons' Secret is lost."""
@@ -222,7 +226,7 @@ class Passes:
             or owns_daemons(self.connection, managed.key.namespace, managed.uid)
         )
 
-    def _report_blocked(self, managed: ManagedCluster, raw: Object, reason: Reason) -> Verdict:
+    def _report_blocked(self, managed: ManagedCluster, raw: Object, reason: Reason) -> PassResult:
         result = Result(plan=Plan(blocked=(reason,)))
         self._write_condition(managed, status.end_of_pass_condition(result.plan, None))
         self._write_failure_event(raw, reason.message)
@@ -230,7 +234,7 @@ class Passes:
 
     def _delete_cluster(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
-    ) -> Verdict:
+    ) -> PassResult:
         """Delete the cluster, but wait while child resources or PersistentVolumes depend on it."""
         blocking = self._dependents(cluster)
         if blocking:
@@ -241,7 +245,7 @@ class Passes:
             self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
             again = next_pass.DEPENDENTS_SECONDS
-            return Verdict(ending=Ending.BLOCKED, again=again, text=blocked.message)
+            return PassResult(ending=Ending.BLOCKED, again=again, text=blocked.message)
         before = managed.statuses.get(managed.key)
         if condition_times.find_condition(before, condition_times.DELETION_IS_BLOCKED):
             self._write_condition(managed, condition_times.deletion_allowed_condition(managed.key))
@@ -255,7 +259,7 @@ class Passes:
             else pass_result
         )
 
-    def _finish_deletion(self, managed: ManagedCluster) -> Verdict:
+    def _finish_deletion(self, managed: ManagedCluster) -> PassResult:
         """Delete the cluster's ClientProfile and CephConnection, then remove its finalizer.
 
         If these two cannot be deleted, the error is logged and the finalizer is still removed.
@@ -266,10 +270,10 @@ class Passes:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
             profiles_deleted = True
         if not profiles_deleted:
-            return Verdict(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
+            return PassResult(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
         data_protection.release_all(self.connection, managed.key.namespace)
         managed.source.release()
-        return Verdict(ending=Ending.GONE)
+        return PassResult(ending=Ending.GONE)
 
     def _dependents(self, cluster: CephCluster) -> dict[str, tuple[str, ...]]:
         namespace = cluster.key.namespace
@@ -279,11 +283,13 @@ class Passes:
             names_by_kind |= {"PersistentVolumes": volumes} if volumes else {}
         return names_by_kind
 
-    def _converge_and_report(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+    def _converge_and_report(
+        self, managed: ManagedCluster, raw: Object, token: Token
+    ) -> PassResult:
         managed.world.cache.facts.pop(managed.key, None)
         self._check_new_image(managed, raw, token)
         result = converge(
-            managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
+            managed.key, managed.world, WaitLimit(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
         pass_result = next_pass.from_result(result)
@@ -297,7 +303,7 @@ class Passes:
             source.unchecked_image, memory.unusable_image = image, None
         if not image or is_being_deleted(raw):
             return
-        why = managed.child_runner.inner.image_trouble(image)
+        why = managed.child_runner.inner.upgrade_image_error(image)
         token.check()
         if why:
             text = f"{why}. Meanwhile the cluster keeps {running_image(raw)}"
@@ -307,7 +313,7 @@ class Passes:
             source.unchecked_image, memory.unusable_image = "", None
 
     def _write_result_events(
-        self, managed: ManagedCluster, raw: Object, pass_result: Verdict
+        self, managed: ManagedCluster, raw: Object, pass_result: PassResult
     ) -> None:
         if pass_result.result:
             announce_plan(self.tell, raw, pass_result.result.plan)

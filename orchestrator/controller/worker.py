@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 
 import structlog
 
-from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.next_pass import Ending, Verdict
+from orchestrator.controller.next_pass import Ending, PassResult
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.queue import Backoff, WorkQueue
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.model.names import ClusterKey
@@ -28,11 +28,11 @@ This must be less than 30 seconds. Kubernetes kills the pod 30 seconds after SIG
 
 BUSY_SECONDS = 2.0
 
-Pass = Callable[[ManagedCluster, Token], Verdict]
+Pass = Callable[[ManagedCluster, Token], PassResult]
 
 
 @dataclass(slots=True)
-class Turns:
+class PassLocks:
     """Allows only one reconcile pass at a time for each cluster.
 
     This is true even while an old Manager is still stopping and a new Manager has started.
@@ -61,7 +61,7 @@ class Worker:
     managed_cluster_of: Callable[[ClusterKey], ManagedCluster | None]
     make_pass: Pass
     metrics: Metrics
-    turns: Turns = field(default_factory=Turns)
+    turns: PassLocks = field(default_factory=PassLocks)
     backoff: Backoff = field(default_factory=Backoff)
     _dispatcher: threading.Thread | None = None
     _passes: set[threading.Thread] = field(default_factory=set)
@@ -95,7 +95,7 @@ class Worker:
             thread.start()
 
     def _run_and_requeue(self, key: ClusterKey) -> None:
-        pass_result = Verdict(ending=Ending.ERROR, backoff=True)
+        pass_result = PassResult(ending=Ending.ERROR, backoff=True)
         try:
             with structlog.contextvars.bound_contextvars(cluster=str(key)):
                 pass_result = self._run_pass_with_metrics(key)
@@ -103,14 +103,14 @@ class Worker:
             self._passes.discard(threading.current_thread())
             self.queue.done(key, self._next_pass_delay(key, pass_result), hold=pass_result.backoff)
 
-    def _next_pass_delay(self, key: ClusterKey, pass_result: Verdict) -> float | None:
+    def _next_pass_delay(self, key: ClusterKey, pass_result: PassResult) -> float | None:
         if pass_result.backoff:
             return self.backoff.failed(key)
         if pass_result.ending is not Ending.CANCELED:
             self.backoff.succeeded(key)
         return pass_result.again
 
-    def _run_pass_with_metrics(self, key: ClusterKey) -> Verdict:
+    def _run_pass_with_metrics(self, key: ClusterKey) -> PassResult:
         began = time.monotonic()
         with self.metrics.at_work.track_inprogress():
             pass_result = self._run_pass(key)
@@ -128,20 +128,20 @@ class Worker:
         )
         return pass_result
 
-    def _run_pass(self, key: ClusterKey) -> Verdict:
+    def _run_pass(self, key: ClusterKey) -> PassResult:
         managed = self.managed_cluster_of(key)
         if managed is None:
-            return Verdict(ending=Ending.GONE)
+            return PassResult(ending=Ending.GONE)
         if not self.turns.taken(key):
-            return Verdict(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
+            return PassResult(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
         try:
             return self.make_pass(managed, managed.cancellation.begin())
         except CanceledError as error:
-            return Verdict(ending=Ending.CANCELED, text=str(error))
+            return PassResult(ending=Ending.CANCELED, text=str(error))
         except (StoreError, OSError) as error:
-            return Verdict(ending=Ending.ERROR, backoff=True, text=str(error))
+            return PassResult(ending=Ending.ERROR, backoff=True, text=str(error))
         except Exception as error:  # noqa: BLE001 - logged, whatever it is
             log.exception("the pass broke")
-            return Verdict(ending=Ending.ERROR, backoff=True, text=type(error).__name__)
+            return PassResult(ending=Ending.ERROR, backoff=True, text=type(error).__name__)
         finally:
             self.turns.over(key)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import chain
 
 from orchestrator.kinds import first_pools, replicated
-from orchestrator.kinds.daemon_sets import order
+from orchestrator.kinds.daemon_sets import rollout
 from orchestrator.kinds.joining import merge_variables
 from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools import crush_roots
@@ -35,7 +35,7 @@ def propose(inputs: Inputs) -> Proposal:
     view = inputs.views.in_service
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # what exists is unknown, so each resource would get false advice
-    waits_for_stretch_mode = stretch.holds_resources(inputs.spec, view)
+    waits_for_stretch_mode = stretch.blocks_resources(inputs.spec, view)
     if waits_for_stretch_mode and view.cluster:
         return NOTHING  # the planner of stretch mode reports that the resources wait
     coming = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
@@ -95,7 +95,7 @@ def _proposal(
             *dict.fromkeys(notice for part in parts for notice in part.notices),
             *placement_group_excess(parts, facts),
             *replicated.notices(wanted, facts),
-            *order.other_outages(facts, blocked),
+            *rollout.other_outages(facts, blocked),
         ),
     )
 

@@ -18,8 +18,8 @@ from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
-from orchestrator.planning.options.records import describe
-from orchestrator.planning.upgrades import turns
+from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.upgrades import directives
 from orchestrator.planning.users import caps
 
 _OF_PODS = frozenset(
@@ -93,13 +93,13 @@ def plan_change(
     if placed is None:
         yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
-    if turns.is_image_ahead(view):  # mons, mgrs and OSDs get the new image first
+    if directives.is_image_ahead(view):  # mons, mgrs and OSDs get the new image first
         return
     host, daemon = placed
     repair = needed_repair(
         host,
         caps.with_lost_user(daemon, view.cluster),
-        view.turn(host, daemon),
+        view.directive(host, daemon),
         record=wanted["record"],
         fsid=view.cluster.fsid if view.cluster else None,
         mons=mon_members.members(view),

@@ -118,13 +118,13 @@ def state_after_removal(
         raise AssertionError(f"{kind.name} is never removed from Ceph")
     left = kind.remove(child, facts)
     if left.changes:
-        return held_state(kind, _own_causes(left, failures), failures, left.changes)
+        return deletion_blocked_state(kind, _own_causes(left, failures), failures, left.changes)
     return (
         State(phase=Phase.DELETING, message=_join_messages(left.blocked)) if left.blocked else None
     )
 
 
-def held_state(
+def deletion_blocked_state(
     kind: Kind, causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change] = ()
 ) -> State:
     """Return the state of a deleted resource that a run has not removed."""
@@ -170,7 +170,9 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
     return "; ".join(reason.message for reason in dict.fromkeys(reasons))
 
 
-def told_to_owners(failures: Sequence[Failure], plans: Iterable[ObjectPlan]) -> list[Failure]:
+def without_private_messages(
+    failures: Sequence[Failure], plans: Iterable[ObjectPlan]
+) -> list[Failure]:
     """Return the failures without the messages that belong to a single resource.
 
     That resource shows the message in its own status. The others may belong to other tenants.

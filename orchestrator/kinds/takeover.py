@@ -14,12 +14,12 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Subject
 from orchestrator.shared.stored import TAKEN_PREFIX
 
-ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
+ANNOTATION, CONFIRMATION = "ceph-orchestrator/take-over", "yes-change-its-settings"
 
 
 def is_allowed(child: Child[Any]) -> bool:
     """Return whether the resource's annotation allows a takeover that changes settings."""
-    return child.annotations.get(ANNOTATION) == CONSENT
+    return child.annotations.get(ANNOTATION) == CONFIRMATION
 
 
 def module_option(child: Child[Any]) -> dict[str, bool]:
@@ -76,7 +76,7 @@ def refuse_if_different(
     text = (
         f"{subject} exists already, was not created for this resource, and differs from the "
         f"manifest ({'; '.join(differences)}). Make the manifest agree, or add the annotation "
-        f"`{ANNOTATION}: {CONSENT}`"
+        f"`{ANNOTATION}: {CONFIRMATION}`"
     )
     return (Reason(code="TakeoverRefused", message=text, subject=subject),) if differences else ()
 

@@ -3,26 +3,26 @@
 from functools import partial
 
 from orchestrator.kinds.filesystems import planning as filesystems
-from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import multisite, turns
+from orchestrator.planning.upgrades import directives, multisite
 
 
 def mark_daemons(wanted: Objects, facts: Facts) -> View:
     """Return a view that says which daemons are upgraded now, and which must wait."""
     cluster = wanted.cluster
     mark = partial(
-        turns.mark_daemons_for_upgrade,
+        directives.mark_daemons_for_upgrade,
         cluster.spec,
         facts,
         cluster.annotations,
         _lenient_zones(wanted),
     )
     marked = mark()
-    if marked.upgrade is None or marked.upgrade.current in turns.CORE:
+    if marked.upgrade is None or marked.upgrade.current in directives.CORE:
         return marked
     # MDS, gateways, NFS servers and mirror daemons work with older ones of the other types.
     view = View.of(facts)

@@ -10,7 +10,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 
 _WANTED = "workloads_wanted"
 
@@ -64,7 +64,7 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
     """
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
-    return {**entry, "record": records.describe(**entry, cluster=depends_on)}
+    return {**entry, "record": config_hashes.describe(**entry, cluster=depends_on)}
 
 
 def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
@@ -144,7 +144,9 @@ def _creations_and_updates(
 
 def _difference(workload: Workload, entry: Entry) -> str:
     record = entry["record"]
-    changed = () if workload.record == record else (records.compare(record, workload.described)[0],)
+    changed = (
+        () if workload.record == record else (config_hashes.compare(record, workload.described)[0],)
+    )
     return "" if workload.held else ", ".join((*changed, *workload.drifted))
 
 

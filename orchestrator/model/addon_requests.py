@@ -39,7 +39,7 @@ def holds(host: Host, virtual: str) -> bool:
     return any(text.partition("/")[0] == virtual for text in host.moving_addresses)
 
 
-def is_held(virtual: str, facts: Facts) -> bool:
+def is_assigned(virtual: str, facts: Facts) -> bool:
     return any(holds(host, virtual) for host in facts.hosts.values())
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import lru_cache
 
-from orchestrator.model import consent, unreadable_secrets
+from orchestrator.model import confirmations, unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Certificate, DaemonType, Facts
 from orchestrator.model.plan import Reason, SecretKey
@@ -136,7 +136,7 @@ def lost_names(
         text = (
             f"{user} stays as it is: clients of {', '.join(lost)} would refuse the Secret "
             f"{secret}, a {describe(secret, facts)}. Replace it, or confirm the loss with the "
-            f'annotation `{consent.LOSE_NAMES}: "{",".join(lost)}"`'
+            f'annotation `{confirmations.LOSE_NAMES}: "{",".join(lost)}"`'
         )
         yield Reason(code="CertificateNameLost", message=text)
 

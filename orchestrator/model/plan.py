@@ -10,7 +10,7 @@ from enum import StrEnum
 from itertools import chain
 from typing import Any, TypeVar
 
-from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.deltas import Delta
@@ -195,7 +195,7 @@ class PlacedDaemon:
     closed_ports: tuple[str, ...] = ()
 
 
-class Remains(StrEnum):
+class DataPolicy(StrEnum):
     """What happens to the data directory of a removed daemon.
 
     `ASIDE` means that it is renamed, so no daemon uses it and nothing is lost.
@@ -213,7 +213,7 @@ class RemovedDaemon:
     type: DaemonType
     id: str
     host: HostName
-    data: Remains = Remains.KEEP
+    data: DataPolicy = DataPolicy.KEEP
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -407,7 +407,7 @@ class PackageStep(Base):
     """Installs or upgrades Ceph's packages. The hosts work in parallel, and no daemon restarts."""
 
     phase: Phase = field(default=Phase.PACKAGES, compare=False)
-    hosts: Mapping[HostName, Order]
+    hosts: Mapping[HostName, PackageRequest]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -613,7 +613,7 @@ class ObjectStep(Base):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ClaimStep(ObjectStep):
+class PvcStep(ObjectStep):
     """Changes the PersistentVolumeClaims of OSDs and mons, with the role `volume_claims`."""
 
 
@@ -657,13 +657,13 @@ class KeyStep(ObjectStep):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RetirementStep(ObjectStep):
+class DecommissionStep(ObjectStep):
     """A step that takes OSDs and hosts out of service, with the Ansible role `retirement`.
 
     It holds the variables for that role.
     """
 
-    def without(self, dropped: Collection[Change]) -> "RetirementStep":
+    def without(self, dropped: Collection[Change]) -> "DecommissionStep":
         """Return the step without these changes. A step that moves data has a task for each."""
         pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
         kept = {change: task for change, task in pairs if change not in dropped}
@@ -672,7 +672,7 @@ class RetirementStep(ObjectStep):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class WipeStep(RetirementStep):
+class WipeStep(DecommissionStep):
     """Wipes the devices of destroyed OSDs."""
 
 
@@ -749,7 +749,7 @@ class Plan:
     later: tuple[Change, ...] = ()
     upgrade: Upgrade | None = None
     asks: bool = False
-    package_queries: Mapping[HostName, Order] = field(default_factory=dict)
+    package_queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)

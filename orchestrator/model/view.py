@@ -8,12 +8,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, fields, replace
 from types import MappingProxyType
 
-from orchestrator.model.daemons.turn import USUAL, Rest, Turn
+from orchestrator.model.daemons.directive import USUAL, Directive, Suspension
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.names import DaemonName, HostName
 
-Turns = Mapping[tuple[HostName, DaemonName], Turn]
+Directives = Mapping[tuple[HostName, DaemonName], Directive]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -21,11 +21,11 @@ class View(Facts):
     """The facts, with the decisions so far. A rule that takes `Facts` works with a view too.
 
     - `upgrade`: the upgrade that is pending or under way
-    - `turns`: the directives: what an upgrade, a conversion or a maintenance asks of each daemon
+    - `directives`: what an upgrade, a conversion or a maintenance asks of each daemon
     """
 
     upgrade: Upgrade | None = None
-    turns: Turns = field(default_factory=dict)
+    directives: Directives = field(default_factory=dict)
 
     @staticmethod
     def of(facts: Facts) -> "View":
@@ -34,13 +34,17 @@ class View(Facts):
             return facts
         return View(**{part.name: getattr(facts, part.name) for part in fields(Facts)})
 
-    def turn(self, host: Host, daemon: Daemon) -> Turn:
-        turn = self.turns.get((host.name, daemon.name), USUAL)
-        return Turn(held=turn.held, rest=Rest.LABEL) if daemon.left_alone else turn
+    def directive(self, host: Host, daemon: Daemon) -> Directive:
+        directive = self.directives.get((host.name, daemon.name), USUAL)
+        return (
+            Directive(held=directive.held, rest=Suspension.LABEL)
+            if daemon.left_alone
+            else directive
+        )
 
-    def with_turns(self, turns: Turns) -> "View":
+    def with_directives(self, directives: Directives) -> "View":
         """Return the view in which these daemons have these directives."""
-        return replace(self, turns={**self.turns, **turns}) if turns else self
+        return replace(self, directives={**self.directives, **directives}) if directives else self
 
     def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":
         """Return the view that has only these hosts."""

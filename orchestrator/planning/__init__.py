@@ -15,7 +15,7 @@ from orchestrator.planning.disks.unmatched import unmatched
 from orchestrator.planning.explanations import explain
 from orchestrator.planning.location import first_mons, survey
 from orchestrator.planning.mons.mon_places import electing
-from orchestrator.planning.stop_consent import is_whole
+from orchestrator.planning.ok_to_stop import is_whole
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
 

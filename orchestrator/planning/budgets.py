@@ -12,11 +12,11 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import HostServices, HostStep, Reason, WantedService
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import drained_nodes
+from orchestrator.planning.decommissioning import in_service
 from orchestrator.planning.inputs import Inputs
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.planning.osds import drains
 from orchestrator.planning.proposals import NOTHING, Proposal
-from orchestrator.planning.retirement import in_service
 from orchestrator.planning.services.host_services import BUDGETS, change_of
 from orchestrator.shared.wording import join_limited
 
@@ -28,7 +28,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         return NOTHING
     wanted, again = WantedService(name=BUDGETS, present=False), None
     if spec.disruption_management.manage_pod_budgets:
-        rules = drains.eviction_rules(spec, in_service.without_leavers(facts), service.notes)
+        rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
         if rules is None:
             return Proposal(again=drains.UNKNOWN_SECONDS)
         wanted = _service(rules)
@@ -71,7 +71,7 @@ def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
     )
 
 
-def _service(rules: drains.Wanted) -> WantedService:
+def _service(rules: drains.EvictionRules) -> WantedService:
     """Return the desired state of the budgets. The hash omits `released`, a one-time action."""
     lasting = {name: value for name, value in rules.settings.items() if name != "released"}
     return WantedService(

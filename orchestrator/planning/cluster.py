@@ -9,11 +9,11 @@ from orchestrator.model.plan import Reason
 from orchestrator.planning import budgets, takeover
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import deleted_claims, mon_release, readiness
+from orchestrator.planning.daemons import deleted_pvcs, mon_release, readiness
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.location import unreachable_host_reasons
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
-from orchestrator.planning.mons import failover_notices, mon_claims, mon_stores, mons
+from orchestrator.planning.mons import failover_notices, mon_pvcs, mon_stores, mons
 from orchestrator.planning.options import full_ratios, mutes, resources
 from orchestrator.planning.osds import (
     lockboxes,
@@ -49,16 +49,16 @@ def propose_mons(inputs: Inputs) -> Proposal:
     spec, view, fsid = context.spec, context.view, context.fsid
     with_damage = inputs.views.in_service
     steps = (
-        *mon_claims.steps(context),
+        *mon_pvcs.steps(context),
         *mon_stores.steps(with_damage, fsid, places, context.admin_host),
         *mons.steps(view, fsid, places, _initial_settings(context)),
     )
     proposal = Proposal(
-        steps=autoscaler.with_hold(steps, view),
+        steps=autoscaler.with_pause(steps, view),
         blocked=(
             *budgets.drained_node_reasons(spec, view),
-            *mon_claims.blocking_reasons(context, forming=places.forming),
-            *deleted_claims.lost_osd_reasons(view),
+            *mon_pvcs.blocking_reasons(context, forming=places.forming),
+            *deleted_pvcs.lost_osd_reasons(view),
             *places.blocked,
             *mons.postponed_restart_reasons(view, fsid, places),
             *mon_stores.store_problem_reasons(with_damage),
@@ -67,16 +67,16 @@ def propose_mons(inputs: Inputs) -> Proposal:
         ),
         notices=(
             *places.notices,
-            *mon_claims.notices(context),
+            *mon_pvcs.notices(context),
             *failover_notices.notices(spec, view, places),
         ),
     )
     return proposal if inputs.layout.admin_host else _without_quorum(proposal, view)
 
 
-def _initial_settings(context: Context) -> mons.Beginning:
+def _initial_settings(context: Context) -> mons.InitialSettings:
     spec, unknown = context.spec, mon_release.unknown_options(context)
-    return mons.Beginning(
+    return mons.InitialSettings(
         settings=(
             *config.for_new_cluster(spec, context.mons, context.mgrs, unknown),
             *osd_faults.workaround_settings(context),
@@ -141,13 +141,13 @@ def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps for mgrs, their modules and the dashboard."""
     return Proposal(
         steps=(
-            *autoscaler.with_hold(mgrs.steps(context), context.view),
+            *autoscaler.with_pause(mgrs.steps(context), context.view),
             *mgr_removal.mgr_steps(context),
             *mgrs.module_and_dashboard_steps(context, inputs.outlook.restarted_modules),
         ),
         blocked=(
             *mgrs.delayed_restarts(context),
-            *dashboard.refusals(context),
+            *dashboard.blockers(context),
             *dashboard.still_starting_reasons(context),
         ),
     )
@@ -168,11 +168,11 @@ def report_daemons(inputs: Inputs, context: Context) -> Proposal:
 @needs_admin_host
 def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that create, start, restart and remove OSDs."""
-    disks, devices = osds.plan_osds(context), context.survey.devices
+    disks, devices = osds.plan_osds(context), context.disk_inventory.devices
     return Proposal(
         steps=(
             *disks.claims,
-            *autoscaler.with_hold(disks.steps, context.view),
+            *autoscaler.with_pause(disks.steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),
             *bootstrap_users.steps(context, disks.steps),

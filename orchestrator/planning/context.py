@@ -10,7 +10,7 @@ from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import Layout, PlacedMon
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.options import resources
 
 KnownOsds = Mapping[OsdId, Osd] | None
@@ -40,9 +40,9 @@ class Context:
         return Layout(fsid=self.fsid, mons=self.mons, admin_host=self.admin_host)
 
     @cached_property
-    def survey(self) -> Survey:
+    def disk_inventory(self) -> DiskInventory:
         """The decisions about which disks become OSDs, for all hosts. The result is cached."""
-        return Survey(spec=self.spec, facts=self.view, fsid=self.fsid)
+        return DiskInventory(spec=self.spec, facts=self.view, fsid=self.fsid)
 
     @cached_property
     def known_osds(self) -> KnownOsds:
@@ -52,7 +52,7 @@ class Context:
         return {osd.id: osd for osd in self.view.cluster.osds}
 
     @cached_property
-    def told_classes(self) -> Mapping[OsdId, str]:
+    def classes_with_own_resources(self) -> Mapping[OsdId, str]:
         """Maps OSD ids to device classes, for classes with their own CPU or memory settings.
 
         For example, the OSDs of class `ssd` are included only if `spec.resources` has `osd-ssd`.

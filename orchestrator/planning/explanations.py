@@ -3,49 +3,49 @@
 from collections.abc import Iterator, Sequence
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.placements import HostVerdict, Standing
+from orchestrator.model.daemons.placements import PlacementDecision, PlacementResult
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Plan
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.hosts import cluster_hosts, host_names
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.placement.host_rules import Rules
 
-Finding = tuple[Standing, str]
+Finding = tuple[PlacementResult, str]
 
 
-def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdict, ...]:
+def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementDecision, ...]:
     """Explain for each host why it does or does not get mons, mgrs and OSDs.
 
     For each type of daemon, the hosts are in inventory order.
     """
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     spec = host_names.resolve_in_spec(spec, usable)
-    survey = Survey(spec=spec, facts=usable, fsid=plan.fsid)
+    survey = DiskInventory(spec=spec, facts=usable, fsid=plan.fsid)
     return (
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
         *_explain_osds(survey),
         *(
-            HostVerdict(daemon=kind, host=name, standing=Standing.EXCLUDED, reason=why)
+            PlacementDecision(daemon=kind, host=name, standing=PlacementResult.EXCLUDED, reason=why)
             for name, why in cluster_hosts.unrelated_hosts(facts)
             for kind in (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
         ),
     )
 
 
-def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
+def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[PlacementDecision]:
     chosen = _chosen_hosts(rules.kind, plan)
     hosts = rules.facts.hosts
     added = [hosts[name] for name in chosen if name in hosts]
     ranks = _score_texts(rules)
     for host in hosts.values():
         standing, reason = _unreachable_finding(host) or _finding(rules, host, chosen, added)
-        if standing in {Standing.CHOSEN, Standing.FITS}:
+        if standing in {PlacementResult.CHOSEN, PlacementResult.FITS}:
             reason += ranks.get(host.name, "")
-        yield HostVerdict(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
+        yield PlacementDecision(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
 
 
 def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
@@ -58,7 +58,7 @@ def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
 
 
 def _unreachable_finding(host: Host) -> Finding | None:
-    return None if host.reachable else (Standing.UNKNOWN, host.error or "unreachable")
+    return None if host.reachable else (PlacementResult.UNKNOWN, host.error or "unreachable")
 
 
 def _finding(
@@ -70,11 +70,13 @@ def _finding(
     if existing:
         why = rules.eviction(host)
         names = ", ".join(existing)
-        return (Standing.LEAVES, f"{names}: {why}") if why else (Standing.HOLDS, names)
+        return (
+            (PlacementResult.LEAVES, f"{names}: {why}") if why else (PlacementResult.HOLDS, names)
+        )
     if host.name in chosen:
-        return Standing.CHOSEN, ", ".join(chosen[host.name])
+        return PlacementResult.CHOSEN, ", ".join(chosen[host.name])
     why = rules.refusal(host, added) or _missing_program(rules.kind, host)
-    return (Standing.EXCLUDED, why) if why else (Standing.FITS, "not needed")
+    return (PlacementResult.EXCLUDED, why) if why else (PlacementResult.FITS, "not needed")
 
 
 def _missing_program(kind: DaemonType, host: Host) -> str:
@@ -97,20 +99,24 @@ def _score_texts(rules: Rules) -> dict[HostName, str]:
     }
 
 
-def _explain_osds(survey: Survey) -> Iterator[HostVerdict]:
+def _explain_osds(survey: DiskInventory) -> Iterator[PlacementDecision]:
     for host in survey.facts.hosts.values():
         standing, reason = _unreachable_finding(host) or _disk_finding(survey, host)
-        yield HostVerdict(daemon=DaemonType.OSD, host=host.name, standing=standing, reason=reason)
+        yield PlacementDecision(
+            daemon=DaemonType.OSD, host=host.name, standing=standing, reason=reason
+        )
 
 
-def _disk_finding(survey: Survey, host: Host) -> Finding:
+def _disk_finding(survey: DiskInventory, host: Host) -> Finding:
     decisions = survey.decisions[host.name]
     existing = sorted({osd for decision in decisions for osd in decision.osds})
     new_count = sum(1 for decision in decisions if decision.wanted)
     why = survey.exclusion(host)
     if new_count:
-        return Standing.CHOSEN, f"{new_count} device{'s' if new_count > 1 else ''} selected"
+        return PlacementResult.CHOSEN, f"{new_count} device{'s' if new_count > 1 else ''} selected"
     if existing:
         names = ", ".join(f"osd.{osd}" for osd in existing)
-        return Standing.HOLDS, f"{names}; no new ones: {why}" if why else names
-    return (Standing.EXCLUDED, why) if why else (Standing.FITS, "no device is selected")
+        return PlacementResult.HOLDS, f"{names}; no new ones: {why}" if why else names
+    return (
+        (PlacementResult.EXCLUDED, why) if why else (PlacementResult.FITS, "no device is selected")
+    )

@@ -81,7 +81,7 @@ def _names(host: Host) -> Sequence[str]:
     return host.firewalls or ("firewalld",)
 
 
-def creation_refusals(context: Context) -> Iterator[Reason]:
+def creation_blockers(context: Context) -> Iterator[Reason]:
     """Report the hosts whose firewall would keep a new cluster from forming.
 
     Daemons take the lowest free ports of their range, so a closed end of it does no harm yet.
@@ -143,7 +143,7 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
         if place == host.name:
             yield from DaemonType.MGR.about.ports
             yield from _web_ports(context, mgr)
-    if any(decision.wanted for decision in context.survey.decisions.get(host.name, ())):
+    if any(decision.wanted for decision in context.disk_inventory.decisions.get(host.name, ())):
         yield from DaemonType.OSD.about.ports
 
 

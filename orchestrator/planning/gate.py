@@ -5,7 +5,7 @@ counts the daemons that are down, and also those with a planned outage: a host i
 switched off at any moment, and a cordoned node may be drained. Ceph does not know of these outages.
 
 The replicas of each placement group are too many to keep in the facts. They are counted during fact
-gathering (`stop_consent.py`), and the modules run `ceph osd ok-to-stop` right before they act.
+gathering (`ok_to_stop.py`), and the modules run `ceph osd ok-to-stop` right before they act.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -14,7 +14,7 @@ from functools import cached_property, partial
 
 from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Host, Restarts, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
@@ -29,8 +29,8 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning import preparations, stop_consent
-from orchestrator.planning.daemons import deleted_claims, drained_nodes
+from orchestrator.planning import ok_to_stop, preparations
+from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
@@ -57,7 +57,7 @@ class Gate:
     view: View
     own_hosts: Collection[HostName] = ()
 
-    def objection(self, name: str) -> Reason | None:
+    def blocker(self, name: str) -> Reason | None:
         """Return why this daemon must not restart now, or None if it may.
 
         A daemon that does not serve may always restart, unless it could not start again.
@@ -68,7 +68,7 @@ class Gate:
             or self._too_few_mons_blocker(name)
         )
 
-    def objection_to_rescue(self, name: str) -> Reason | None:
+    def blocker_of_rescue(self, name: str) -> Reason | None:
         """Return why this mon must not restart now to let another mon into the quorum.
 
         That the other mon is out of quorum is no blocker here, because the restart repairs it.
@@ -77,15 +77,15 @@ class Gate:
             (why for why in self._restart_blockers(name) if why.code != "MonOutOfQuorum"), None
         )
 
-    def objection_to_all(self, names: Sequence[str]) -> Reason | None:
+    def blocker_of_all(self, names: Sequence[str]) -> Reason | None:
         """Return the first daemon's blocker if none of these daemons can restart, or else None.
 
         An evicted daemon counts as blocked, because it has no process that could restart.
         """
-        blockers = [self.objection(name) or self._evicted.get(name) for name in names]
+        blockers = [self.blocker(name) or self._evicted.get(name) for name in names]
         return blockers[0] if blockers and all(blockers) else None
 
-    def objection_to_removal(self, names: Collection[str]) -> Reason | None:
+    def blocker_of_removal(self, names: Collection[str]) -> Reason | None:
         """Return why these daemons must not be removed now, or None if they may.
 
         A removal waits if it would make clients depend on a daemon with a planned outage.
@@ -100,7 +100,7 @@ class Gate:
                 return why
         return None
 
-    def doubtful_osd(self, name: str) -> OsdId | None:
+    def osd_needing_ok_to_stop(self, name: str) -> OsdId | None:
         """Return the daemon's OSD id if it needs an ok-to-stop check before it stops, or else None.
 
         An OSD that is up needs the check while other OSDs are down or PGs lack replicas.
@@ -109,8 +109,8 @@ class Gate:
         if kind != DaemonType.OSD or cluster is None:
             return None
         osd, down = OsdId(int(number)), {other.id for other in cluster.osds if not other.up}
-        checks_ok_to_stop = stop_consent.restart_policy(self.spec, len(cluster.osds)).asked
-        lacks_replicas = down or not stop_consent.is_whole(cluster)
+        checks_ok_to_stop = ok_to_stop.restart_policy(self.spec, len(cluster.osds)).asked
+        lacks_replicas = down or not ok_to_stop.is_whole(cluster)
         return osd if checks_ok_to_stop and osd not in down and lacks_replicas else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
@@ -123,14 +123,14 @@ class Gate:
             yield self._planned_outages[name]
         if name not in self._serving:
             return
-        if kind in _HOST_BOUND_TYPES and retirement.are_requests_unknown(self.view):
+        if kind in _HOST_BOUND_TYPES and decommissioning.are_requests_unknown(self.view):
             yield _transient_reason(
                 code="RequestUnreadable", message="the stored requests are not known"
             )
         if name in self._planned_outages:
             yield self._planned_outages[name]
         for daemon in self._daemons_on_pvcs.get(name, ()):
-            if deleted_claims.endangers(self.view, daemon):
+            if deleted_pvcs.endangers(self.view, daemon):
                 yield _transient_reason(code="RestartWaits", message="its PVC is deleted")
         if kind == DaemonType.MON:
             yield from self._mon_restart_blockers(daemon_id)
@@ -149,11 +149,11 @@ class Gate:
 
     @cached_property
     def _pinned_to_version(self) -> set[str]:
-        return {name for (_, name), turn in self.view.turns.items() if turn.held}
+        return {name for (_, name), directive in self.view.directives.items() if directive.held}
 
     @cached_property
     def _pg_wait_message(self) -> str:
-        return stop_consent.pg_wait_message(self.spec, stop_consent.pgmap(self.view.cluster))
+        return ok_to_stop.pg_wait_message(self.spec, ok_to_stop.pgmap(self.view.cluster))
 
     @cached_property
     def _osd_outage_blockers(self) -> list[Reason]:
@@ -196,9 +196,7 @@ class Gate:
             code="RestartWaits", message=f"{why}; add the others, or lower spec.mon.count"
         )
 
-    def objection_to_monmap(
-        self, added: Collection[str], removed: Collection[str]
-    ) -> Reason | None:
+    def blocker_of_monmap(self, added: Collection[str], removed: Collection[str]) -> Reason | None:
         """Return the planned outage that blocks this change of the monmap, or None.
 
         The change is blocked if the quorum survives all planned outages now, but would not
@@ -238,7 +236,7 @@ class Gate:
             outages[daemon.name] = _transient_reason(
                 code="NodeCordoned", host=host.name, message=why
             )
-        for request in retirement.maintenances(self.view):
+        for request in decommissioning.maintenances(self.view):
             if request.host in self.own_hosts:
                 continue
             host = self.view.hosts.get(request.host, Host(name=request.host))
@@ -290,7 +288,7 @@ class Gate:
         return bool(tolerations.blocking_taints(host.cordon, placement.tolerations))
 
     @cached_property
-    def _mons(self) -> overview.Roll:
+    def _mons(self) -> overview.ServingById:
         """Whether each mon of the monmap is in quorum, by name."""
         return overview.in_maps(self.view.cluster)[DaemonType.MON] if self.view.cluster else {}
 
@@ -338,7 +336,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         blockers = _blockers_of_step(step, gate)
         if mons := _mons_changed_by(step):
             (removed if isinstance(step, AbsentStep) else added).update(mons)
-            if why := gate.objection_to_monmap(added, removed):
+            if why := gate.blocker_of_monmap(added, removed):
                 blockers |= dict.fromkeys((f"mon.{name}" for name in mons), why)
         follows_delayed = any(_must_follow(step, earlier) for earlier in delayed)
         # Only one step runs before the facts are read again, so one OSD that may stop is enough.
@@ -378,10 +376,10 @@ def _with_cancel_advice(why: Reason, step: Step) -> Reason:
 
 def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     is_rescue = isinstance(step, MonStep) and step.restarts
-    find_blocker = gate.objection_to_rescue if is_rescue else gate.objection
+    find_blocker = gate.blocker_of_rescue if is_rescue else gate.blocker
     blockers = {name: why for name in step.stops if (why := find_blocker(name))}
     ending = [change.ends for change in step.changes if change.ends]
-    why = gate.objection_to_removal(ending)
+    why = gate.blocker_of_removal(ending)
     return blockers | dict.fromkeys(ending, why) if why else blockers
 
 
@@ -391,7 +389,7 @@ def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
     Rolling restarts are left out, because their batches were checked during fact gathering.
     """
     names = step.stops if isinstance(step, KeyStep | RestartStep) else ()
-    return next((osd for osd in map(gate.doubtful_osd, names) if osd is not None), None)
+    return next((osd for osd in map(gate.osd_needing_ok_to_stop, names) if osd is not None), None)
 
 
 def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:

@@ -25,7 +25,7 @@ def choose_playbooks(plan: Plan, inputs: Inputs) -> Plan:
     """Return the plan with the same changes, in as few and as short playbooks as possible."""
     view = inputs.views.usable
     steps = merge_creation_steps(_merge_host_services(plan.steps), view)
-    marked = conversions.mark_renewals(upgrade_restarts.mark_plain_restarts(steps, view), view)
+    marked = conversions.mark_redeployments(upgrade_restarts.mark_plain_restarts(steps, view), view)
     return replace(plan, steps=tuple(marked))
 
 

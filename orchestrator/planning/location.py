@@ -3,16 +3,16 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.model import consent
+from orchestrator.model import confirmations
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Layout, Reason
 from orchestrator.model.spec import CephCluster, CephClusterSpec
-from orchestrator.planning import firewall, unbuilt
+from orchestrator.planning import firewall, unsupported_fields
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.deletion import cluster_parts
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.hosts import cluster_hosts, host_names
 from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders, other_clusters
 from orchestrator.planning.identity.identity import Fresh, Unknown, fsid_conflict, identify
@@ -24,7 +24,7 @@ from orchestrator.planning.options import mgr_ports
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.proposals import ANY_CODE, Proposal
 from orchestrator.planning.recovery import census
-from orchestrator.planning.upgrades import upgrade_refusals
+from orchestrator.planning.upgrades import version_checks
 
 NO_MON_HOST = Reason(
     code="NoMonHost",
@@ -40,7 +40,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
     them, and they may be unreachable.
     """
     facts = views.inventory
-    notices = tuple(deleted_claims.notices(facts))
+    notices = tuple(deleted_pvcs.notices(facts))
     if errors := tuple(_cluster_blockers(cluster.spec, facts, deleting=False)):
         return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
     duplicates = cluster_hosts.duplicate_machine_reasons(facts)
@@ -69,7 +69,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
 def locate_for_deletion(spec: CephClusterSpec, views: Views) -> Location:
     """Return the fsid of a cluster that is deleted. A deletion needs neither mons nor a quorum."""
     if errors := tuple(_cluster_blockers(spec, views.inventory, deleting=True)):
-        notices = tuple(deleted_claims.notices(views.inventory))
+        notices = tuple(deleted_pvcs.notices(views.inventory))
         return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
     if conflict := fsid_conflict(views.usable):
         return Location(findings=Proposal(blocked=(conflict,)), is_refused=True)
@@ -85,7 +85,7 @@ def _locate_mons(
     cluster: CephCluster, views: Views, excluded: Collection[HostName | None]
 ) -> Location:
     spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
-    tolerated_fsids = consent.tolerated_fsids(cluster.annotations)
+    tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
     contacts = [host for host in candidates if host.name not in excluded]
     identity = identify(view, contacts, tolerated_fsids)
@@ -104,11 +104,11 @@ def _locate_mons(
         fsid=identity.fsid,
         mons=places.wanted,
         admin_host=mons.admin_host(repaired, places.contacts),
-        names_to_lose=consent.names_to_lose(cluster.annotations),
+        names_to_lose=confirmations.names_to_lose(cluster.annotations),
     )
     mgr_hosts = mgr_ports.mgrs_on_host_network(spec, repaired, mgrs.hosts_by_mgr_id(context))
     context = replace(context, mgrs=mgr_hosts)
-    if places.forming and (blocked := tuple(firewall.creation_refusals(context))):
+    if places.forming and (blocked := tuple(firewall.creation_blockers(context))):
         return _blocked(blocked, view, identity.fsid)
     has_quorum = places.forming or view.cluster is not None
     layout = context.layout if has_quorum else replace(context.layout, admin_host=None)
@@ -151,10 +151,10 @@ def _cluster_blockers(spec: CephClusterSpec, facts: Facts, *, deleting: bool) ->
     if not deleting:
         yield from census.second_quorum_reasons(facts)
         yield from census.blank_quorum_reasons(facts)
-        yield from unbuilt.blocking_reasons(spec, facts)
+        yield from unsupported_fields.blocking_reasons(spec, facts)
         yield from data_dir.blocking_reasons(spec, facts)
         yield from osd_networks.blocking_reasons(spec, facts)
-        yield from upgrade_refusals.blocking_reasons(spec, facts)
+        yield from version_checks.blocking_reasons(spec, facts)
 
 
 def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
@@ -168,7 +168,7 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
             yield Reason(code=host.refusal, host=host.name, message=text)
 
 
-def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
+def survey(spec: CephClusterSpec, facts: Facts) -> tuple[DiskInventory, tuple[Reason, ...]]:
     """Decide for each disk whether it becomes an OSD, and report the skipped hosts.
 
     This works even if a problem prevents the planning of any steps.
@@ -184,7 +184,7 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
     )
     excluded = (*excluded, *cluster_hosts.duplicate_machine_reasons(facts))
     resolved_spec = host_names.resolve_in_spec(spec, usable)
-    return Survey(spec=resolved_spec, facts=usable, fsid=fsid), (*excluded, *others)
+    return DiskInventory(spec=resolved_spec, facts=usable, fsid=fsid), (*excluded, *others)
 
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:

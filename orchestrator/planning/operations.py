@@ -9,18 +9,18 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.model.daemons import key_generations, overview, roster
-from orchestrator.model.disks import pace, retirement
+from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
 from orchestrator.planning import requested_restarts
+from orchestrator.planning.decommissioning import decommission_plan, in_service, leaving_osd
 from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
-from orchestrator.planning.moves.what_if import Judge
+from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.retirement import in_service, retirement_plan, retiring_osd
 from orchestrator.planning.upgrades import autoscaler, releases, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
 
@@ -38,7 +38,7 @@ class Operation:
 
     - `owner`: the command or the file that requested it
     - `resume`, `cancel`: the commands that resume and cancel it; empty if there is none
-    - `holds_release`: whether it blocks `orchestrator release`, which would leave it half done
+    - `blocks_release`: whether it blocks `orchestrator release`, which would leave it half done
     """
 
     kind: str
@@ -47,7 +47,7 @@ class Operation:
     owner: str
     resume: str = _RUN
     cancel: str = ""
-    holds_release: bool = True
+    blocks_release: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +63,7 @@ def _decommissioning(state: _State) -> Iterator[Operation]:
 
 
 def _hosts(state: _State) -> Iterator[Operation]:
-    for request in retirement.host_requests(state.view):
+    for request in decommissioning.host_requests(state.view):
         host, is_drain = state.view.hosts.get(request.host), request.goal is HostGoal.DRAIN
         if request.done and host is None:
             continue
@@ -81,7 +81,7 @@ def _hosts(state: _State) -> Iterator[Operation]:
             owner="host reboot" if request.for_reboot else f"host {request.goal}",
             resume="" if request.done or request.goal is HostGoal.MAINTENANCE else _RUN,
             cancel=f"orchestrator host return {request.host}",
-            holds_release=not request.done,
+            blocks_release=not request.done,
         )
 
 
@@ -90,7 +90,7 @@ def _power_off_advice(host: str, state: _State) -> str:
 
     Another host may have failed since the maintenance was granted.
     """
-    evaluator = Judge(state.view, state.cluster)
+    evaluator = LossEvaluator(state.view, state.cluster)
     own_domains = [part for part in evaluator.representatives("host") if host in part.hosts]
     outcome = evaluator.by_rules(own_domains)
     if not outcome.has_quorum:
@@ -101,7 +101,7 @@ def _power_off_advice(host: str, state: _State) -> str:
 
 
 def _osds(state: _State) -> Iterator[Operation]:
-    for osd in retiring_osd.find_all(state.view):
+    for osd in leaving_osd.find_all(state.view):
         request, progress = osd.request, "it is destroyed"
         if request.done:
             continue
@@ -138,7 +138,7 @@ def _restarts(state: _State) -> Iterator[Operation]:
     """Yield the requested restarts. A request for a removed daemon is ignored, and expires."""
     if not (requested := state.cluster.requests.restarts):
         return
-    facts = in_service.without_leavers(state.view)
+    facts = in_service.without_decommissioned(state.view)
     if names := [row.name for row in roster.rows(facts) if row.name in requested]:
         yield Operation(
             kind="restart",
@@ -166,7 +166,7 @@ def _upgrade(state: _State) -> Iterator[Operation]:
 
     Only a plan knows the target. Without a plan, daemons of two versions indicate an upgrade.
     """
-    planned, is_paused = state.view.upgrade, autoscaler.is_held(state.cluster)
+    planned, is_paused = state.view.upgrade, autoscaler.is_paused_by_us(state.cluster)
     running = releases.count_daemons_by_version(state.cluster, "overall")
     if planned or is_paused or len(running) > 1:
         counts = (
@@ -179,7 +179,7 @@ def _upgrade(state: _State) -> Iterator[Operation]:
             progress=f"daemons: {', '.join(counts)}{'; it holds the autoscaler' * is_paused}",
             owner=_MANIFEST,
             cancel="orchestrator upgrade pause",
-            holds_release=is_paused or planned is not None,
+            blocks_release=is_paused or planned is not None,
         )
 
 
@@ -207,7 +207,7 @@ def _key_rotation(state: _State) -> Iterator[Operation]:
             subject="cephx",
             progress=f"{done} of {len(keys)}",
             owner=_MANIFEST,
-            holds_release=bool(done or is_interrupted),
+            blocks_release=bool(done or is_interrupted),
         )
 
 
@@ -218,7 +218,7 @@ def _conversion(state: _State) -> Iterator[Operation]:
             subject="ceph_runtime",
             progress=f"{pluralize(len(left), 'daemon')} left",
             owner="the inventory",
-            holds_release=False,
+            blocks_release=False,
         )
 
 
@@ -256,7 +256,7 @@ class Row:
 
 TABLE = (
     Row(_recovery),  # `orchestrator recover`
-    Row(_decommissioning, retirement_plan.propose),
+    Row(_decommissioning, decommission_plan.propose),
     Row(_move),  # the pass `throttle_moves`
     Row(_reboots),  # `orchestrator host reboot`
     Row(_restarts, requested_restarts.propose),
@@ -277,7 +277,7 @@ def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
 
 def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
     """Name the operations that block `orchestrator release`. An unreadable request blocks too."""
-    blocking = (operation for operation in find_open(spec, facts) or () if operation.holds_release)
+    blocking = (operation for operation in find_open(spec, facts) or () if operation.blocks_release)
     names = (
         " of ".join(filter(None, (operation.kind, operation.subject))) for operation in blocking
     )

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Restarts
@@ -34,7 +34,7 @@ class Proposal:
     restarts: Restarts | None = None
     upgrade: Upgrade | None = None
     devices: tuple[Decision, ...] = ()
-    package_queries: Mapping[HostName, Order] = field(default_factory=dict)
+    package_queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
 
 

@@ -4,13 +4,14 @@ They come after all other work, one at a time. Each waits until the previous dae
 """
 
 from collections.abc import Collection, Iterator, Sequence
+from typing import TypedDict
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.roster import Row
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, Change, Reason, RestartStep
 from orchestrator.model.view import View
-from orchestrator.planning import stop_consent
+from orchestrator.planning import ok_to_stop
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.inputs import Inputs
@@ -18,6 +19,13 @@ from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
 CODE = "RestartWaits"
+
+
+class RestartVariables(TypedDict):
+    """The variables of the role `restart`. With a misspelt name, it would skip `ok-to-stop`."""
+
+    restart_daemon: str
+    restart_asks: bool
 
 
 def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
@@ -63,26 +71,27 @@ def propose(inputs: Inputs) -> Proposal:
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
         waits = Reason(code=CODE, message=text, transient=True)
         return Proposal(blocked=(waits,), later=tuple(changes))
-    policy = stop_consent.restart_policy(spec, len(facts.cluster.osds))
+    policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
+    variables: RestartVariables = {"restart_daemon": str(daemon.name), "restart_asks": policy.asked}
     step = RestartStep(
         changes=(changes[0],),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=admin_host,
-        roles={"restart": {"restart_daemon": str(daemon.name), "restart_asks": policy.asked}},
+        roles={"restart": variables},
         hosts={host.name: {}},
     )
     return Proposal(steps=(step,), later=tuple(changes[1:]))
 
 
-def refusal(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
+def why_blocked(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
     """Return why these daemons cannot restart in this order, or "". A command checks this first.
 
     The gate must admit them all. But a later mon may wait for one that is out of quorum, because
     the first restart may bring that one back.
     """
     for position, (host, daemon) in enumerate(queue):
-        blocker = gate.objection(daemon.name)
+        blocker = gate.blocker(daemon.name)
         if blocker and not (position and blocker.code == "MonOutOfQuorum"):
             return f"{daemon.name} does not restart while {blocker.message}"
         if why := not position and next(_blockers(host, daemon, gate.view), ""):
@@ -97,7 +106,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     is_failed_osd = daemon.failed and daemon.osd_uuid and not daemon.claim
     if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
         yield "its disk is missing"
-    directive = view.turn(host, daemon)
+    directive = view.directive(host, daemon)
     if directive.rest or not daemon.record:
         yield directive.rest or "it is not taken over"
     if directive.held or directive.upgrade_to:

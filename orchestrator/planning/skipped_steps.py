@@ -20,7 +20,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.planning import preparations
-from orchestrator.planning.moves.gentle import makes_osds
+from orchestrator.planning.moves.throttle import makes_osds
 
 ChangeKey = tuple[type[Step], str, HostName | None]
 """Identifies a change: the kind of its step, its subject and its host.

@@ -40,7 +40,7 @@ HAS_POOLS = Reason(
 )
 
 
-def holds_resources(spec: CephClusterSpec, facts: Facts) -> bool:
+def blocks_resources(spec: CephClusterSpec, facts: Facts) -> bool:
     """Return whether pools and all other child resources must wait for stretch mode."""
     cluster = facts.cluster
     is_too_late = cluster is not None and bool(cluster.tiebreaker or _has_pools_of_users(cluster))
@@ -59,7 +59,7 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))
     if zones is None or layout.admin_host is None:
         return NOTHING
-    if not holds_resources(spec, facts):
+    if not blocks_resources(spec, facts):
         return Proposal(blocked=(HAS_POOLS,))
     missing = next(_missing_conditions(spec, zones, layout, cluster), "")
     if not missing:

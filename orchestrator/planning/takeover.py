@@ -66,7 +66,7 @@ def _files_to_write(
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
     """Yield the names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
-    place = crush_line.desired_location(context.spec, context.survey.buckets, host)
+    place = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
     if host.conf.fsid != context.fsid:
         yield "fsid"
     if host.conf.mon_host != listed:

@@ -14,7 +14,7 @@ PAUSE_SECONDS = 2.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Patience:
+class WaitLimit:
     """How long to wait for the end of a temporary problem, such as a mon election.
 
     We sleep, read the cluster's state again, and repeat. The timeout `seconds` includes the
@@ -26,7 +26,7 @@ class Patience:
     clock: Callable[[], float] = time.monotonic
 
 
-def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
+def converge(key: ClusterKey, world: World, patience: WaitLimit) -> Result:
     """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
 
     The result has the failures of all hosts. The cluster lock is released at the end, unless
@@ -40,7 +40,7 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
     return result
 
 
-def _converge_despite_failures(key: ClusterKey, world: World, timeout: Patience) -> Result:
+def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     world.memory.failed_hosts.clear()
     world.memory.given_up.clear()
     failures: tuple[Failure, ...] = ()
@@ -128,7 +128,7 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
     return all(failure.task for failure in outcome.failures)
 
 
-def _repeat_rounds(key: ClusterKey, world: World, timeout: Patience) -> Result:
+def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     """Repeat rounds until nothing is left to do.
 
     Stop early if a round fails, or if there is a problem that waiting does not solve.

@@ -17,6 +17,6 @@ def with_forecast(facts: Facts, asked: Sequence[Edit], later: Cluster | None) ->
     """
     answer = later.forecast if later else None
     answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
-    flags = pace.holding_flags(facts.cluster) if facts.cluster else ()
+    flags = pace.blocking_flags(facts.cluster) if facts.cluster else ()
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
     return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))

@@ -19,7 +19,7 @@ from orchestrator.ansible.results.facts import Member
 from orchestrator.kinds import replicated
 from orchestrator.model import certificates
 from orchestrator.model.daemons import overview
-from orchestrator.model.disks import pace, refusal
+from orchestrator.model.disks import pace, refused_restarts
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts, FactsQuery, Lock, Restarts, StoredIdentity
 from orchestrator.model.formats.times import timestamp
@@ -131,7 +131,7 @@ class Result:
 GONE = Result(plan=Plan())
 
 FRESH = timedelta(seconds=10)
-ELECTION_LOOKS = 5
+ELECTION_ATTEMPTS = 5
 ELECTION_PAUSE_SECONDS = 1.0
 
 
@@ -183,8 +183,8 @@ def compute_plan(
         plan = _plan(cluster, world, facts)
     if plan.asks and (all_steps or not plan.first):
         facts, plan = _with_stop_answers(cluster, world, facts, plan)
-    if consequences.is_question_due(plan, facts, all_steps=all_steps):
-        with_answer = ask(world, consequences.question(plan))
+    if consequences.needs_forecast(plan, facts, all_steps=all_steps):
+        with_answer = ask(world, consequences.forecast_request(plan))
         facts = world.cache.facts[cluster.key] = with_forecast(facts, plan.edits, with_answer)
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # what stood before the restarts is blocked
@@ -223,8 +223,8 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     """Compute the plan for facts that are expected after a change, as a preview."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
-    if consequences.is_question_due(plan, facts, all_steps=True):
-        facts = with_forecast(facts, plan.edits, ask(world, consequences.question(plan)))
+    if consequences.needs_forecast(plan, facts, all_steps=True):
+        facts = with_forecast(facts, plan.edits, ask(world, consequences.forecast_request(plan)))
         plan = planner.plan(_objects(cluster, world), facts, world.memory)
     return world.review(plan)
 
@@ -246,7 +246,7 @@ def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -
 def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
     if key not in world.cache.refused:
-        world.cache.refused[key] = refusal.read_refused_since(world.statuses.get(key))
+        world.cache.refused[key] = refused_restarts.read_refused_since(world.statuses.get(key))
     since = world.cache.refused[key]
     seconds = (world.now() - since).total_seconds() if since else 0.0
     return replace(world.cache.restarts.get(key, Restarts()), refused_seconds=seconds)
@@ -293,7 +293,7 @@ def get_or_gather_facts(
     cached = world.cache.facts.get(key)
     if cached is not None:
         return cached, None
-    for _ in range(ELECTION_LOOKS):
+    for _ in range(ELECTION_ATTEMPTS):
         members, outcome = _gather_facts(world.ansible, _facts_query(key, world, cluster))
         facts = answers.build_facts(members, outcome)
         if outcome.canceled or not planning.electing(facts):
@@ -486,10 +486,12 @@ def _write_status(
             counts |= overview.wanted_by_resources(wanted)
         if facts:
             dashboard = certificates.of_dashboard(cluster.spec)
-            summary = overview.after_look(summary, facts, counts, timestamp(now), dashboard)
+            summary = overview.after_gathering_facts(
+                summary, facts, counts, timestamp(now), dashboard
+            )
             summary = survived.into_status(summary, facts)
             by_operator = world.memory.has_budget_loop
             summary = operations.into_status(summary, cluster.spec, facts, by_operator=by_operator)
-        return refusal.with_refused_since(status.with_devices(summary, devices), since)
+        return refused_restarts.with_refused_since(status.with_devices(summary, devices), since)
 
     world.statuses.change(cluster.key, updated)

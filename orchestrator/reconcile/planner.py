@@ -12,7 +12,7 @@ from typing import Any
 from orchestrator.addons import planning as addons
 from orchestrator.kinds import all_resources, leaving
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model import consent, defects, unreadable_secrets
+from orchestrator.model import confirmations, defects, unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.objects import Child, Objects
@@ -34,7 +34,7 @@ from orchestrator.planning import (
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.handover import first_step, from_cephadm, release
 from orchestrator.planning.inputs import Inputs, Planner
-from orchestrator.planning.moves import consequences, gentle
+from orchestrator.planning.moves import consequences, throttle
 from orchestrator.planning.packages import images, package_plan
 from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.recovery import census
@@ -112,7 +112,7 @@ def _planners_and_passes(
     passes = (
         joined_steps.choose_playbooks,
         consequences.forecast_moves,
-        gentle.throttle_moves,
+        throttle.throttle_moves,
         *admit,
         _explain_waiting,
     )
@@ -158,7 +158,7 @@ def plan_spec(
     spec: CephClusterSpec, facts: Facts, *, deleting: bool = False, despite: Collection[Fsid] = ()
 ) -> Plan:
     """Return the plan for a CephCluster that has only this spec, and no other resources."""
-    annotations = {consent.DESPITE: ",".join(despite)} if despite else {}
+    annotations = {confirmations.DESPITE: ",".join(despite)} if despite else {}
     key = ClusterKey(namespace=facts.namespace, name=facts.namespace)
     wanted = CephCluster(key=key, spec=spec, deleting=deleting, annotations=annotations)
     return plan(Objects(cluster=wanted), facts, Memory())
@@ -170,7 +170,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
     view = views.as_remembered(objects, facts, memory)
-    if blockers := tuple(views.refusals(objects, view, memory)):
+    if blockers := tuple(views.blockers(objects, view, memory)):
         return Plan(blocked=blockers)
     inputs = views.build_inputs(objects, view, memory)
     planners, passes = _planners_and_passes(objects, memory)
@@ -186,7 +186,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
 
 def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
     """Return whether the operator's resources wait for the cluster. They get no admin host then."""
-    is_stretching = objects.children and stretch.holds_resources(objects.cluster.spec, facts)
+    is_stretching = objects.children and stretch.blocks_resources(objects.cluster.spec, facts)
     return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or bool(is_stretching)
 
 

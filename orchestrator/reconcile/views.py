@@ -5,21 +5,21 @@ from dataclasses import replace
 
 from orchestrator.addons import planning as addons
 from orchestrator.kinds import upgrading
-from orchestrator.model import consent
+from orchestrator.model import confirmations
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Reason, Step
 from orchestrator.model.view import View
 from orchestrator.planning import location
+from orchestrator.planning.decommissioning import in_service
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.hosts import cluster_hosts, shared_conf
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs, Location, Views
-from orchestrator.planning.moves import gentle
+from orchestrator.planning.moves import throttle
 from orchestrator.planning.packages import conversions, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
-from orchestrator.planning.retirement import in_service
 from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, Validation
 
 
@@ -47,14 +47,16 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     view = packages.predict(view)
     pulls = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
     view = view.expecting(pulls.afterwards)
-    view = view if is_trial else view.with_turns(conversions.turns(view))
-    view = view.with_turns(in_service.turns(view))
+    view = view if is_trial else view.with_directives(conversions.directives(view))
+    view = view.with_directives(in_service.directives(view))
     objects = objects if is_trial else addons.with_options(objects, view)  # by Ceph's version
 
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
     usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
     usable, excluded = (usable, ()) if is_deletion else foreign_hosts.exclude(usable)
-    views = Views(inventory=view, usable=usable, in_service=in_service.without_leavers(usable))
+    views = Views(
+        inventory=view, usable=usable, in_service=in_service.without_decommissioned(usable)
+    )
     if is_deletion:
         place = location.locate_for_deletion(objects.cluster.spec, views)
     elif isinstance(memory.mode, Adoption) and objects.children:
@@ -84,13 +86,13 @@ def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
     return Location(layout=layout)
 
 
-def with_turns(objects: Objects, facts: Facts) -> View:
+def with_directives(objects: Objects, facts: Facts) -> View:
     """Return a view with each daemon's directive: what an upgrade or a maintenance asks of it."""
     view = upgrading.mark_daemons(objects, facts)
-    return view.with_turns(in_service.turns(view))
+    return view.with_directives(in_service.directives(view))
 
 
-def refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
+def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
     """Yield the blockers that prevent any planning."""
     if isinstance(memory.mode, Adoption | Resources | Validation):
         return
@@ -100,15 +102,17 @@ def refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
     yield from _failures(memory, *needed)
     if isinstance(memory.mode, Release):
         if facts.cluster and facts.cluster.move:
-            yield gentle.UNFINISHED
+            yield throttle.UNFINISHED
         return
-    yield from shared_conf.refusals(facts)
-    avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
+    yield from shared_conf.blocking_reasons(facts)
+    avoided = facts.cluster and facts.cluster.fsid in confirmations.tolerated_fsids(
+        cluster.annotations
+    )
     if (memory.mode or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
         yield from_cephadm.STILL_ON
     elif not (memory.mode or cluster.deleting):
-        yield from from_cephadm.refusals(facts)
-        yield from images.refusals(cluster.spec, facts)
+        yield from from_cephadm.blocking_reasons(facts)
+        yield from images.validation_errors(cluster.spec, facts)
 
 
 def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:

@@ -10,7 +10,7 @@ import jinja2
 
 from orchestrator import __version__
 from orchestrator.console.explanations import explanations
-from orchestrator.console.findings import Shown
+from orchestrator.console.findings import AuditReport
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.plan import Reason
 from orchestrator.report import crush_tree, sections
@@ -96,7 +96,7 @@ def picture(
     )
 
 
-def audit(shown: Shown, created_at: datetime) -> str:
+def audit(shown: AuditReport, created_at: datetime) -> str:
     cluster = shown.cluster
     fills = crush_tree.current_fills(replace(cluster, osd_usage=cluster.osd_usage or None))
     tree = crush_tree.tree(fills, cluster.full_ratios)

@@ -11,7 +11,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible.results.events import Fold
+from orchestrator.ansible.results.events import EventCollector
 
 
 class TaskState(StrEnum):
@@ -41,7 +41,7 @@ def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
 
     The result is empty if the artifacts have been removed.
     """
-    fold = Fold(run=run, playbook=playbook)
+    fold = EventCollector(run=run, playbook=playbook)
     results = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
     return tuple(result for result in results if result)
 
@@ -62,7 +62,7 @@ def _event_number(path: Path) -> int:
     return int(digits) if digits.isdecimal() else 0
 
 
-def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
+def _result(fold: EventCollector, event: dict[str, Any]) -> TaskResult | None:
     """Return the task result in an event, or None if the event has no task result."""
     progress = fold.feed(event)
     data = event.get("event_data") or {}

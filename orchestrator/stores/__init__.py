@@ -24,7 +24,7 @@ class BusyError(StoreError):
     """Another process is working on the cluster."""
 
 
-class SilentError(StoreError):
+class StoreUnavailableError(StoreError):
     """The store didn't answer, or is broken."""
 
 

@@ -12,7 +12,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.stores import IdentityStore, StatusSink, StoreError
 
-Tell = Callable[[str], None]
+ReportError = Callable[[str], None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +20,7 @@ class Statuses:
     """A StatusSink that keeps the status in memory if it can't be written."""
 
     inner: StatusSink
-    tell: Tell
+    tell: ReportError
     _known: dict[ClusterKey, dict[str, Any]] = field(default_factory=dict)
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
@@ -54,7 +54,7 @@ class Identities:
     """
 
     inner: IdentityStore
-    tell: Tell
+    tell: ReportError
     _known: dict[ClusterKey, StoredIdentity] = field(default_factory=dict)
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:

@@ -70,7 +70,7 @@ def _ready(host: Host, number: int, version: str) -> Host:
     )
 
 
-def without_questions_to_hosts(objects: Objects) -> Objects:
+def without_host_dependencies(objects: Objects) -> Objects:
     """Take out what only real hosts could fulfil: addresses in given ranges, and adopted MDS."""
     spec = objects.cluster.spec
     anywhere = {"address_ranges": AddressRanges(), "ip_family": None, "dual_stack": False}

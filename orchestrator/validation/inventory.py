@@ -36,7 +36,9 @@ def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) ->
         secrets = _revealed(host_variables.get("ceph_secrets", {}), host_variables)
         tells -= _hidden_inputs(secrets)
         host = facts.parse_host(member.name, secret_facts(json.dumps(secrets)))
-        hosts.append(replace(host, **{name: getattr(member, name) for name in facts.SAID}))
+        hosts.append(
+            replace(host, **{name: getattr(member, name) for name in facts.INVENTORY_FIELDS})
+        )
     return Inventory(hosts=hosts, tells=tells)
 
 

@@ -11,14 +11,14 @@ from orchestrator.model.facts import Facts, Host, Osd
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import ObjectPlan
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.hosts import host_names
 from orchestrator.planning.osds import osd_reasons
 
 
 def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
     """Yield the reasons that a plan has once the selected hosts have disks."""
-    survey = Survey(
+    survey = DiskInventory(
         spec=host_names.resolve_in_spec(objects.cluster.spec, facts), facts=facts, fsid=None
     )
     shared = (
@@ -29,7 +29,7 @@ def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
         yield _failure_domains(objects, facts, survey)
 
 
-def _failure_domains(objects: Objects, facts: Facts, survey: Survey) -> ObjectPlan:
+def _failure_domains(objects: Objects, facts: Facts, survey: DiskInventory) -> ObjectPlan:
     """Check the pools as if each host that may get OSDs had enough disks of every class.
 
     OSDs that exist may be on other hosts too, and in racks that no label names. So a pool is

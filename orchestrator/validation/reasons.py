@@ -15,18 +15,18 @@ from orchestrator.validation.inventory import Inventory
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Verdict:
+class ValidationResult:
     """`mistakes` block a plan on any cluster. `warnings` are notes, or may be right on some."""
 
     mistakes: tuple[Reason, ...] = ()
     warnings: tuple[Reason, ...] = ()
 
 
-def judge(objects: Objects, platform: Platform, inventory: Inventory | None) -> Verdict:
+def validate(objects: Objects, platform: Platform, inventory: Inventory | None) -> ValidationResult:
     """Return the reasons that a plan will have, whatever the hosts say."""
     if objects.cluster.deleting:
-        return Verdict()
-    objects = assumptions.without_questions_to_hosts(objects)
+        return ValidationResult()
+    objects = assumptions.without_host_dependencies(objects)
     if inventory is None:
         objects, known = assumptions.without_placements(objects), {Input.MANIFESTS}
         facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
@@ -41,7 +41,7 @@ def judge(objects: Objects, platform: Platform, inventory: Inventory | None) -> 
     notices = [why for plan in plans for why in plan.notices if _is_decided(why, known)]
     mistakes = (*filter(_is_sure, blocked), *(why for why in notices if why.code in codes.GRAVE))
     warnings = tuple(why for why in (*blocked, *notices) if why not in mistakes)
-    return Verdict(mistakes=mistakes, warnings=warnings)
+    return ValidationResult(mistakes=mistakes, warnings=warnings)
 
 
 def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:

@@ -30,7 +30,7 @@ from orchestrator.model.applications.access import (
     check_user_exists,
     with_key_needs,
 )
-from orchestrator.model.daemons.placements import HostVerdict
+from orchestrator.model.daemons.placements import PlacementDecision
 from orchestrator.model.disks import device_report
 from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.facts import Facts
@@ -44,7 +44,7 @@ from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_round
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
 from orchestrator.stores import files, optional_writes
@@ -89,7 +89,7 @@ class Workstation:
 
     def run(self, *, patience_seconds: float, lock_seconds: float) -> one_round.Result:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
-        timeout = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
+        timeout = WaitLimit(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
             self._clear_deleting_status()
             files.store_generation(self.home, self.cluster)
@@ -197,7 +197,7 @@ class Workstation:
             steps = one_round.dry_run(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in steps)
 
-    def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
+    def placements(self, plan: Plan) -> tuple[PlacementDecision, ...]:
         """Explain for each host why it gets daemons, or why it gets none.
 
         The explanation uses the facts that were gathered for the last plan.

@@ -15,11 +15,9 @@ from functools import partial
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.console.progress import ProgressView
-from orchestrator.controller.lease import NAME, Lease
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import SETTINGS
-from orchestrator.controller.next_pass import Ending, Verdict
-from orchestrator.controller.object_passes import NEXT_PART_SECONDS, ObjectPasses
+from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.controller.operator import (
     AnsibleFor,
     Listeners,
@@ -31,6 +29,8 @@ from orchestrator.controller.operator import (
     object_passes,
 )
 from orchestrator.controller.passes import Passes
+from orchestrator.controller.process.lease import NAME, Lease
+from orchestrator.controller.resources.object_passes import NEXT_PART_SECONDS, ObjectPasses
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.kinds.all_resources import secret_names
 from orchestrator.kinds.states import Phase
@@ -58,7 +58,7 @@ from orchestrator.workstation.on_hosts import Interruption, Workstation, create_
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wanted:
+class ClusterSelection:
     """Selects the CephCluster in Kubernetes that a command works on.
 
     - `manifest`: the CephCluster from the user's manifest
@@ -128,7 +128,7 @@ RunnerFor = Callable[[Settings, Callable[[], bool], Visit], AnsibleFor]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Station(Workstation):
+class KubernetesWorkstation(Workstation):
     """Runs commands such as `run` and `plan` for one CephCluster in Kubernetes."""
 
     managed: ManagedCluster
@@ -194,13 +194,13 @@ class Station(Workstation):
         return outcome
 
 
-def build_station(
+def build_kubernetes_workstation(
     settings: Settings,
-    selection: Wanted,
+    selection: ClusterSelection,
     view: ProgressView,
     runner_for: RunnerFor,
     on_job: Callable[[str], None] = lambda _name: None,
-) -> Station:
+) -> KubernetesWorkstation:
     """Build the Station object, which runs CLI commands for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = selection.object(connection, settings.namespace)
@@ -241,7 +241,7 @@ def build_station(
     managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
     managed.world.on_result = view.on_result
     managed.world.on_wait = view.on_wait
-    return Station(
+    return KubernetesWorkstation(
         cluster=cluster,
         home=settings.home,
         world=managed.world,
@@ -274,7 +274,7 @@ def _merged_children_lister(
     return children
 
 
-def _to_round_result(of_pass: Verdict, key: ClusterKey) -> Result:
+def _to_round_result(of_pass: PassResult, key: ClusterKey) -> Result:
     """Convert the operator's result type (Verdict) to the command line's type (Result).
 
     A reconcile pass can stop before its real work begins. The Result then has the reason in

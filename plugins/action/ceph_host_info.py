@@ -7,4 +7,4 @@ from __future__ import annotations
 
 from ..plugin_utils import time_limit
 
-ActionModule = time_limit.Look
+ActionModule = time_limit.FactGathering

@@ -134,7 +134,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file
-from ..module_utils.common.failure import Failure, alone, report_messages
+from ..module_utils.common.failure import Failure, collect_failure, report_messages
 from ..module_utils.daemon import addon_setup
 from ..module_utils.host import found_addons
 
@@ -146,12 +146,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     shown: list[dict[str, Any]] = []
     failures: list[Failure] = []
     for name in (name for name in removed if name in present):
-        with alone(name, failures):
+        with collect_failure(name, failures):
             if not module.check_mode:
                 addon_setup.remove(name)
             actions.append(f"remove {name}")
     for addon in (addon_setup.Addon(entry, given) for entry in given["addons"]):
-        with alone(addon.name, failures):
+        with collect_failure(addon.name, failures):
             if not addon.is_current():
                 shown += _set_up(addon, check_mode=module.check_mode)
                 actions.append(f"set up {addon.name}")

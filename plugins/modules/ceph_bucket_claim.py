@@ -131,7 +131,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.buckets import reclaiming
 from ..module_utils.buckets.provisioning import Provisioning
-from ..module_utils.buckets.records import Records
+from ..module_utils.buckets.records import BucketEntries
 from ..module_utils.buckets.store import ExternalStore, Store
 from ..module_utils.cluster import cluster, commands
 from ..module_utils.common.failure import ANY_ERROR, Failure
@@ -180,14 +180,18 @@ class Claims:
         self.failures: list[Failure] = []
         self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
 
-    def attempt(self, work: Callable[[Store, Records, Entry], None], given: Entry) -> None:
+    def attempt(self, work: Callable[[Store, BucketEntries, Entry], None], given: Entry) -> None:
         entry = {**given, "binding": {**_BINDING, **given["binding"]}}
         try:
-            work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
+            work(
+                self._store(entry),
+                BucketEntries(self._ceph, entry["claim"], entry["binding"]),
+                entry,
+            )
         except ANY_ERROR as error:
             self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
 
-    def serve(self, store: Store, records: Records, entry: Entry) -> None:
+    def serve(self, store: Store, records: BucketEntries, entry: Entry) -> None:
         claim, work = entry["claim"], Provisioning(store, records, entry)
         if self._check:
             if store.exists():
@@ -198,7 +202,7 @@ class Claims:
         else:
             raise HostError(f"there is no object store {store.name}")
 
-    def reclaim(self, store: Store, records: Records, entry: Entry) -> None:
+    def reclaim(self, store: Store, records: BucketEntries, entry: Entry) -> None:
         if not self._check:
             reclaiming.reclaim(store, records, entry["binding"], unlocked=entry["unlocked"])
         store.note(f"end bucket claim {entry['claim']}")

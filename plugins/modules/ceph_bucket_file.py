@@ -54,7 +54,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import commands
 from ..module_utils.common import managed_file
-from ..module_utils.common.failure import Failure, alone
+from ..module_utils.common.failure import Failure, collect_failure
 from ..module_utils.host import bucket_files
 
 if TYPE_CHECKING:
@@ -82,10 +82,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     failures: list[Failure] = []
     for claim in (claim for claim in given["claims"] if claim in given["variables"]):
-        with alone(f"bucket claim {claim}", failures):
+        with collect_failure(f"bucket claim {claim}", failures):
             done += _write(claim, given, check=module.check_mode)
     for claim in given["removed"]:
-        with alone(f"bucket claim {claim}", failures):
+        with collect_failure(f"bucket claim {claim}", failures):
             done += _remove(claim, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 

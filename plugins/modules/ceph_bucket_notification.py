@@ -300,7 +300,7 @@ class NotificationWriter:
             return True
         store, place = self._store(entry), (entry["user"], entry["bucket"])
         wanted = notifications.configuration(entry, store.arn(entry["topic"]))
-        present = store.namesakes(*place, entry["name"])
+        present = store.notifications_named(*place, entry["name"])
         # What we made for its earlier topic is ours, and needs no takeover.
         others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
         differing = [name for old in others for name in notifications.differences(wanted, old)]
@@ -312,7 +312,7 @@ class NotificationWriter:
         if changed and not self._check:
             store.write_notification(*place, wanted)
             if moves:  # Ceph has accepted the new one, but removes only by the id that all share
-                for __ in store.namesakes(*place, entry["name"]):
+                for __ in store.notifications_named(*place, entry["name"]):
                     store.remove_notification(*place, entry["name"])
                 store.write_notification(*place, wanted)
         record.write(entry["record"])
@@ -331,7 +331,7 @@ class NotificationWriter:
         """
         bucket, name = entry["bucket"], entry["name"]
         owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""
-        present = self._store(entry).namesakes(owner, bucket, name) if owner else []
+        present = self._store(entry).notifications_named(owner, bucket, name) if owner else []
         ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
         if not self._check:
             if ours:

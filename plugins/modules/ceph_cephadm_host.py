@@ -102,7 +102,7 @@ def _carry_out(given: Mapping[str, Any]) -> list[str]:
     if given["state"] == "joined":
         return _join()
     if given["state"] == "parted":
-        return [*container_confs.part(), *hosts.name_services(given["services"])]
+        return [*container_confs.split_into_copies(), *hosts.name_services(given["services"])]
     return [*hosts.authorize(given["user"], given["public_key"]), *prometheus.unpin()]
 
 

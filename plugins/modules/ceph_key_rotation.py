@@ -145,7 +145,7 @@ def tell(given: Mapping[str, Any]) -> dict[str, Any]:
     with cluster.connect(given) as client:
         for user in given["live"]:
             try:
-                key_rotation.tell_active_key(client, user)
+                key_rotation.send_active_key(client, user)
             except CephError as error:  # noqa: PERF203 - one must not hold up the others
                 errors.append(error.message)
     if errors:

@@ -104,7 +104,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import keyring
 from ..module_utils.common import as_found, keyring_record, layout, managed_file, program
-from ..module_utils.common.failure import Failure, alone, report
+from ..module_utils.common.failure import Failure, collect_failure, report
 from ..module_utils.conf import ceph_conf
 from ..module_utils.host import client_keyrings
 
@@ -238,7 +238,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     result = _keep([] if noted else entries, noted=False, check=check)
     failures: list[Failure] = []
     for path in dict.fromkeys(entry["path"] for entry in entries if noted):
-        with alone(path, failures):
+        with collect_failure(path, failures):
             of_file = [entry for entry in entries if entry["path"] == path]
             for name, items in _keep(of_file, noted=True, check=check).items():
                 result[name] += items

@@ -77,23 +77,23 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import claims, cluster, locks
+from ..module_utils.cluster import cluster, lock_attempts, locks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ..module_utils.cluster.claims import Claim
+    from ..module_utils.cluster.lock_attempts import LockAttempt
 
 
 class Locks:
     """The cluster lock: a file on this host, and optionally an entry in the config-key store."""
 
-    def __init__(self, own_claim: Claim, store: claims.Store | None) -> None:
+    def __init__(self, own_claim: LockAttempt, store: lock_attempts.Store | None) -> None:
         self._here = locks.HostStore(locks.FILE)
         self._store = store
         self.mine = own_claim
 
-    def observe(self) -> dict[str, Claim]:
+    def observe(self) -> dict[str, LockAttempt]:
         """Return the lock entries from this host and from the config-key store, by id.
 
         Each entry belongs to an orchestrator run that has acquired or requested the lock.
@@ -102,7 +102,7 @@ class Locks:
         stored = self._store.claims() if self._store else {}
         return {**stored, **({here.id: here} if here else {})}
 
-    def take(self) -> Claim | None:
+    def take(self) -> LockAttempt | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
         Return None on success. If another orchestrator run holds or requests one of the two locks,
@@ -110,14 +110,14 @@ class Locks:
         """
         with self._here.alone():
             host_lock = self._here.claim()
-            holder = claims.find_competing_claim(
+            holder = lock_attempts.find_competing_claim(
                 [host_lock] if host_lock else [], self.mine.id, time.time()
             )
             if holder:
                 return holder
             self._here.put(replace(self.mine, expires=time.time() + self.mine.seconds))
         if self._store:
-            holder = claims.acquire_lock(self._store, self.mine, time.time, time.sleep)
+            holder = lock_attempts.acquire_lock(self._store, self.mine, time.time, time.sleep)
         if holder:
             self._release_host_lock()
         return holder
@@ -146,7 +146,9 @@ def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]
     In check mode and with `state: absent`, the host may lack the files for connecting to Ceph.
     Only the lock file is used then.
     """
-    mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
+    mine = lock_attempts.LockAttempt(
+        parameters["owner"], parameters["id"], parameters["seconds"], 0.0
+    )
     optional = check or parameters["state"] == "absent"
     if not parameters["in_cluster"] or (optional and cluster.lacks_connection_files()):
         yield Locks(mine, None)
@@ -156,16 +158,17 @@ def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]
 
 
 def difference(
-    current_claims: Mapping[str, Claim], own_claim: Claim, state: str, now: float
+    current_claims: Mapping[str, LockAttempt], own_claim: LockAttempt, state: str, now: float
 ) -> dict[str, str]:
     """Return the lock's owner before and after the task.
 
     Both names are the same if the lock keeps its owner.
     """
-    competitor = claims.find_competing_claim(current_claims.values(), own_claim.id, now)
+    competitor = lock_attempts.find_competing_claim(current_claims.values(), own_claim.id, now)
     ours = (
         own_claim.owner
-        if own_claim.id in current_claims and claims.seconds_left(current_claims[own_claim.id], now)
+        if own_claim.id in current_claims
+        and lock_attempts.seconds_left(current_claims[own_claim.id], now)
         else ""
     )
     if competitor:
@@ -179,7 +182,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         seen, mine = places.observe(), places.mine
         diff = difference(seen, mine, wanted, now)
         holder = (
-            claims.find_competing_claim(seen.values(), mine.id, now)
+            lock_attempts.find_competing_claim(seen.values(), mine.id, now)
             if wanted == "present"
             else None
         )
@@ -196,12 +199,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             holder = places.take()
     return {
         "changed": diff["before"] != diff["after"] and not holder,
-        "holder": claims.describe_claim(holder, now) if holder else None,
+        "holder": lock_attempts.describe_claim(holder, now) if holder else None,
         "diff": diff,
     }
 
 
-def _has_acquired_lock(holder: Claim | None) -> bool:
+def _has_acquired_lock(holder: LockAttempt | None) -> bool:
     """Return whether `holder` already holds the lock. A request for the lock is not enough."""
     return holder is not None and holder.held
 

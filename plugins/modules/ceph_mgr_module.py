@@ -102,7 +102,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
 from ..module_utils.cluster import cluster, earlier_values
-from ..module_utils.common.failure import Failure, alone, report
+from ..module_utils.common.failure import Failure, collect_failure, report
 from ..module_utils.shared import polling
 
 if TYPE_CHECKING:
@@ -209,13 +209,13 @@ def restart(
 
     failures: list[Failure] = []
     for name in names:
-        with alone(_subject(name), failures):
+        with collect_failure(_subject(name), failures):
             client.command("mgr module disable", module=name)
     off, until = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
     while time.monotonic() < until and _is_disable_pending(now(), off, before):
         time.sleep(_PAUSE / 4)
     for name in names:  # a module may be off although the answer to that was lost
-        with alone(_subject(name), failures if name in off else []):
+        with collect_failure(_subject(name), failures if name in off else []):
             _force_enable(client, name)
     on, until = _without_failed(names, failures), time.monotonic() + patience
     while on and time.monotonic() < until and not _are_modules_serving(now(), on, before):
@@ -304,7 +304,7 @@ def _change_modules(
     for name, entry in {entry["name"]: entry for entry in given["modules"]}.items():
         change = {name: changes[name]} if name in changes else {}
         recorded = change if given["record"] else {}
-        with alone(_subject(name), failures), _recording(client, recorded, [entry]):
+        with collect_failure(_subject(name), failures), _recording(client, recorded, [entry]):
             apply(client, change, force=not current.available, patience=given["patience"])
     return failures
 

@@ -261,15 +261,15 @@ def _wait_for_quorum(
     """
     deadline = time.monotonic() + timeout
 
-    def look() -> readiness.Look:
+    def look() -> readiness.ProbeResult:
         try:
             status = read_until(deadline, client, lambda: client.command("quorum_status"))
         except CephError as error:
-            return readiness.Look([f"an answer ({error.message})"], {})
+            return readiness.ProbeResult([f"an answer ({error.message})"], {})
         if int(status["election_epoch"]) == old_epoch:
-            return readiness.Look(["a new election"], {})
+            return readiness.ProbeResult(["a new election"], {})
         missing = sorted(required_mons - set(status["quorum_names"]))
-        return readiness.Look([f"mon.{name}" for name in missing], {})
+        return readiness.ProbeResult([f"mon.{name}" for name in missing], {})
 
     return readiness.wait_until_ready(look, timeout)[0].missing
 

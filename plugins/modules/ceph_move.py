@@ -63,7 +63,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, commands, intents
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.placement import gentle_move
+from ..module_utils.placement import throttled_move
 from ..module_utils.shared.stored import MOVE_INTENT, MOVE_REQUEST
 
 _TRIES = 20
@@ -80,16 +80,16 @@ def _store_request(module: AnsibleModule) -> dict[str, Any]:
     return commands.result([f"config-key set {intents.PREFIX}{MOVE_REQUEST}"])
 
 
-def _read(client: CephClient, *, check: bool) -> gentle_move.Move:
+def _read(client: CephClient, *, check: bool) -> throttled_move.Move:
     """Read the state of the move. Retry while PGs peer or a mgr starts."""
     for __ in range(_TRIES):
         try:
-            return gentle_move.Move(client, check=check)
+            return throttled_move.Move(client, check=check)
         except CephError as error:  # noqa: PERF203 - it sleeps anyway
             if error.errno != errno.EAGAIN:
                 raise
             time.sleep(2)
-    return gentle_move.Move(client, check=check)
+    return throttled_move.Move(client, check=check)
 
 
 def _move(module: AnsibleModule) -> dict[str, Any]:

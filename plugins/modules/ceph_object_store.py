@@ -148,11 +148,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
-from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, alone
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, collect_failure
 from ..module_utils.shared.stored import RGW_ROOT_POOL, STORE_LAYOUT
 from ..module_utils.sites import external, store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
-from ..module_utils.sites.records import Records
+from ..module_utils.sites.records import SiteEntries
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -198,7 +198,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += _keep_external(module, client, done)
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
         for store in module.params["stores"]:
-            with alone(f"object store {store['name']}", failures):
+            with collect_failure(f"object store {store['name']}", failures):
                 done += _keep_options(client, store, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
@@ -212,17 +212,17 @@ def _keep_options(client: CephClient, store: Mapping[str, Any], *, check: bool) 
 def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -> list[Failure]:
     failures: list[Failure] = []
     for name in () if module.check_mode else module.params["forgotten"]:
-        with alone(f"object store {name}", failures):
+        with collect_failure(f"object store {name}", failures):
             external.forget(client, name)
     for store in module.params["external"]:
-        with alone(f"object store {store['name']}", failures):
+        with collect_failure(f"object store {store['name']}", failures):
             external.keep(client, store, module.params["secrets"], check=module.check_mode)
             done.append(_format_command(store, ("use", *store["urls"])))
     return failures
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
-    nothing = object_stores.Found()
+    nothing = object_stores.ExistingSites()
     yield from (_format_command(store, words) for words in object_stores.commands(store, nothing))
 
 
@@ -250,7 +250,7 @@ def _ensure_store(
     try:
         admin = Admin(name, name, name, check=check, log=command_log)
         if store["layout"]:
-            records = Records(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
+            records = SiteEntries(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
             store_layouts.ensure(admin, records, store, existing_pools)
             return
         existing = object_stores.observe(name)

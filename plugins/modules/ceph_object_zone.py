@@ -207,7 +207,7 @@ from ..module_utils.s3.signing import Keys
 from ..module_utils.shared.stored import RGW_ROOT_POOL
 from ..module_utils.sites import realms, removal, zones
 from ..module_utils.sites.admin import Admin
-from ..module_utils.sites.records import Records
+from ..module_utils.sites.records import SiteEntries
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -247,7 +247,7 @@ class _Task:
     If one entry fails, its error is saved and the other entries are still applied.
     """
 
-    def __init__(self, given: Entry, records: Records, pools: Collection[str]) -> None:
+    def __init__(self, given: Entry, records: SiteEntries, pools: Collection[str]) -> None:
         self._given, self._records, self._pools = given, records, pools
         self.done: list[str] = []
         self.failures: list[Failure] = []
@@ -323,7 +323,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         root = pools.get(RGW_ROOT_POOL)
         if root is None:
             return _without_root(module)
-        task = _Task(given, Records(client, root, check=module.check_mode), pools)
+        task = _Task(given, SiteEntries(client, root, check=module.check_mode), pools)
         task.create()
         task.remove()
     return commands.result_or_fail(module, task.done, task.failures, missing=task.missing)

@@ -85,13 +85,13 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
         client.command("mgr module enable", module=ORCH_MODULE, force="--force")
     client.command("config set", who="mgr", name=_OPTION, value=ORCH_MODULE, force=True)
 
-    def probe() -> readiness.Look:
+    def probe() -> readiness.ProbeResult:
         try:
             with cluster.connect(given) as fresh:
                 fresh.command("orch status", target="mgr")
         except CephError as error:
-            return readiness.Look([error.message], {})
-        return readiness.Look([], {})
+            return readiness.ProbeResult([error.message], {})
+        return readiness.ProbeResult([], {})
 
     if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
         _disable(client)

@@ -196,7 +196,7 @@ from ..module_utils.osd import (
     ceph_volume_commands,
     osd_listing,
     osd_prepare,
-    prepare_orders,
+    prepare_planner,
     prepare_records,
     prepare_recovery,
 )
@@ -213,12 +213,12 @@ class Plan:
     refused: tuple[tuple[str, str], ...] = ()
 
 
-def observe(wanted: Sequence[Mapping[str, Any]]) -> dict[str, blank.Look]:
+def observe(wanted: Sequence[Mapping[str, Any]]) -> dict[str, blank.Inspection]:
     return blank.inspect_devices(entry["path"] for entry in wanted)
 
 
 def difference(
-    inspections: Mapping[str, blank.Look],
+    inspections: Mapping[str, blank.Inspection],
     wanted: Sequence[Mapping[str, Any]],
     fsid: str,
     *,
@@ -233,7 +233,7 @@ def difference(
     refused = []
     for entry in wanted:
         inspection = inspections[entry["path"]]
-        there = len(prepare_orders.osds_on_device(on_volumes, inspection.device, fsid))
+        there = len(prepare_planner.osds_on_device(on_volumes, inspection.device, fsid))
         if osd_prepare.is_finished_cluster_osd(inspection.label, fsid) or there >= (
             entry.get("osds_per_device") or 1
         ):
@@ -249,7 +249,7 @@ def difference(
     return Plan(tuple(prepare.values()), tuple(refused))
 
 
-def _lvm_osds(inspections: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
+def _lvm_osds(inspections: Mapping[str, blank.Inspection]) -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes.
 
     ceph-volume is slow, so it runs only if one of the task's devices has logical volumes.
@@ -259,7 +259,7 @@ def _lvm_osds(inspections: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
         marks & set(inspection.signatures) or inspection.type == "lvm"
         for inspection in inspections.values()
     ):
-        return prepare_orders.list_lvm_osds()
+        return prepare_planner.list_lvm_osds()
     return []
 
 

@@ -109,7 +109,7 @@ class Done(NamedTuple):
     reason: str = ""
 
 
-def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verdict]:
+def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.WipeDecision]:
     seen = blank.inspect_devices(devices)
     return [sanitize.decide_wipe(seen[path], owner) for path in dict.fromkeys(devices)]
 
@@ -148,7 +148,9 @@ def decide_lvm_removals(
 
 
 def apply(
-    verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, wipe_options: sanitize.Way
+    verdicts: Sequence[sanitize.WipeDecision],
+    owner: sanitize.Owner,
+    wipe_options: sanitize.WipeOptions,
 ) -> list[Done]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
@@ -156,7 +158,7 @@ def apply(
 
 
 def _wipe_disk(
-    verdict: sanitize.Verdict, owner: sanitize.Owner, wipe_options: sanitize.Way
+    verdict: sanitize.WipeDecision, owner: sanitize.Owner, wipe_options: sanitize.WipeOptions
 ) -> Done:
     if not verdict.clear:
         return Done(verdict.path, reason=verdict.refusal)
@@ -172,12 +174,14 @@ def _partition_refusals(osd: lvm_list.LvmOsd) -> dict[str, str]:
     links = [path for path in (osd.db, osd.wal) if Path(path).parent.name == "by-partuuid"]
     try:
         devices = block_devices.collect(_LIST_SECONDS) if links else []
-        return osd_partitions.refusals(links, devices, osd.uuid)
+        return osd_partitions.unproven_partitions(links, devices, osd.uuid)
     except (OSError, block_devices.DeviceError) as error:
         raise HostError(str(error)) from error
 
 
-def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way, kept: Collection[str]) -> Done:
+def _zap_lvm_osd(
+    osd: lvm_list.LvmOsd, wipe_options: sanitize.WipeOptions, kept: Collection[str]
+) -> Done:
     """Remove an OSD's logical volumes with `ceph-volume lvm zap`.
 
     The command gets the OSD's uuid, because two clusters may use the same OSD id. An encrypted
@@ -226,7 +230,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode:
         done = [Done(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
     else:
-        way = sanitize.Way(given["method"], given["data_source"], given["iteration"])
+        way = sanitize.WipeOptions(given["method"], given["data_source"], given["iteration"])
         done = apply(decisions, owner, way) + [volume for volume in volumes if not volume.changed]
         done += [_zap_lvm_osd(osd, way, kept) for osd, kept in refusals.items()]
         _rescan_devices([disk.device for disk in decisions if disk.clear])

@@ -163,7 +163,7 @@ def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, st
     volumes = volumes_to_wipe(tags, given)
     links = _partition_links(tags, given["uuid"])
     partitions = encrypted_partitions(all_devices, links, given["uuid"])
-    refusals = osd_partitions.refusals(links, all_devices, given["uuid"])
+    refusals = osd_partitions.unproven_partitions(links, all_devices, given["uuid"])
     zapped = [*partitions, *volumes]
     if check:
         return zapped or devices_to_wipe(all_devices, given), refusals
@@ -174,7 +174,7 @@ def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, st
     disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, given)
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
-        sanitize.clear(path, owner, sanitize.Way())
+        sanitize.clear(path, owner, sanitize.WipeOptions())
         systemctl.trigger_udev([path], _LIST_SECONDS)
     return [*zapped, *disks], refusals
 

@@ -177,7 +177,7 @@ from ..module_utils.cluster.pool import (
     pools,
 )
 from ..module_utils.common import program
-from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, alone
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, collect_failure
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -262,7 +262,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures: list[Failure] = []
         for pool in wanted:
             name = pool["name"]
-            with alone(f"pool {name}", failures):
+            with collect_failure(f"pool {name}", failures):
                 pending[name] = list(pool_setup.commands(pool, existing.get(name), rules, begun))
         wanted = [pool for pool in wanted if pool["name"] in pending]
         recorded = bool(wanted) and module.params["record"] and not module.check_mode

@@ -138,7 +138,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
 from ..module_utils.cluster import cluster, upgrade_checks
 from ..module_utils.daemon import readiness
-from ..module_utils.daemon.readiness import Look
+from ..module_utils.daemon.readiness import ProbeResult
 from ..module_utils.mon import mon_store
 
 if TYPE_CHECKING:
@@ -150,7 +150,7 @@ _PAUSE = 0.5
 _PEERING_SECONDS = 60.0
 
 
-def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
+def observe(client: CephClient, parameters: Mapping[str, Any]) -> ProbeResult:
     """Check whether the task's mons, mgrs and OSDs are ready. Skip unneeded queries."""
     probes = [readiness.check_mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
@@ -160,13 +160,13 @@ def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
         probes.append(readiness.check_osds(client.command("osd dump"), parameters["osds"]))
     for probe in probes:
         details.update(probe.found)
-    return Look([name for probe in probes for name in probe.missing], details)
+    return ProbeResult([name for probe in probes for name in probe.missing], details)
 
 
-def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], Look]:
-    hastener = readiness.Hastener()
+def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], ProbeResult]:
+    hastener = readiness.ElectionRestarter()
 
-    def probe() -> Look:
+    def probe() -> ProbeResult:
         if parameters["first_quorum"]:
             hastener.look()
         return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
@@ -196,7 +196,7 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
             return
 
 
-def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
+def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, float]:
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
         probe, waited = readiness.wait_until_ready(_local_quorum_check(parameters), seconds)
@@ -222,7 +222,7 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
     return probe, waited + longer
 
 
-def _ready(client: CephClient, parameters: Mapping[str, Any], probe: Look) -> dict[str, str]:
+def _ready(client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult) -> dict[str, str]:
     known = {osd["id"] for osd in probe.found["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
     mgrs = parameters["mgrs"]
@@ -242,7 +242,7 @@ def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> fl
     with contextlib.suppress(CephError):  # only a mgr knows placement groups
         upgrade_checks.ask_for_reports(client, [f"osd.{osd}" for osd in osds])
         readiness.wait_until_ready(
-            lambda: Look(upgrade_checks.still_peering(client, osds), {}), seconds
+            lambda: ProbeResult(upgrade_checks.still_peering(client, osds), {}), seconds
         )
     return time.monotonic() - began
 

@@ -66,9 +66,9 @@ from ..module_utils.recovery import host_state
 def _read(module: AnsibleModule) -> dict[str, Any]:
     fsid, wanted = module.params["fsid"], module.params["read"]
     if wanted == "keys":
-        return {"changed": False, "held": json.dumps(list(host_state.held_users()))}
+        return {"changed": False, "held": json.dumps(list(host_state.keyring_users()))}
     with host_state.scratch_folder() as scratch:
-        report = {"begun": bool(host_state.begun(fsid))}
+        report = {"begun": bool(host_state.unfinished_recovery(fsid))}
         if wanted == "stores":
             report |= host_state.describe(fsid, module.params["passphrases"], scratch)
     return {"changed": False, "recovery": report}

@@ -89,7 +89,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import cluster, commands
-from ..module_utils.cluster.osds import retirement_orders
+from ..module_utils.cluster.osds import decommission_commands
 from ..module_utils.common.failure import Failure
 
 if TYPE_CHECKING:
@@ -102,13 +102,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     orders: list[RetirementOrder] = module.params["orders"]
     with cluster.connect(module.params) as client:
         for given in orders:
-            order = retirement_orders.Order(client, given, check=module.check_mode)
+            order = decommission_commands.DecommissionCommand(
+                client, given, check=module.check_mode
+            )
             try:
                 if given["action"] == "check":
                     objections.append(order.objection())
                 else:
-                    retirement_orders.ACTIONS[given["action"]](order)
-            except retirement_orders.RefusedError as why:
+                    decommission_commands.ACTIONS[given["action"]](order)
+            except decommission_commands.RefusedError as why:
                 failures = [vars(Failure(given["key"], why, "Refused"))]
                 module.fail_json(msg=f"refused: {why}", errno=errno.EBUSY, failures=failures)
             done += order.done
@@ -116,7 +118,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    actions = ["check", *retirement_orders.ACTIONS]
+    actions = ["check", *decommission_commands.ACTIONS]
     orders = {
         "type": "list",
         "elements": "dict",

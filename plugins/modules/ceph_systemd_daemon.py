@@ -256,7 +256,7 @@ def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daem
         for daemon in daemons:
             if daemon in moving:
                 conversion.move(daemon)
-            conversion.settle_owner(daemon)
+            conversion.fix_folder_owner(daemon)
         container_setup.ensure(places)
     return actions
 
@@ -337,7 +337,9 @@ def _remove_daemons(
     changes = removal.difference(state, daemons)
     shown = removal.diff(state, changes)
     if not module.check_mode:
-        serving_setup.kill_if_unused([daemon for daemon in daemons if daemon.unit in changes.stop])
+        serving_setup.kill_gateways_without_ports(
+            [daemon for daemon in daemons if daemon.unit in changes.stop]
+        )
         removal.apply(changes, module.params["wait"], module.params["fsid"])
     still = set() if not module.check_mode else set(changes.stop)
     return {
@@ -380,7 +382,7 @@ def _start_daemons(
     began = time.time()
     if not module.check_mode:
         for place in (daemon.place for daemon in daemons if daemon.unit in outdated):
-            container_setup.renew_image(place)
+            container_setup.switch_to_host_image(place)
         daemon_setup.begin(changes, daemons)
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))

@@ -69,7 +69,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if not (module.check_mode or module.params["only_ended"]):
         daemon_upgrade.wait_for_installed_version(daemons, seconds)
         for mon in (daemon for daemon in daemons if units and daemon.startswith("mon.")):
-            readiness.hasten_election_once(mon.removeprefix("mon."))
+            readiness.restart_stuck_election_once(mon.removeprefix("mon."))
     actions = [f"restart {unit}" for unit in units]
     diff = {"before": "", "after": "".join(f"{action}\n" for action in actions)}
     return {"changed": bool(units), "actions": actions, "diff": diff}

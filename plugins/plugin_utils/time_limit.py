@@ -45,7 +45,7 @@ def limited(seconds: int) -> Iterator[None]:
         signal.alarm(left)
 
 
-class Look(Normal):  # type: ignore[misc]  # Ansible has no types
+class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> Any:  # noqa: ANN401
         seconds = self._seconds()
         if seconds <= 0 or self._task.timeout:  # the task's own limit needs the same alarm

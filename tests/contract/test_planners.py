@@ -17,7 +17,7 @@ def test_only_the_passes_turn_a_plan_into_another():
     assert planners_with(r"def \w+\(\s*plan: Plan\b[^)]*\) -> Plan:") == {
         "planning/joined_steps.py",
         "planning/moves/consequences.py",
-        "planning/moves/gentle.py",
+        "planning/moves/throttle.py",
         "planning/skipped_steps.py",
         "planning/gate.py",
         "reconcile/planner.py",

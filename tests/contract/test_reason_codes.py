@@ -88,13 +88,17 @@ def told_in_conditions_and_events():
         yield from re.findall(r'reason="(\w+)"', text)
         yield from re.findall(r'"(Health[A-Z]\w+|NotAnswered|Reconcile[A-Z]\w+)"', text)
         yield from re.findall(r'"(FieldWithoutEffect)"', text)
-    for name in ("model/applications/redundancy.py", "controller/object_reports.py"):
+    for name in ("model/applications/redundancy.py", "controller/resources/object_reports.py"):
         yield from re.findall(r'"(\w*OneFailure\w*|LessSafe)"', (SOURCES / name).read_text())
     yield from re.findall(
         r'"(ReplicationWorks)"', (SOURCES / "model/applications/replication.py").read_text()
     )
-    yield from re.findall(r'"(\w*Drivers\w*)"', (SOURCES / "controller/csi_drivers.py").read_text())
-    yield from re.findall(r'"(Backup\w+)"', (SOURCES / "controller/backups.py").read_text())
+    yield from re.findall(
+        r'"(\w*Drivers\w*)"', (SOURCES / "controller/background/csi_drivers.py").read_text()
+    )
+    yield from re.findall(
+        r'"(Backup\w+)"', (SOURCES / "controller/background/backups.py").read_text()
+    )
     yield from (deletion_intent.INDIRECT, deletion_intent.CAUSE_UNKNOWN)
     yield from Cause
 

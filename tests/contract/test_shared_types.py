@@ -12,7 +12,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 from orchestrator.ansible.arguments import stop_variables
 from orchestrator.model import facts
-from orchestrator.planning.retirement import work
+from orchestrator.planning import requested_restarts
+from orchestrator.planning.decommissioning import work
 from orchestrator.shared import gate_facts, removal_arguments
 from tests.contract.paths import ROOT
 from tests.contract.test_modules import taken
@@ -56,6 +57,7 @@ def test_a_type_has_all_options_of_its_module(shared, module, parameter, monkeyp
         (stop_variables.AbsentVariables, ""),
         (stop_variables.CleanupVariables, ""),
         (removal_arguments.SanitizeOptions, "cleanup_"),
+        (requested_restarts.RestartVariables, ""),
         (work.InCeph, "retirement_"),
         (work.OnHost, "retirement_"),
     ],

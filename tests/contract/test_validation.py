@@ -25,7 +25,7 @@ def test_each_code_says_whether_it_needs_facts():
 
 def mistakes(documents, platform):
     objects = new_clusters.objects(new_clusters.cluster(), *documents, platform=platform)
-    return [why.message for why in reasons.judge(objects, platform, None).mistakes]
+    return [why.message for why in reasons.validate(objects, platform, None).mistakes]
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if guides.manifests(page)])

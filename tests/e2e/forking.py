@@ -14,7 +14,7 @@ from pathlib import Path
 _TIDY_SECONDS = 10
 _FORKS = multiprocessing.get_context("forkserver")
 _FORKS.set_forkserver_preload(
-    [__name__, "orchestrator.cli.common.stations", "orchestrator.cli.watch"]
+    [__name__, "orchestrator.cli.common.workstations", "orchestrator.cli.watch"]
 )
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from orchestrator.model.consent import DESPITE
+from orchestrator.model.confirmations import DESPITE
 from tests.e2e import runtime
 from tests.e2e.contents import HELD, OTHER_FSID, same
 from tests.e2e.site import Site, checked, thrown_away

@@ -102,7 +102,9 @@ def log_in(config: Path, rows: Mapping[str, Row]) -> dict[str, str]:
         on_progress=lambda _progress: None,
         canceled=lambda: False,
     )
-    outcome = runner.run(launch.Order(playbook=str(folder / "ping.yml"), extra={}, forks=3))
+    outcome = runner.run(
+        launch.PlaybookRequest(playbook=str(folder / "ping.yml"), extra={}, forks=3)
+    )
     assert outcome.failures == outcome.unreachable
     return dict.fromkeys(rows, ENTERS) | {str(x.host): x.message for x in outcome.unreachable}
 

@@ -60,7 +60,7 @@ def programs_that_name(folder: Path) -> list[str]:
 def test_a_healthy_host_is_looked_at_while_the_others_hang(
     five: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "LOOKING_FORKS", 1)  # as if a whole rack had these faults
+    monkeypatch.setattr(launch, "FACTS_FORKS", 1)  # as if a whole rack had these faults
     monkeypatch.setattr(launch, "SLOW_SECONDS", 1.0)
     seen: list[Progress] = []
     runner = run.Runner(

@@ -92,17 +92,17 @@ def daemon(kind: DaemonType, name: str, **values: Any) -> Daemon:
 
 
 def mon(name: str, **values: Any) -> Daemon:
-    record = mons.mon_record(next((one for one in MONS if one.name == name), MONS[0]))
+    record = mons.mon_config_hash(next((one for one in MONS if one.name == name), MONS[0]))
     known = {"record": record, "monmap_epoch": 2, "monmap": MONMAP}
     return daemon(DaemonType.MON, name, **{**known, **values})
 
 
 def mgr(name: str, **values: Any) -> Daemon:
-    return daemon(DaemonType.MGR, name, **{"record": mgrs.mgr_record(name), **values})
+    return daemon(DaemonType.MGR, name, **{"record": mgrs.mgr_config_hash(name), **values})
 
 
 def osd(number: int, on: Host, **values: Any) -> Daemon:
-    known = {"record": osds.osd_record(spec(), on), "osd_uuid": uuid(number)}
+    known = {"record": osds.osd_config_hash(spec(), on), "osd_uuid": uuid(number)}
     return daemon(DaemonType.OSD, str(number), **{**known, **values})
 
 

@@ -15,8 +15,8 @@ from orchestrator.model.facts import (
     Taint,
 )
 from orchestrator.model.plan import PlacedMon
-from orchestrator.planning.mons.mons import mon_record
-from orchestrator.planning.retirement import host_requests
+from orchestrator.planning.decommissioning import host_requests
+from orchestrator.planning.mons.mons import mon_config_hash
 from orchestrator.planning.users.caps import CAPS
 from tests.fakes import facts
 from tests.fakes.retirement import cluster as three_hosts
@@ -35,7 +35,7 @@ def cluster(hosts="abc", *, mons="abc", mgrs="ab", out_of_quorum=""):
         host = facts.host(f"store-{letter}", conf=conf, ceph_version="20.2.4")
         daemons = [facts.mgr(letter)] if letter in mgrs else []
         if letter in mons:
-            daemons.append(facts.mon(letter, record=mon_record(placed[letter]), monmap=monmap))
+            daemons.append(facts.mon(letter, record=mon_config_hash(placed[letter]), monmap=monmap))
         if number < 3:
             daemons.append(facts.osd(number, host))
             host = replace(host, devices=(facts.osd_disk("sdb", number),))

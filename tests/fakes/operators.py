@@ -97,7 +97,7 @@ class Scripted:
     def pulse(self) -> Mapping[str, Any] | None:
         return None
 
-    def image_trouble(self, image: str) -> str:
+    def upgrade_image_error(self, image: str) -> str:
         return f"no version of Ceph can be read from the image {image}" if "typo" in image else ""
 
     def _cut_off(self) -> bool:

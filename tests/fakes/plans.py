@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from orchestrator.kinds import leaving
-from orchestrator.model import consent
+from orchestrator.model import confirmations
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.objects import Children, Objects
@@ -36,7 +36,7 @@ def plan_for(
 
     `despite` has the fsids for the annotation `new-cluster-despite`.
     """
-    tolerated = {consent.DESPITE: ",".join(despite)} if despite else {}
+    tolerated = {confirmations.DESPITE: ",".join(despite)} if despite else {}
     annotations = {**tolerated, **(annotations or {})}
     wanted = replace(_CLUSTER, spec=spec, deleting=deleting, annotations=annotations)
     objects = Objects(cluster=wanted, children=children)

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator.model.disks.retirement import DESTROYED
+from orchestrator.model.disks.decommissioning import DESTROYED
 from orchestrator.model.facts import CrushRule, Pool, RequestState
 from orchestrator.model.plan import ConfigStep
 from orchestrator.model.stored_requests.retirements import OsdGoal
-from orchestrator.planning.retirement import osd_requests
+from orchestrator.planning.decommissioning import osd_requests
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -42,7 +42,7 @@ def with_host(found, **values):
 
 def asked(goal, found=None, **options):
     found = found or cluster()
-    return osd_requests.retire(
+    return osd_requests.decommission(
         found, [facts.view().osds[2].id], OsdGoal(goal), **options
     ).predict_facts(found)
 

@@ -65,7 +65,7 @@ def test_the_look_that_has_started_is_used_and_lists_the_inventory(
     monkeypatch.setenv("ANSIBLE_VERBOSITY", "2")
     monkeypatch.setenv("ANSIBLE_INVENTORY_EXPORT", "True")
     monkeypatch.delattr(launch, "list_inventory")
-    with head_start.first_look([inventory], thorough=False) as early:
+    with head_start.start_gathering_facts([inventory], thorough=False) as early:
         one = runner(inventory, early)
         outcome = one.observe()
         assert list((tmp_path / "private").iterdir()) == []
@@ -75,7 +75,7 @@ def test_the_look_that_has_started_is_used_and_lists_the_inventory(
 
 
 def test_a_look_that_nobody_asks_for_touches_no_host_and_leaves_nothing(inventory, tmp_path):
-    with head_start.first_look([inventory], thorough=False) as early:
+    with head_start.start_gathering_facts([inventory], thorough=False) as early:
         until_held(early)
         assert processes_with(early.token)
     assert not (tmp_path / "touched").exists()
@@ -83,7 +83,7 @@ def test_a_look_that_nobody_asks_for_touches_no_host_and_leaves_nothing(inventor
 
 
 def test_a_look_with_other_questions_starts_anew(inventory, tmp_path):
-    with head_start.first_look([inventory], thorough=False) as early:
+    with head_start.start_gathering_facts([inventory], thorough=False) as early:
         outcome = runner(inventory, early).observe(FactsQuery(osd_sizes=True))
     assert (outcome.ok, outcome.run != early.name) == (True, True)
     assert (tmp_path / "touched").read_text() == "\n"
@@ -94,7 +94,7 @@ def test_a_broken_inventory_is_named_by_the_look(inventory, monkeypatch):
     with pytest.raises(InventoryError) as alone:
         runner(inventory).members()
     monkeypatch.delattr(launch, "list_inventory")
-    with head_start.first_look([inventory], thorough=False) as early:
+    with head_start.start_gathering_facts([inventory], thorough=False) as early:
         (one := runner(inventory, early)).observe()
     with pytest.raises(InventoryError) as within:
         one.members()

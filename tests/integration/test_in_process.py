@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from orchestrator.ansible import content
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.run import Runner
 from orchestrator.shared.well_known import IN_PROCESS
 
@@ -46,7 +46,7 @@ def played(
         canceled=lambda: False,
         environment={"KUBECONFIG": str(tmp_path / "none"), **environment},
     )
-    outcome = runner.run(Order(playbook="play.yml", extra={}, forks=5))
+    outcome = runner.run(PlaybookRequest(playbook="play.yml", extra={}, forks=5))
     assert outcome.ok
     return results(tmp_path / "runs" / outcome.run)
 

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.shell import quick_sh
 
 from orchestrator.ansible import content
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from tests.integration.test_run import runner
 
 PLAYBOOK = """\
@@ -38,7 +38,7 @@ def test_a_module_is_compiled_once(tmp_path, monkeypatch):
     (tmp_path / "library" / "probe.py").write_text(PROBE)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
 
-    order = Order(playbook="play.yml", extra={"place": str(told)}, forks=1)
+    order = PlaybookRequest(playbook="play.yml", extra={"place": str(told)}, forks=1)
     outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
 
     assert outcome.ok, outcome.failures

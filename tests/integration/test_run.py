@@ -17,7 +17,7 @@ import pytest
 from orchestrator.ansible import content, private
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.inventories import InventoryError
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.launching import patches
 from orchestrator.ansible.results import artifacts
 from orchestrator.ansible.results.events import Progress
@@ -124,7 +124,7 @@ def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))  # there is no cluster
     seen: list[Progress] = []
     extra = {"object_roles": ["pools", "facts"], "pools_wanted": [{"name": "images"}]}
-    order = Order(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
+    order = PlaybookRequest(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
     outcome = runner(inventory, tmp_path, seen, threading.Event()).run(order)
 
     ends = [(one.kind, one.task) for one in seen if one.kind in {"ok", "failed"}]
@@ -311,7 +311,7 @@ def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
     told = tmp_path / "told"
     told.mkdir()
     one = runner(inventory, tmp_path, [], threading.Event())
-    outcome = one.run(Order(playbook="choose.yml", extra={"place": str(told)}, forks=1))
+    outcome = one.run(PlaybookRequest(playbook="choose.yml", extra={"place": str(told)}, forks=1))
     assert outcome.ok, outcome.failures
     assert [path.name for path in told.iterdir()] == [chosen]
 
@@ -334,7 +334,7 @@ def test_no_variable_of_a_run_is_a_template(
     texts = ["{{ 1 }}", "{% if true %}a{% endif %}", "pass{#word", '{"a": 1}', "off"]
     given = {"{{ 2 }}": texts}
     overlay = {"all": {"hosts": {"127.0.0.1": {"own": given}}, "vars": {"common": given}}}
-    order = Order(
+    order = PlaybookRequest(
         playbook="echo.yml", extra={"extra": given}, overlay=overlay, limit=["127.0.0.1"], forks=1
     )
     (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
@@ -363,7 +363,7 @@ def test_the_second_run_uses_the_module_that_the_first_one_packed(
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     one = runner(inventory, tmp_path, [], threading.Event())
-    order = Order(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
+    order = PlaybookRequest(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
     assert one.run(order).ok
     (packed,) = (tmp_path / "orchestrator/modules").glob("*/*ceph_host_info*")
     packed.write_text("no module")
@@ -448,7 +448,7 @@ def test_templates_that_are_compiled_once_give_each_host_its_own_text(
     playbook = tmp_path / "templates.yml"
     playbook.write_text(TEMPLATES)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
-    order = Order(playbook="templates.yml", extra={}, forks=1)
+    order = PlaybookRequest(playbook="templates.yml", extra={}, forks=1)
     outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
     assert [one.message for one in outcome.failures] == [
         "1 {{ inventory_hostname }}",
@@ -493,7 +493,7 @@ def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     (tmp_path / "filter_plugins" / "inherited.py").write_text(INHERITED)
     (tmp_path / "ask.yml").write_text(ASKING)
     monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
-    order = Order(playbook="ask.yml", extra={}, forks=1)
+    order = PlaybookRequest(playbook="ask.yml", extra={}, forks=1)
     (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
     assert failure.message.split("; ") == ["template True, filters True"] * 2
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from orchestrator.ansible import content
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.launching import patches
 from orchestrator.ansible.run import Runner
 
@@ -63,7 +63,7 @@ def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
             on_progress=lambda _progress: None,
             canceled=lambda: False,
         )
-        return runner.run(Order(playbook="play.yml", extra={}, forks=1, **order))
+        return runner.run(PlaybookRequest(playbook="play.yml", extra={}, forks=1, **order))
 
     return run
 

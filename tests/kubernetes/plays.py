@@ -8,7 +8,7 @@ from typing import Any
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import inventory
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.run import Runner
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -34,7 +34,7 @@ def services(
         canceled=lambda: False,
         environment={"K8S_AUTH_KUBECONFIG": str(plane.kubeconfig)},
     )
-    order = Order(
+    order = PlaybookRequest(
         playbook=variables.playbook,
         extra=inventory.extra_variables(variables, []),
         overlay=inventory.step_inventory(variables, raw, {}),

@@ -194,7 +194,7 @@ def test_an_edit_by_hand_is_seen_and_undone(raw: dict[str, Any], api: kubernetes
     live["spec"]["replicas"] = 0
     api.replace(live)
     cluster = kubernetes_cluster.parse(raw)
-    known = kubernetes_daemons.Known(
+    known = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=kubernetes_identity.Identity(fsid=FSID),
         mons=kubernetes_identity.MonMap(),

@@ -63,7 +63,7 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     """Return the fact reports of all ready nodes, as if collected `later` seconds from now."""
     cluster = kubernetes_cluster.parse(raw)
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
-    known = kubernetes_daemons.Known(
+    known = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=kubernetes_identity.Identity(fsid=str(facts.OURS)),
         mons=kubernetes_identity.MonMap(),

@@ -55,7 +55,8 @@ def test_the_oldest_libraries_of_the_operator_load(oldest, wheel):
     """The client of Kubernetes raises some of the other floors."""
     oldest.install(wheel, *pinned(floors(PROJECT["optional-dependencies"]["kubernetes"])))
     code = (
-        "from orchestrator.controller import logs, metrics, operator;"
+        "from orchestrator.controller import operator;"
+        "from orchestrator.controller.process import logs, metrics;"
         "from kubernetes.client import Configuration; print(Configuration().keep_alive)"
     )
     assert oldest.run("python", "-W", "error", "-c", code).stdout == "False\n"

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result, World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
@@ -13,7 +13,7 @@ from tests.fakes.stores import world
 if TYPE_CHECKING:
     from tests.fakes.machines import Machines
 
-PATIENCE = Patience(seconds=4, sleep=lambda _seconds: None)
+PATIENCE = WaitLimit(seconds=4, sleep=lambda _seconds: None)
 ROOMS = st.tuples(st.integers(1, 6), st.integers(0, 3))
 
 

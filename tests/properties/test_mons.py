@@ -8,14 +8,14 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result, World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW, world
 
-PATIENCE = Patience(seconds=2, sleep=lambda _seconds: None)
+PATIENCE = WaitLimit(seconds=2, sleep=lambda _seconds: None)
 HOSTS = 6
 NAMES = st.sampled_from([f"store-{number}" for number in range(1, HOSTS + 1)])
 
@@ -171,7 +171,7 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
 
     found.world.cache.facts.clear()
     key = found.world.specs.cluster.key  # type: ignore[attr-defined]
-    result = converge(key, found.world, Patience(seconds=200, sleep=sleep, clock=machines.time))
+    result = converge(key, found.world, WaitLimit(seconds=200, sleep=sleep, clock=machines.time))
 
     assert result.plan.converged, result.plan
     members = machines.members_in_map

@@ -3,7 +3,7 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes import clusters
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
@@ -27,6 +27,6 @@ def test_limits_end_as_the_last_manifest_says(wanted):
     for resources in wanted:
         cluster = clusters.cluster(resources=resources)
         found = world(cluster, machines)
-        result = converge(cluster.key, found, Patience(seconds=5, sleep=lambda _: None))
+        result = converge(cluster.key, found, WaitLimit(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
         assert plan_for(cluster.spec, found.cache.facts[cluster.key]).steps == ()

@@ -7,14 +7,14 @@ from hypothesis import strategies as st
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
 
 KEY = ClusterKey("rook-ceph", "test")
-PATIENCE = Patience(seconds=4, sleep=lambda _seconds: None)
+PATIENCE = WaitLimit(seconds=4, sleep=lambda _seconds: None)
 HOSTS, DISKS = 4, 3
 
 OPTIONS = st.dictionaries(

@@ -18,11 +18,11 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.owner import Owner
 from orchestrator.model.stored_requests.retirements import OsdGoal
+from orchestrator.planning.decommissioning import host_requests, osd_requests
+from orchestrator.planning.decommissioning.request_change import NotFoundError, RefusedError
 from orchestrator.planning.recovery import choice
-from orchestrator.planning.retirement import host_requests, osd_requests
-from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
 from orchestrator.reconcile import one_round
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Interruption, Workstation
 from orchestrator.workstation.procedures import BlockedError, FailedError
@@ -100,7 +100,7 @@ class Life:
         return result
 
     def _patience(self):
-        return Patience(
+        return WaitLimit(
             seconds=PATIENCE_SECONDS,
             sleep=lambda _seconds: self.ceph.wait(PAUSE_SECONDS),
             clock=self.ceph.time,
@@ -127,13 +127,13 @@ class Life:
         with suppress(NotFoundError, RefusedError):
             proposal = propose(facts)
             plan = one_round.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
-            step = plan.admin_host and not proposal.objection(plan) and proposal.step(plan, facts)
+            step = plan.admin_host and not proposal.blocker(plan) and proposal.step(plan, facts)
             if step:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))
 
     def _retire(self, goal, number, **more):
         ids = [pick(self.ceph.data.osds, number)]
-        self._ask(partial(osd_requests.retire, ids=ids, goal=goal, **more))
+        self._ask(partial(osd_requests.decommission, ids=ids, goal=goal, **more))
 
     def drain_osd(self, number):
         self._retire(OsdGoal.DRAIN, number)
@@ -214,13 +214,13 @@ class Life:
             self._rebooting().cancel()
 
     def recover(self, _number=0):
-        station = self.workstation()
+        workstation = self.workstation()
         recover = Recover(
-            station=station, backup=None, lost=(), patience=0, say=self.ceph.acts.append
+            workstation=workstation, backup=None, lost=(), patience=0, say=self.ceph.acts.append
         )
         with suppress(FailedError, choice.RefusedError):
             if not (plan := recover.propose()).blocked:
-                recover.carry_out(plan, station.world.owner)
+                recover.carry_out(plan, workstation.world.owner)
                 recover.end(plan, self.run())
 
     def killed_recovery(self, number):

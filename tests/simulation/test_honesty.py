@@ -10,9 +10,10 @@ from tests.simulation.test_lives import CLIENTS, CODED, GENTLE, THREE
 pytestmark = pytest.mark.long
 
 UTILS = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils"
-CHECKS = f"{UTILS}.cluster.osds.retirement_checks.Checks"
-MOVE = f"{UTILS}.placement.gentle_move.Move"
-ORDER = "orchestrator.kinds.daemon_sets.order"
+CHECKS = f"{UTILS}.cluster.osds.decommission_checks.Checks"
+COMMAND = f"{UTILS}.cluster.osds.decommission_commands.DecommissionCommand"
+MOVE = f"{UTILS}.placement.throttled_move.Move"
+ORDER = "orchestrator.kinds.daemon_sets.rollout"
 HOST_SET = "orchestrator.kinds.daemon_sets.on_hosts.HostSet"
 GATE = "orchestrator.planning.gate.Gate"
 
@@ -27,7 +28,7 @@ def only_noout(order, request):
 
 FAULTS = [
     (
-        f"{GATE}.objection",
+        f"{GATE}.blocker",
         answer(None),
         THREE,
         "maintenance:2 restart_mon:0 waiting_run",
@@ -42,7 +43,7 @@ FAULTS = [
         *("edit_osds host_fails_after_look:2 run", "has cost PG"),
     ),
     (
-        *(f"{GATE}.doubtful_osd", answer(None), THREE),
+        *(f"{GATE}.osd_needing_ok_to_stop", answer(None), THREE),
         *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
     ),
     (
@@ -54,7 +55,11 @@ FAULTS = [
         *("host_fails:4 remove_osd:0 run", "has cost PG"),
     ),
     (
-        *(f"{UTILS}.cluster.osds.retirement_orders.Order._unset_noout", answer(None), THREE),
+        *(
+            f"{COMMAND}._unset_noout",
+            answer(None),
+            THREE,
+        ),
         *("maintenance:2 return_host run", "noout on store-3 is left at rest"),
     ),
     (
@@ -96,7 +101,11 @@ FAULTS = [
     ),
     (f"{MOVE}._dispatch", answer(None), GENTLE, "add_host run", "active is set without need"),
     (
-        *(f"{UTILS}.cluster.osds.retirement_orders.Order._begin_maintenance", only_noout, THREE),
+        *(
+            f"{COMMAND}._begin_maintenance",
+            only_noout,
+            THREE,
+        ),
         *("maintenance:2", "noout on store-3 is set without need"),
     ),
 ]

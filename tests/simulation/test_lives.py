@@ -121,6 +121,6 @@ def test_an_upgrade_that_is_killed_gives_the_autoscaler_back(acts):
 
 
 def test_a_restart_of_all_osds_leaves_out_one_that_waits_for_its_new_disk():
-    station = lives.play(NODES, lives.of_text("replace_osd:0")).workstation()
-    chosen = restart._choose(station, mon_playbooks.look(station), (), ["osd"])
+    workstation = lives.play(NODES, lives.of_text("replace_osd:0")).workstation()
+    chosen = restart._choose(workstation, mon_playbooks.gather_facts(workstation), (), ["osd"])
     assert chosen == [f"osd.{number}" for number in range(1, 6)]

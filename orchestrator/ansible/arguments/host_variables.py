@@ -18,6 +18,7 @@ from orchestrator.model.plan import (
     CleanHost,
     CleanupStep,
     ConfigStep,
+    DataPolicy,
     HostStep,
     MgrStep,
     MonStep,
@@ -27,7 +28,6 @@ from orchestrator.model.plan import (
     PackageStep,
     PlacedDaemon,
     PlainStep,
-    Remains,
     RemovedDaemon,
 )
 from orchestrator.shared.removal_arguments import DaemonRemoval, RemovedId
@@ -164,7 +164,9 @@ def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: F
     removed_mons = {
         daemon.id
         for daemon in removed
-        if daemon.host == name and daemon.type is DaemonType.MON and daemon.data is not Remains.KEEP
+        if daemon.host == name
+        and daemon.type is DaemonType.MON
+        and daemon.data is not DataPolicy.KEEP
     }
     host = facts.hosts.get(name)
     existing_mons = {mon.id for mon in host.daemons_of(DaemonType.MON)} if host else set()

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.model.daemons.containers import Runtime
-from orchestrator.model.daemons.packages import Order, Policy
+from orchestrator.model.daemons.packages import PackageRequest, Policy
 
 REPOSITORY = "ceph_package_repository"
 _FIELDS = {
@@ -73,7 +73,7 @@ def _remedy(name: str, value: object) -> str:
     return "" if good else f"write {form}"
 
 
-def installation(request: Order) -> dict[str, Any]:
+def installation(request: PackageRequest) -> dict[str, Any]:
     return {
         "packages_names": list(request.names),
         "packages_version": request.version,
@@ -82,7 +82,7 @@ def installation(request: Order) -> dict[str, Any]:
     }
 
 
-def query(request: Order) -> dict[str, Any]:
+def query(request: PackageRequest) -> dict[str, Any]:
     others = {"others": list(request.others)} if request.others else {}
     asked = {"names": list(request.names), "release": request.release, "resolve": request.tag}
     return {"facts_package_query": {**asked, **others}}

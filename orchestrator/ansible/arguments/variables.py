@@ -13,7 +13,7 @@ from typing import Any, assert_never
 from orchestrator.ansible.arguments import adoption, host_variables, packages, settings, upgrades
 from orchestrator.ansible.arguments.stop_variables import AbsentVariables, OkToStopVariables
 from orchestrator.model.applications import losses
-from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.facts import DaemonType, Facts, FactsQuery
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
@@ -23,10 +23,10 @@ from orchestrator.model.plan import (
     AddonStep,
     AdoptionStep,
     CephadmStep,
-    ClaimStep,
     CleanupStep,
     ConfigStep,
     CreationStep,
+    DecommissionStep,
     HostStep,
     ImageStep,
     KeyStep,
@@ -38,8 +38,8 @@ from orchestrator.model.plan import (
     PackageStep,
     PlacedMon,
     PlainStep,
+    PvcStep,
     RestartStep,
-    RetirementStep,
     Step,
     WantedService,
     WipeStep,
@@ -113,7 +113,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     )
 
 
-def for_package_queries(requests: Mapping[HostName, Order]) -> Variables:
+def for_package_queries(requests: Mapping[HostName, PackageRequest]) -> Variables:
     """Return the Ansible variables to gather facts and query package repositories."""
     hosts = {name: packages.query(request) for name, request in requests.items()}
     return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
@@ -171,12 +171,12 @@ PLAYBOOKS: Mapping[type[Step], str] = {
     OsdStep: "osd.yml",
     CreationStep: "site.yml",
     AbsentStep: "absent.yml",
-    RetirementStep: "retirement.yml",
+    DecommissionStep: "retirement.yml",
     WipeStep: "wipe.yml",
     HostStep: "hosts.yml",
     CleanupStep: "cleanup.yml",
     ObjectStep: "objects.yml",
-    ClaimStep: "objects.yml",
+    PvcStep: "objects.yml",
 }
 
 

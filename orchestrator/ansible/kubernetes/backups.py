@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible.kubernetes import looking
+from orchestrator.ansible.kubernetes import fact_gathering
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import is_running
 from orchestrator.stores import StoreError
@@ -18,7 +18,7 @@ def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
 
     Raise StoreError if the mons do not answer, and LookError after any other failure.
     """
-    answer = looking.call(_PROGRAM, kubeconfig, parameters)
+    answer = fact_gathering.call(_PROGRAM, kubeconfig, parameters)
     if "silent" in answer:
         raise StoreError(
             f"the mons do not answer ({answer['silent']}); `orchestrator plan` says why"

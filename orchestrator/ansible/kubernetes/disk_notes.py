@@ -1,6 +1,6 @@
 """Decides which nodes need a new disk scan.
 
-A `Note` caches the result of a node's last scan. It includes a `Basis`: the node's state
+A `CachedScan` caches the result of a node's last scan. It includes a `NodeState`: the node's state
 before that scan. The cached result is outdated when this state changes.
 
 This module does no I/O.
@@ -25,7 +25,7 @@ from orchestrator.planning.placement import tolerations
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Basis:
+class NodeState:
     """The state of a node before a disk scan, used to detect that the scan is outdated.
 
     - `signature`: a hash of the node's properties and of the manifest fields that select its
@@ -39,31 +39,31 @@ class Basis:
     signature: str = ""
     discovered: Discovered = field(default_factory=Discovered)
 
-    def stale(self, now: "Basis") -> bool:
+    def stale(self, now: "NodeState") -> bool:
         """Return whether the node has changed in a way that requires a new disk scan."""
         return self.signature != now.signature or now.discovered.news(self.discovered)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Note:
+class CachedScan:
     """A cached disk scan of one node: its result (`report`) and the node's state (`basis`)."""
 
-    basis: Basis
+    basis: NodeState
     report: Raw
 
 
-NO_NOTE = Note(basis=Basis(), report={})
+NO_SCAN = CachedScan(basis=NodeState(), report={})
 
 
 def node_states(
     all_nodes: Sequence[nodes.Node], spec: Raw, discovery_reports: Mapping[str, Discovered]
-) -> dict[HostName, Basis]:
+) -> dict[HostName, NodeState]:
     """Return the current state of each node, to check whether its cached disk scan is outdated.
 
     The keys of `discovery_reports` are the names of Kubernetes Node objects.
     """
     return {
-        node.member.name: Basis(
+        node.member.name: NodeState(
             signature=nodes.disk_scan_hash(
                 node, disk_selection.fields_for_node(spec, node.member.name)
             ),
@@ -139,11 +139,12 @@ def _spec(raw: Raw) -> CephClusterSpec:
 
 
 def hosts_to_rescan(
-    hosts: Sequence[Host], now: Mapping[HostName, Basis], notes: Mapping[HostName, Note]
+    hosts: Sequence[Host], now: Mapping[HostName, NodeState], notes: Mapping[HostName, CachedScan]
 ) -> list[HostName]:
     """Return the reachable hosts whose cached disk scan is missing or outdated."""
     return [
         host.name
         for host in hosts
-        if host.reachable and notes.get(host.name, NO_NOTE).basis.stale(now.get(host.name, Basis()))
+        if host.reachable
+        and notes.get(host.name, NO_SCAN).basis.stale(now.get(host.name, NodeState()))
     ]

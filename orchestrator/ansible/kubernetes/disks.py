@@ -9,7 +9,7 @@ from typing import Any
 from orchestrator.ansible.kubernetes import discovery, jobs, mon_folders, nodes
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.discovery import Discovered
-from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
+from orchestrator.ansible.kubernetes.disk_notes import CachedScan, NodeState
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw
@@ -18,8 +18,8 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.shared import kube_names, polling
 from orchestrator.stores import StoreError
 
-NOTES = "ceph-orchestrator-devices-{}"
-NOTED = ("devices", "osds_lvm", "unfinished")
+SCAN_CONFIG_MAP = "ceph-orchestrator-devices-{}"
+SCANNED_FIELDS = ("devices", "osds_lvm", "unfinished")
 """The fields of a node's report that only a disk scan on the node itself can provide."""
 
 START_SECONDS = 180.0
@@ -38,7 +38,7 @@ def disk_fields(report: Raw) -> dict[str, Any]:
 
     If the node's OSDs couldn't be listed, this includes the error.
     """
-    lists = {name: report.get(name) or [] for name in NOTED}
+    lists = {name: report.get(name) or [] for name in SCANNED_FIELDS}
     error = report.get("volumes_error")
     return {**lists, "volumes_error": str(error)} if error else lists
 
@@ -76,7 +76,7 @@ class Disks:
                     self.sweep()
 
     @contextmanager
-    def looked_into(
+    def scan_pods(
         self, node_names: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
@@ -209,7 +209,9 @@ class Disks:
             pods = self._pods()
             ready = _ready_pods(pods, uids)
             missing = set(uids) - set(ready)
-            is_starting = purpose.looks_for_mons and missing <= _nodes_with_starting_pod(pods, uids)
+            is_starting = purpose.searches_mon_data and missing <= _nodes_with_starting_pod(
+                pods, uids
+            )
             timeout = IMAGE_SECONDS if is_starting else START_SECONDS
             timed_out = time.monotonic() - began >= timeout
             if not missing or timed_out or self._canceled() or not self._is_any_node_ready(missing):
@@ -222,27 +224,27 @@ class Disks:
         ready = {node.member.name for node in all_nodes if not node.trouble}
         return not ready.isdisjoint(names)
 
-    def notes(self) -> dict[HostName, Note]:
+    def notes(self) -> dict[HostName, CachedScan]:
         """Read the cached disk scan of each node from its ConfigMap."""
         scans = {}
         for config_map in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
             data = config_map.get("data") or {}
             if config_map["metadata"]["name"] != kube_names.object_name(
-                NOTES, data.get("node", "")
+                SCAN_CONFIG_MAP, data.get("node", "")
             ):
                 continue  # the discovery on any node can give its own ConfigMap these labels
             try:
                 report = json.loads(data["report"])
             except (KeyError, ValueError):
                 continue
-            basis = Basis(
+            basis = NodeState(
                 signature=str(data.get("signature", "")),
                 discovered=discovery.parse(str(data.get("discovered", ""))),
             )
-            scans[HostName(data["node"])] = Note(basis=basis, report=report)
+            scans[HostName(data["node"])] = CachedScan(basis=basis, report=report)
         return scans
 
-    def note(self, node: HostName, basis: Basis, report: Raw) -> None:
+    def note(self, node: HostName, basis: NodeState, report: Raw) -> None:
         """Cache the result of a node's disk scan in a ConfigMap."""
         metadata = self._cluster()["metadata"]
         kept = disk_fields(report)
@@ -251,7 +253,7 @@ class Disks:
                 "apiVersion": "v1",
                 "kind": "ConfigMap",
                 "metadata": {
-                    "name": kube_names.object_name(NOTES, node),
+                    "name": kube_names.object_name(SCAN_CONFIG_MAP, node),
                     "namespace": metadata["namespace"],
                     "labels": {"app": _APP, "cluster": metadata["namespace"]},
                     "ownerReferences": [ownership.reference(metadata)],
@@ -265,7 +267,7 @@ class Disks:
             }
         )
 
-    def follow_discovery(self, now: Mapping[HostName, Basis]) -> None:
+    def follow_discovery(self, now: Mapping[HostName, NodeState]) -> None:
         """Update the cached scans for disks that were filled or pulled.
 
         Otherwise it would go unnoticed when such a disk is wiped or plugged in again.
@@ -278,7 +280,7 @@ class Disks:
     def forget(self, names: Iterable[HostName]) -> None:
         """Delete the cached disk scans of the given nodes, to force a new scan."""
         for node in names:
-            self._api().delete_config_map(kube_names.object_name(NOTES, node))
+            self._api().delete_config_map(kube_names.object_name(SCAN_CONFIG_MAP, node))
 
     def discovered(self) -> dict[str, Discovered]:
         """Return the discovery daemon's report for each node.

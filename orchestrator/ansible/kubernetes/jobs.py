@@ -24,14 +24,14 @@ class Purpose:
     - `template`: the name of the Job, with `{}` in place of the node name
     - `key`: the name of the Job in sections of the manifest such as `resources`
     - `beside`: the Job also gets the tolerations of these daemon types
-    - `looks_for_mons`: if True, the first container searches the node for mon data
+    - `searches_mon_data`: if True, the first container searches the node for mon data
     """
 
     template: str
     labels: Mapping[str, str]
     key: str
     beside: tuple[str, ...]
-    looks_for_mons: bool = False
+    searches_mon_data: bool = False
 
 
 _MONS_AND_OSDS = ("all", "mon", "arbiter", "osd")
@@ -46,7 +46,7 @@ PREPARE = Purpose(
     key="prepareosd",
     beside=("all", "osd"),
 )
-BEGIN = replace(PREPARE, beside=_MONS_AND_OSDS, looks_for_mons=True)
+MON_SEARCH = replace(PREPARE, beside=_MONS_AND_OSDS, searches_mon_data=True)
 """The Job that checks whether a node holds mon data from another cluster.
 
 It runs before a new cluster is created, on each node that is chosen for a mon. After the check,
@@ -173,7 +173,7 @@ def _pod(
         **({"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"} if on_host else {}),
         **(
             {"initContainers": [_mon_search_container(spec, purpose, privileged=privileged)]}
-            if purpose.looks_for_mons
+            if purpose.searches_mon_data
             else {}
         ),
         "containers": [

@@ -10,7 +10,7 @@ from orchestrator.ansible.kubernetes import disk_notes, jobs, mon_folders, repor
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.nodes import Node
-from orchestrator.model import consent
+from orchestrator.model import confirmations
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -67,7 +67,7 @@ class MonSearch:
     def _search(self, names: Sequence[HostName]) -> MonData:
         if not names:
             return {}
-        with self.disks.looked_into(names, jobs.BEGIN) as pods:
+        with self.disks.scan_pods(names, jobs.MON_SEARCH) as pods:
             return self.disks.mons(pods)
 
     def _is_secret_lost(self) -> bool:
@@ -76,5 +76,5 @@ class MonSearch:
         Returns False if the user has set the annotation that allows a new cluster.
         """
         fsid = recorded_fsid(self.stored)
-        tolerated = consent.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
+        tolerated = confirmations.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
         return bool(fsid) and fsid not in tolerated and self.api.secret(MON_SECRET) is None

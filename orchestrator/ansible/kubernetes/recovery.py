@@ -12,10 +12,10 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible.kubernetes import inventory, looking, nodes
+from orchestrator.ansible.kubernetes import fact_gathering, inventory, nodes
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import Disks
-from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.model.names import HostName
@@ -90,13 +90,13 @@ class NodeRecoveryRunner:
     def _scan_mon_stores(self, node: str) -> None:
         try:
             report = self._on_node(node, task="look")
-        except LookError as error:
+        except FactsError as error:
             self.unreachable[node] = str(error)
             return
         self.stores.extend([MonStore(node=node, **store) for store in report["stores"]])
         self.damaged.extend([(mon, node) for mon in report["damaged"]])
 
-    def look_at_osds(self, fsid: str) -> None:
+    def scan_osds(self, fsid: str) -> None:
         on_claims = [osd["id"] for osd in self.known["osds"] if osd["on_claim"]]
         given = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": on_claims}
         users = tuple(self._users["names"])
@@ -188,7 +188,7 @@ class NodeRecoveryRunner:
             return {}
         try:
             return self._on_node(newest.node, task="keys", mon=newest.mon)
-        except LookError as error:
+        except FactsError as error:
             data = self._saved(MON_SECRET).get("data", {})
             if "ceph-secret" not in data:
                 raise
@@ -199,8 +199,8 @@ class NodeRecoveryRunner:
     def reserve_addresses(self, recovery: Recovery) -> None:
         try:
             self._step("reserve", self.services(recovery))
-        except LookError as error:
-            raise LookError(
+        except FactsError as error:
+            raise FactsError(
                 f"{error}\nThe mons need their old addresses: these must be in the range of "
                 "Kubernetes' Services, and no other Service may have them"
             ) from error
@@ -251,11 +251,13 @@ class NodeRecoveryRunner:
         place = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
         try:
             return self._call(pod={**place, "pod": self._pod_names[node]}, given=given)
-        except LookError as error:
-            raise LookError(f"{node}, in the step `{given['task']}`: {error}") from error
+        except FactsError as error:
+            raise FactsError(f"{node}, in the step `{given['task']}`: {error}") from error
 
     def _step(self, name: str, given: Raw) -> Raw:
         return self._call(cluster=self.cluster, step=name, given=given)
 
     def _call(self, **parameters: object) -> Raw:
-        return looking.call(_PROGRAM, self.kubeconfig, {**parameters, "timeout": _CEPH_SECONDS})
+        return fact_gathering.call(
+            _PROGRAM, self.kubeconfig, {**parameters, "timeout": _CEPH_SECONDS}
+        )

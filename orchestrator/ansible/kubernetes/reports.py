@@ -8,19 +8,19 @@ from dataclasses import replace
 from typing import Any
 
 from orchestrator.ansible.kubernetes import nodes
-from orchestrator.ansible.kubernetes.disk_notes import NO_NOTE, Note
+from orchestrator.ansible.kubernetes.disk_notes import NO_SCAN, CachedScan
 from orchestrator.ansible.kubernetes.disks import disk_fields
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
-LOOK = "facts.yml"
+FACTS_PLAYBOOK = "facts.yml"
 """The playbook name that marks an Outcome as the result of gathering facts.
 
 An Outcome gets this name even if the facts were gathered without Ansible.
 """
 
-REACHING = "Reach the disks of the node"
+DISK_ACCESS_TASK = "Reach the disks of the node"
 """The task name that is shown for a failure that happened before the first task."""
 
 
@@ -29,7 +29,7 @@ def ready_nodes(all_nodes: Sequence[nodes.Node]) -> list[nodes.Node]:
 
 
 def build_outcome(
-    all_nodes: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]
+    all_nodes: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, CachedScan]
 ) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
@@ -40,7 +40,7 @@ def build_outcome(
         HostName(name): {
             "host": {
                 **host,
-                **disk_fields(notes.get(HostName(name), NO_NOTE).report),
+                **disk_fields(notes.get(HostName(name), NO_SCAN).report),
                 **answer.get("secret_facts", {}),
             },
             "cluster": answer["cluster"] if name == ready[0].member.name else None,
@@ -48,7 +48,9 @@ def build_outcome(
         for name, host in answer["hosts"].items()
     }
     failures = nodes.not_ready_failures(all_nodes)
-    return Outcome(ok=not failures, run="", playbook=LOOK, reports=reports, failures=failures)
+    return Outcome(
+        ok=not failures, run="", playbook=FACTS_PLAYBOOK, reports=reports, failures=failures
+    )
 
 
 def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
@@ -59,7 +61,11 @@ def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tupl
     messages = {failure.host: failure.message for failure in outcome.failures}
     run_error = "; ".join(text for host, text in messages.items() if host not in names)
     return tuple(
-        Failure(host=name, task=REACHING, message=messages.get(name) or run_error or "unreachable")
+        Failure(
+            host=name,
+            task=DISK_ACCESS_TASK,
+            message=messages.get(name) or run_error or "unreachable",
+        )
         for name in names
         if name not in outcome.reports
     )
@@ -82,7 +88,7 @@ def add_foreign_mons(
     }
     text = "no pod came up to look for mons of another cluster; see the events of the node's Job"
     unreachable = tuple(
-        Failure(host=name, task=REACHING, message=text)
+        Failure(host=name, task=DISK_ACCESS_TASK, message=text)
         for name in names
         if name not in mons_by_node
     )
@@ -117,7 +123,7 @@ def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
 def missing_pod_outcome(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
     """Return an Outcome with a failure for each node whose pod didn't start."""
     text = "no pod came up to look into the disks; see the events of the node's Job"
-    failures = tuple(Failure(host=name, task=REACHING, message=text) for name in names)
+    failures = tuple(Failure(host=name, task=DISK_ACCESS_TASK, message=text) for name in names)
     return Outcome(ok=False, run="", playbook=playbook, failures=failures, canceled=canceled)
 
 

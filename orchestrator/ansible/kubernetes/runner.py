@@ -26,15 +26,15 @@ from orchestrator.ansible.kubernetes import (
 )
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
-from orchestrator.ansible.kubernetes.disk_notes import Basis
+from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
+from orchestrator.ansible.kubernetes.fact_gathering import PULSE, FactsError, Looker
 from orchestrator.ansible.kubernetes.jobs import Purpose
-from orchestrator.ansible.kubernetes.looking import PULSE, Looker, LookError
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
-from orchestrator.ansible.kubernetes.reports import LOOK
+from orchestrator.ansible.kubernetes.reports import FACTS_PLAYBOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
-from orchestrator.ansible.launch import Order
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
@@ -64,7 +64,7 @@ from orchestrator.shared.well_known import (
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import Connection
 
-LASTING_SECONDS = 20.0
+SLOW_SCAN_SECONDS = 20.0
 """The time after which a disk scan counts as slow.
 
 After a slow scan, the state of the pods and of Ceph is read again.
@@ -77,7 +77,7 @@ NEED_DISKS: Mapping[str, Purpose] = {
 }
 """The playbooks that need access to the nodes' disks, each with its type of Kubernetes Job."""
 
-FORM = "mon.yml"
+MON_PLAYBOOK = "mon.yml"
 """The playbook that creates the first mons.
 
 To save time, the disks are scanned while the pods of these mons start.
@@ -171,7 +171,7 @@ class ClusterRunner:
             read = self._check_image_and_read if self._alone() else self._read_full_state
             outcome = read(query)
         except (OSError, StoreError) as error:
-            outcome = self._failed_outcome(LOOK, str(error))
+            outcome = self._failed_outcome(FACTS_PLAYBOOK, str(error))
         return replace(outcome, seconds=time.monotonic() - started)
 
     def _check_image_and_read(self, query: FactsQuery) -> Outcome:
@@ -188,12 +188,14 @@ class ClusterRunner:
                 return self._read_full_state(query, search)
             self._search_abandoned.set()  # its pods would wait minutes for the same image
         self._search_abandoned.clear()
-        return self._failed_outcome(LOOK, image_error)
+        return self._failed_outcome(FACTS_PLAYBOOK, image_error)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
         purpose = NEED_DISKS.get(variables.playbook)
-        early_scans = self._nodes_to_scan_early if variables.playbook == FORM and not check else []
+        early_scans = (
+            self._nodes_to_scan_early if variables.playbook == MON_PLAYBOOK and not check else []
+        )
         on_pvcs = any("osd_claimed" in host for host in variables.hosts.values())
         needed = variables.targets if purpose and not on_pvcs else ()
         try:
@@ -253,7 +255,7 @@ class ClusterRunner:
         """
         return self._disks.staying()
 
-    def image_trouble(self, image: str) -> str:
+    def upgrade_image_error(self, image: str) -> str:
         """Return why this image must not replace the one that runs, or "" if it may."""
         cluster = self._cluster_object()
         version = {**cluster["spec"]["cephVersion"], "image": image}
@@ -312,7 +314,7 @@ class ClusterRunner:
         if isinstance(state, Mapping):
             return state
         if mon_objects.had_quorum(endpoints):
-            raise LookError("no mon in quorum answered")
+            raise FactsError("no mon in quorum answered")
         return None
 
     @contextmanager
@@ -359,7 +361,7 @@ class ClusterRunner:
         )
         if self._is_without_lease:
             inventory.without_kubectl(overlay)
-        request = Order(
+        request = PlaybookRequest(
             playbook=variables.playbook,
             extra=inventory.extra_variables(variables, [str(name) for name in pods]),
             overlay=overlay,
@@ -369,7 +371,10 @@ class ClusterRunner:
         return self._runner.run(request, callbacks)
 
     def _refresh_reports(
-        self, outcome: Outcome, variables: Variables, states_before_scan: Mapping[HostName, Basis]
+        self,
+        outcome: Outcome,
+        variables: Variables,
+        states_before_scan: Mapping[HostName, NodeState],
     ) -> Outcome:
         """Cache the disk reports of a playbook run, then read the cluster's state again.
 
@@ -411,7 +416,7 @@ class ClusterRunner:
         if not stale:
             return outcome
         failures = self._scan_disks(stale)
-        if failures or time.monotonic() - began > LASTING_SECONDS:
+        if failures or time.monotonic() - began > SLOW_SCAN_SECONDS:
             all_nodes = self._nodes()
             answer = self._query_cluster(all_nodes, query)
         outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
@@ -429,10 +434,10 @@ class ClusterRunner:
         )
 
     def _cache_disk_scans(
-        self, outcome: Outcome, states_before_scan: Mapping[HostName, Basis]
+        self, outcome: Outcome, states_before_scan: Mapping[HostName, NodeState]
     ) -> None:
         for name, report in outcome.reports.items():
-            self._disks.note(name, states_before_scan.get(name, Basis()), report["host"])
+            self._disks.note(name, states_before_scan.get(name, NodeState()), report["host"])
 
     def _query_cluster(
         self,
@@ -515,13 +520,15 @@ class ClusterRunner:
         Returns a failure for each node that gave no report.
         """
         purpose = jobs.LAST_SCAN if self._is_deleted else jobs.PREPARE
-        with self._disks.looked_into(names, purpose) as pods:
+        with self._disks.scan_pods(names, purpose) as pods:
             states_before_scan = self._node_states(self._nodes())
             reached = [name for name in names if name in pods]
-            outcome = self._missing_pod_outcome(LOOK, [name for name in names if name not in pods])
+            outcome = self._missing_pod_outcome(
+                FACTS_PLAYBOOK, [name for name in names if name not in pods]
+            )
             if reached:
                 hosts: dict[HostName, dict[str, Any]] = {name: {} for name in reached}
-                wanted = Variables(playbook=LOOK, targets=(), hosts=hosts, extra={})
+                wanted = Variables(playbook=FACTS_PLAYBOOK, targets=(), hosts=hosts, extra={})
                 scan = self._run_playbook(wanted, pods, callbacks)
                 outcome = replace(scan, failures=(*outcome.failures, *scan.failures))
         self._cache_disk_scans(outcome, states_before_scan)
@@ -530,7 +537,7 @@ class ClusterRunner:
     def _missing_pod_outcome(self, playbook: str, names: list[HostName]) -> Outcome:
         return reports.missing_pod_outcome(playbook, names, canceled=self._canceled())
 
-    def _node_states(self, all_nodes: Sequence[nodes.Node]) -> dict[HostName, Basis]:
+    def _node_states(self, all_nodes: Sequence[nodes.Node]) -> dict[HostName, NodeState]:
         return disk_notes.node_states(
             all_nodes, self._cluster_object()["spec"], self._disks.discovered()
         )

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple, NoReturn
 
-ORDER = "CEPH_ORCHESTRATOR_LISTING"
+REQUEST_VARIABLE = "CEPH_ORCHESTRATOR_LISTING"
 """The environment variable with a JSON list: the folder for the result, and the command."""
 
 _CODE, _OUTPUT, _ERRORS = "listing.code", "listing.out", "listing.err"
@@ -41,7 +41,7 @@ def read(folder: Path) -> Listing | None:
 @contextmanager
 def beside() -> Iterator[None]:
     """List the inventory during the block, if the environment asks for it."""
-    request = os.environ.pop(ORDER, "")
+    request = os.environ.pop(REQUEST_VARIABLE, "")
     pid = os.fork() if request else None
     if pid == 0:
         name, *command = json.loads(request)

@@ -22,7 +22,7 @@ def install(allowed: Patches) -> None:
     constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.POLL_SECONDS  # no variable can set it
     if Patches.WORKERS in allowed:
         slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
-        _wait_for_places(workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after))
+        _wait_for_places(workers.WorkerSlots(forks=constants.DEFAULT_FORKS, slow_after=slow_after))
     _preload()
 
 
@@ -43,7 +43,7 @@ def _preload() -> None:
     StrategyBase._queue_task = queue_task
 
 
-def _wait_for_places(places: workers.Places) -> None:
+def _wait_for_places(places: workers.WorkerSlots) -> None:
     """Patch Ansible so that it waits for a free worker slot before it forks a new worker."""
     original = StrategyBase._queue_task
 

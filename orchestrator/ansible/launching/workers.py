@@ -28,7 +28,7 @@ MOST_WORKERS = 60
 This limits memory use. Each worker needs about 20 MB, including its ssh process.
 """
 
-MOST_PATIENCE = 4
+MOST_LOAD_FACTOR = 4
 """The upper limit for the factor by which we multiply the time `slow_after`.
 
 A host counts as slow after `slow_after` seconds. But if the machine that runs Ansible is
@@ -74,7 +74,7 @@ def _load_per_processor() -> float:
 
 
 @dataclass(slots=True, kw_only=True)
-class Places:
+class WorkerSlots:
     """Limits how many workers run at the same time."""
 
     forks: int
@@ -106,6 +106,6 @@ class Places:
         now = self.clock()
         self._started = {worker: self._started.get(worker, now) for worker in running}
         # On an overloaded machine all hosts seem slow, and more workers would make that worse.
-        slow_after = self.slow_after * min(max(1.0, self.load()), MOST_PATIENCE)
+        slow_after = self.slow_after * min(max(1.0, self.load()), MOST_LOAD_FACTOR)
         counted = sum(now - began < slow_after for began in self._started.values())
         return counted < self.forks and len(running) < max(self.forks, MOST_WORKERS)

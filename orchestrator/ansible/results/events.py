@@ -69,7 +69,7 @@ KINDS = {
 
 
 @dataclass(slots=True, kw_only=True)
-class Fold:
+class EventCollector:
     """Collects the events of one run. Pass every event to `feed`, then call `outcome`."""
 
     run: str

@@ -27,7 +27,7 @@ PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "fail
 If a section is missing, some steps cannot be planned.
 """
 
-SAID = (
+INVENTORY_FIELDS = (
     "groups",
     "address",
     "allow_loop_devices",
@@ -122,7 +122,7 @@ def _inventory_fields(source: Member | Host) -> dict[str, Any]:
 
     The host itself doesn't report these fields, so they are added to each of its answers.
     """
-    return {name: getattr(source, name) for name in SAID}
+    return {name: getattr(source, name) for name in INVENTORY_FIELDS}
 
 
 def _unreachable_host(member: Member, outcome: Outcome) -> Host:

@@ -8,13 +8,13 @@ from contextlib import contextmanager, suppress
 from orchestrator.ansible.results.events import Progress
 
 MOST_WAITING = 10_000
-LAST_WORDS_SECONDS = 10.0
+FLUSH_SECONDS = 10.0
 
-Tell = Callable[[Progress], None]
+OnProgress = Callable[[Progress], None]
 
 
 @contextmanager
-def report_in_background(on_progress: Tell) -> Iterator[Tell]:
+def report_in_background(on_progress: OnProgress) -> Iterator[OnProgress]:
     """Yield a function that queues progress events. A thread passes them to `on_progress`.
 
     If the queue is full, new events are dropped, to limit memory use. At the end of the `with`
@@ -34,7 +34,7 @@ def report_in_background(on_progress: Tell) -> Iterator[Tell]:
         yield put
     finally:
         _put_end_mark(waiting)
-        thread.join(LAST_WORDS_SECONDS)
+        thread.join(FLUSH_SECONDS)
 
 
 def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
@@ -48,7 +48,7 @@ def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
             return
 
 
-def _forward_progress(waiting: "queue.Queue[Progress | None]", on_progress: Tell) -> None:
+def _forward_progress(waiting: "queue.Queue[Progress | None]", on_progress: OnProgress) -> None:
     while (progress := waiting.get()) is not None:
         with suppress(OSError):  # a full disk or a closed pipe; the next write may work
             on_progress(progress)

@@ -68,7 +68,7 @@ def audit(  # noqa: PLR0913 - one for each option
         raise click.UsageError(f"--report {page}: its folder does not exist; make it")
     with sources.opened(named, ssh_words, target, by_kubectl=True) as source:
         audited = checks.audit(source.facts, source.cluster, source.ask)
-    shown = findings.Shown(
+    shown = findings.AuditReport(
         cluster=source.cluster,
         findings=[finding for finding in audited.findings if finding.check.name not in codes],
         accepted=[finding for finding in audited.findings if finding.check.name in codes],

@@ -119,11 +119,11 @@ def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, An
 
 def _run_and_parse(name: str, ask: Callable[[], str]) -> dict[str, Any]:
     from orchestrator.cli.audit import report_files
-    from orchestrator.workstation.shells import NoWayError
+    from orchestrator.workstation.shells import UnreachableError
 
     try:
         return report_files.split_answers(ask(), name)
-    except NoWayError as error:  # its usual exit code, 3, means findings here
+    except UnreachableError as error:  # its usual exit code, 3, means findings here
         raise click.ClickException(str(error)) from None
 
 
@@ -170,21 +170,25 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
 
 
 def _of_manifest(target: options.Target) -> Source:
-    from orchestrator.cli.common import kubernetes, reading, stations
+    from orchestrator.cli.common import kubernetes, reading, workstations
     from orchestrator.cli.daily import daemons
 
-    if not (target.manifest or kubernetes.is_meant(target)):
+    if not (target.manifest or kubernetes.is_targeted(target)):
         raise click.UsageError(USAGE.format(click.get_current_context().info_name))
-    station = stations.build_workstation(target, reading.quiet_progress_view(), reads_secrets=False)
-    return _of_facts(str(station.cluster.key), daemons.look(station), asker(station))
+    workstation = workstations.build_workstation(
+        target, reading.quiet_progress_view(), reads_secrets=False
+    )
+    return _of_facts(
+        str(workstation.cluster.key), daemons.gather_facts(workstation), asker(workstation)
+    )
 
 
-def asker(station: on_hosts.Workstation) -> Ask:
+def asker(workstation: on_hosts.Workstation) -> Ask:
     from orchestrator.reconcile import one_round
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
-        with station.interruption.noticed():
-            return one_round.ask(station.world, question)
+        with workstation.interruption.noticed():
+            return one_round.ask(workstation.world, question)
 
     return lambda question: _forecast_with_retries(query, question)
 

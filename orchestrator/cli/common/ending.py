@@ -46,9 +46,9 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
         from orchestrator.ansible.inventories import InventoryError
         from orchestrator.model.manifest import SpecError
-        from orchestrator.stores import AccessError, SilentError, StoreError
+        from orchestrator.stores import AccessError, StoreError, StoreUnavailableError
         from orchestrator.workstation.procedures import BlockedError, FailedError
-        from orchestrator.workstation.shells import NoWayError
+        from orchestrator.workstation.shells import UnreachableError
 
         try:
             return command(*args, **kwargs)
@@ -62,9 +62,9 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             stop(BLOCKED, str(error))
         except FailedError as error:
             _exit_after(error)
-        except (StoreError, NoWayError) as error:
+        except (StoreError, UnreachableError) as error:
             print_to_stderr(escaping.quoted(f"Error: {error}"))
-            sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
+            sys.exit(FAILED if isinstance(error, StoreUnavailableError) else BLOCKED)
         except OSError as error:
             if error.errno not in FULL:
                 raise
@@ -113,12 +113,12 @@ A plan lists the reasons why some work is blocked. After a failure, we print onl
 """
 
 
-def exit_if_no_facts(station: on_hosts.Workstation, outcome: Outcome | None) -> None:
+def exit_if_no_facts(workstation: on_hosts.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
     from orchestrator.workstation.procedures import FailedError, mon_playbooks
 
     try:
-        mon_playbooks.require_facts(station, outcome)
+        mon_playbooks.require_facts(workstation, outcome)
     except FailedError as error:
         _exit_after(error)
 
@@ -130,42 +130,47 @@ def plan_exit_code(plan: Plan) -> int:
     return BLOCKED if plan.blocked else CONVERGED
 
 
-def finish(station: on_hosts.Workstation, result: Result) -> NoReturn:
+def finish(workstation: on_hosts.Workstation, result: Result) -> NoReturn:
     """Print the result of a run, and exit with the matching exit code."""
-    code, words = exit_code_and_messages(station, result)
+    code, words = exit_code_and_messages(workstation, result)
     for line in words:
         print_to_stderr(line)
     sys.exit(code)
 
 
 def exit_code_and_messages(
-    station: on_hosts.Workstation, result: Result
+    workstation: on_hosts.Workstation, result: Result
 ) -> tuple[int, tuple[str, ...]]:
     """Return the exit code of a run and its last messages."""
     from orchestrator.console import links, plans
     from orchestrator.reconcile.planner import ObjectDeletion
 
-    key = station.cluster.key
+    key = workstation.cluster.key
     unwritten = (notice for notice in result.plan.notices if notice.code == "StateNotWritten")
     lacking = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
-        seconds = station.world.owner.seconds
+        seconds = workstation.world.owner.seconds
         lock = f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
-        is_locked = key in station.world.cache.locks
+        is_locked = key in workstation.world.cache.locks
         left = (failure_text(result.outcome), *lacking, lock if is_locked else "")
-        return INTERRUPTED + station.interruption.number, (*filter(None, left), f"{key}: {text}")
+        return INTERRUPTED + workstation.interruption.number, (
+            *filter(None, left),
+            f"{key}: {text}",
+        )
     if result.failed and result.outcome:
-        place = station.home.runs(key) / result.outcome.run / "stdout"
+        place = workstation.home.runs(key) / result.outcome.run / "stdout"
         output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
         shown_reasons = (
             reason for reason in result.plan.blocked if reason.code in SHOWN_AFTER_FAILURE
         )
         blocked = plans.blocked_lines(shown_reasons)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
-    deleting = station.cluster.deleting or isinstance(station.world.memory.mode, ObjectDeletion)
+    deleting = workstation.cluster.deleting or isinstance(
+        workstation.world.memory.mode, ObjectDeletion
+    )
     answered = result.facts and result.facts.cluster
-    checks = station.health_checks() if answered and not deleting else {}
+    checks = workstation.health_checks() if answered and not deleting else {}
     words = (
         *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
         *plans.note_lines(result.plan.notices),
@@ -174,21 +179,21 @@ def exit_code_and_messages(
     )
     if result.plan.blocked:
         return BLOCKED, words
-    return CONVERGED, (*words, *_success_lines(station))
+    return CONVERGED, (*words, *_success_lines(workstation))
 
 
-def _success_lines(station: on_hosts.Workstation) -> list[str]:
+def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
     from orchestrator.kinds import leaving
     from orchestrator.reconcile.planner import ObjectDeletion, Release
 
-    key, mode = station.cluster.key, station.world.memory.mode
+    key, mode = workstation.cluster.key, workstation.world.memory.mode
     if isinstance(mode, ObjectDeletion):
         return [f"{leaving.label(resource)}: deleted" for resource in mode.objects]
     if isinstance(mode, Release):
         return [f"{key}: released"]
-    if station.cluster.deleting:
+    if workstation.cluster.deleting:
         return [f"{key}: deleted"]
-    return [f"{key}: converged, {station.health() or 'health not known yet'}"]
+    return [f"{key}: converged, {workstation.health() or 'health not known yet'}"]
 
 
 def failure_text(outcome: Outcome) -> str:

@@ -30,7 +30,7 @@ HIGHEST_PORT = 65535
 OF_OPERATORS_POD = ("KUBERNETES_SERVICE_HOST", "CEPH_ORCHESTRATOR_TOOLS_DIR")
 
 
-def is_meant(target: Target) -> bool:
+def is_targeted(target: Target) -> bool:
     """Return whether the command is for Kubernetes. In the operator's pod that is the default.
 
     In any other pod, such as that of a CI job, commands are for hosts.
@@ -91,13 +91,15 @@ def build_workstation(
         namespace=_namespace(target),
     )
     manifest = _manifest(target, CHILDREN if preview else ())
-    wanted = stations.Wanted(
+    wanted = stations.ClusterSelection(
         manifest=manifest.cluster if manifest else None,
         children=manifest.children if manifest else (),
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.build_station(settings, wanted, view, operator.runner_for, on_job)
+    return stations.build_kubernetes_workstation(
+        settings, wanted, view, operator.runner_for, on_job
+    )
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
@@ -127,7 +129,7 @@ def stored_cluster(target: Target) -> dict[str, Any]:
     from orchestrator.workstation import on_nodes as stations
 
     manifest = _manifest(target, warn=False)
-    wanted = stations.Wanted(key=manifest.cluster.key if manifest else _key(target))
+    wanted = stations.ClusterSelection(key=manifest.cluster.key if manifest else _key(target))
     return wanted.object(connection.connect(target.kubeconfig), _namespace(target))
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import click
 
 from orchestrator.cli.common import folder, passwords, sources
-from orchestrator.cli.common.passwords import NOTHING, Asked
+from orchestrator.cli.common.passwords import NOTHING, PasswordOptions
 from orchestrator.cli.common.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
 from orchestrator.workstation.init import INVENTORY, MANIFESTS
@@ -113,7 +113,7 @@ def output_format_option(human_format: str) -> Decorator:
     )
 
 
-patience_option = click.option(
+timeout_option = click.option(
     "--timeout",
     "patience",
     type=click.FloatRange(min=0),
@@ -162,7 +162,7 @@ class Target:
     kubeconfig: Path | None
     namespace: str
     operator_namespace: str
-    asked: Asked = NOTHING
+    asked: PasswordOptions = NOTHING
     head_start: "Launch | None" = None
 
 
@@ -182,7 +182,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
     return with_target
 
 
-def looks_first(command: Callable[..., R]) -> Callable[..., R]:
+def gathers_facts_early(command: Callable[..., R]) -> Callable[..., R]:
     """Start Ansible while the command loads. For commands that begin by gathering facts."""
 
     @wraps(command)
@@ -196,7 +196,7 @@ def looks_first(command: Callable[..., R]) -> Callable[..., R]:
         from orchestrator.ansible import head_start
 
         thorough = bool(given.get("thorough"))
-        with head_start.first_look(target.inventories, thorough=thorough) as started:
+        with head_start.start_gathering_facts(target.inventories, thorough=thorough) as started:
             return command(target=replace(target, head_start=started), **given)
 
     return called

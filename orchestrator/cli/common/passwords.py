@@ -31,7 +31,7 @@ SECRET = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Pa
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Asked:
+class PasswordOptions:
     """The values of the password options."""
 
     ask_pass: bool = False
@@ -42,10 +42,10 @@ class Asked:
     vault_password_files: tuple[Path, ...] = ()
 
     def __bool__(self) -> bool:
-        return self != Asked()
+        return self != PasswordOptions()
 
 
-NOTHING = Asked()
+NOTHING = PasswordOptions()
 
 OPTIONS = (
     click.option("-k", "--ask-pass", is_flag=True, help="Ask for the password of SSH."),
@@ -85,9 +85,11 @@ OPTIONS = (
 )
 
 
-def pop_password_options(arguments: dict[str, Any]) -> Asked:
+def pop_password_options(arguments: dict[str, Any]) -> PasswordOptions:
     """Remove the password options from a command's arguments, and return their values."""
-    return Asked(**{name: arguments.pop(name) for name in Asked.__dataclass_fields__})
+    return PasswordOptions(
+        **{name: arguments.pop(name) for name in PasswordOptions.__dataclass_fields__}
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -129,7 +131,7 @@ VAULT = _Kind(
 )
 
 
-def prompt_for_passwords(options: Asked) -> Passwords:
+def prompt_for_passwords(options: PasswordOptions) -> Passwords:
     """Prompt for passwords, if an option such as `--ask-pass` or an Ansible setting says so.
 
     Raises click.UsageError if there is no terminal where the user can type.
@@ -186,7 +188,7 @@ def _prompt_password(prompt: str) -> str:
     )
 
 
-def _prompting_setting(kind: _Kind, options: Asked, config: Config) -> str:
+def _prompting_setting(kind: _Kind, options: PasswordOptions, config: Config) -> str:
     """Return the name of the option or Ansible setting that turns on a password prompt.
 
     An example is `--ask-pass`. Returns "" if no prompt is needed, for example because the password

@@ -42,10 +42,10 @@ def bundle(target: options.Target, file: Path | None, since: int, tail: int, out
     file = file or Path(time.strftime("ceph-bundle-%Y%m%dT%H%M%SZ.tar.gz", time.gmtime()))
     if os.path.lexists(file) or not os.access(file.parent, os.W_OK):
         raise click.UsageError(f"{file} must be a new file in a folder that you may write to")
-    station = daemons.quiet_station(target, plans=True)
-    facts = daemons.look(station)
-    with daemons.opened_shell(target, station) as shell:
-        texts, missing = contents.gather(station, shell, facts, since=since, tail=tail)
+    workstation = daemons.quiet_workstation(target, plans=True)
+    facts = daemons.gather_facts(workstation)
+    with daemons.opened_shell(target, workstation) as shell:
+        texts, missing = contents.gather(workstation, shell, facts, since=since, tail=tail)
     contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})
     for name, why in missing.items():
         ending.print_to_stderr(escaping.quoted(f"Warning: without {name}: {why}"))

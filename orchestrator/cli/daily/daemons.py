@@ -46,8 +46,8 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     from orchestrator.console import documents, styled
     from orchestrator.model.daemons import roster
 
-    facts = look(station := quiet_station(target))
-    with opened_shell(target, station) as shell:
+    facts = gather_facts(workstation := quiet_workstation(target))
+    with opened_shell(target, workstation) as shell:
         ceph_daemons = shell.completed(
             [row for row in roster.rows(facts) if row.type in (types or TYPES)]
         )
@@ -64,42 +64,48 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
         )
 
 
-def quiet_station(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
+def quiet_workstation(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
     """Build a Workstation that shows no progress. It reads `ceph_secrets` only if it `plans`.
 
     Only a plan needs these secrets, and their files may be on another workstation.
     """
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
 
-    return stations.build_workstation(
+    return workstations.build_workstation(
         target, reading.quiet_progress_view(), preview=True, warn=False, reads_secrets=plans
     )
 
 
 @contextmanager
-def opened_shell(target: options.Target, station: on_hosts.Workstation) -> Iterator[shells.Shell]:
+def opened_shell(
+    target: options.Target, workstation: on_hosts.Workstation
+) -> Iterator[shells.Shell]:
     from orchestrator.cli.common import kubernetes
 
-    if kubernetes.is_meant(target):
+    if kubernetes.is_targeted(target):
         from orchestrator.workstation.shells.pod_shell import PodShell
 
-        yield PodShell(target.kubeconfig, target.operator_namespace, station.cluster.key.namespace)
+        yield PodShell(
+            target.kubeconfig, target.operator_namespace, workstation.cluster.key.namespace
+        )
     else:
         from orchestrator.workstation.shells import ssh_shell
 
-        with ssh_shell.opened(station) as shell:
+        with ssh_shell.opened(workstation) as shell:
             yield shell
 
 
-def look(station: on_hosts.Workstation) -> Facts:
+def gather_facts(workstation: on_hosts.Workstation) -> Facts:
     from orchestrator.model.daemons import roster
     from orchestrator.stores import files
     from orchestrator.workstation.procedures import mon_playbooks
 
-    key, facts = station.cluster.key, mon_playbooks.look(station)
+    key, facts = workstation.cluster.key, mon_playbooks.gather_facts(workstation)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
-        station.home, key, daemons=[*names, *(addon.name for addon in roster.beside_daemons(facts))]
+        workstation.home,
+        key,
+        daemons=[*names, *(addon.name for addon in roster.beside_daemons(facts))],
     )
     return facts
 

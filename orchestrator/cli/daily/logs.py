@@ -72,8 +72,8 @@ def logs(  # noqa: PLR0913 - one for each option
     from orchestrator.model.daemons import roster
     from orchestrator.shared.redact import redact
 
-    station = daemons.quiet_station(target)
-    facts = daemons.look(station)
+    workstation = daemons.quiet_workstation(target)
+    facts = daemons.gather_facts(workstation)
     row, *others = rows = daemons.named(
         [*roster.rows(facts), *roster.beside_daemons(facts)], daemon
     )
@@ -81,7 +81,7 @@ def logs(  # noqa: PLR0913 - one for each option
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")
     if tail is None:
         tail = -1 if since else _USUAL_LINES
-    with daemons.opened_shell(target, station) as shell:
+    with daemons.opened_shell(target, workstation) as shell:
         shell.connect([row.host] if row.host else [])
         command = shell.log(row, since=since, tail=tail, follow=follow)
         pipe = subprocess.PIPE

@@ -16,13 +16,13 @@ def monitoring(target: options.Target, file: str) -> None:
     from orchestrator.addons import monitoring as addons
     from orchestrator.console import documents
     from orchestrator.model.addon_requests import PROMETHEUS_HOSTS
-    from orchestrator.workstation.shells import NoWayError
+    from orchestrator.workstation.shells import UnreachableError
 
     if target.kubeconfig:
         raise click.UsageError("this is for hosts; in Kubernetes, set spec.monitoring.enabled")
-    station = daemons.quiet_station(target)
-    daemons.look(station)
-    cluster, facts = station.cluster, station.world.cache.facts[station.cluster.key]
+    workstation = daemons.quiet_workstation(target)
+    daemons.gather_facts(workstation)
+    cluster, facts = workstation.cluster, workstation.world.cache.facts[workstation.cluster.key]
     if file == "targets":
         unreachable = [host.name for host in facts.hosts.values() if not host.reachable]
         if unreachable or facts.cluster is None:
@@ -31,7 +31,7 @@ def monitoring(target: options.Target, file: str) -> None:
                 if unreachable
                 else "no answer from the mons"
             )
-            raise NoWayError(f"{why}; keep your file")
+            raise UnreachableError(f"{why}; keep your file")
         echo(documents.dumps(addons.targets(cluster, facts), "json"))
         return
     url = cluster.spec.dashboard.prometheus_endpoint or addons.url(

@@ -36,12 +36,12 @@ def _command(program: str) -> click.Command:
             )
         # A terminal changes line ends, and mixes errors into the output.
         terminal = all(stream.isatty() for stream in (sys.stdin, sys.stdout, sys.stderr))
-        station = daemons.quiet_station(target)
+        workstation = daemons.quiet_workstation(target)
         if program == "radosgw-admin":
             from orchestrator.cli.daily import zones
 
-            words = (*zones.arguments(words, station), *words)
-        with daemons.opened_shell(target, station) as shell:
+            words = (*zones.arguments(words, workstation), *words)
+        with daemons.opened_shell(target, workstation) as shell:
             sys.exit(subprocess.call(shell.as_admin((program, *words), terminal=terminal)))
 
     return run

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 import click
 
 from orchestrator.cli.daily import daemons
-from orchestrator.kinds.object_stores import found_gateways, planning
+from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.facts import Facts
 from orchestrator.workstation import on_hosts
 
@@ -13,14 +14,17 @@ _ABOUT_SITES = {"realm", "zonegroup", "zone", "period"}
 _CHOICES = ("--rgw-zone", "--rgw-realm", "--zone-id", "--realm-id", "--help", "--version")
 
 
-def arguments(words: Sequence[str], station: on_hosts.Workstation) -> list[str]:
+def arguments(words: Sequence[str], workstation: on_hosts.Workstation) -> list[str]:
     if (
         not words
         or words[0] in _ABOUT_SITES
         or any(word.replace("_", "-").startswith(_CHOICES) for word in words)
     ):
         return []
-    facts, children = daemons.look(station), station.world.children(station.cluster)
+    facts, children = (
+        daemons.gather_facts(workstation),
+        workstation.world.children(workstation.cluster),
+    )
     stores = [child.key.name for child in children if child.key.kind == planning.KIND]
     return of_only_store(stores, facts)
 
@@ -30,7 +34,7 @@ def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
 
     If the manifest has no store, the stores are recognised by their pools.
     """
-    stores = stores or found_gateways.zones_with_pools(facts.cluster)
+    stores = stores or foreign_gateways.zones_with_pools(facts.cluster)
     choices = sorted({_flags(store, facts) for store in stores} - {()})
     if len(choices) != 1:
         listed = "".join(f"\n  {' '.join(flags)}" for flags in choices)
@@ -41,7 +45,7 @@ def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
 
 
 def _flags(store: str, facts: Facts) -> tuple[str, ...]:
-    site = dict.fromkeys(("realm", "zonegroup", "zone"), store) | found_gateways.realm_input(
+    site = dict.fromkeys(("realm", "zonegroup", "zone"), store) | foreign_gateways.realm_input(
         store, facts
     )
     return (

@@ -15,9 +15,9 @@ def dismiss(target: options.Target, record: str) -> None:
 
     NAME is NewAndEmpty, or the name that RequestUnreadable gives, such as host/ceph-2.
     """
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.workstation.procedures import dismissal
 
-    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    removed = dismissal.dismiss(station, record)
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    removed = dismissal.dismiss(workstation, record)
     echo(f"{record}: {'dismissed' if removed else 'there is no such note'}")

@@ -30,10 +30,12 @@ def drain(call: Invocation, host_name: HostName, *, zap: bool, force: bool) -> N
 
     This also works for a host that stays unreachable for good.
     """
-    from orchestrator.cli.maintenance import retirement
-    from orchestrator.planning.retirement import host_requests
+    from orchestrator.cli.maintenance import decommissioning
+    from orchestrator.planning.decommissioning import host_requests
 
-    retirement.carry_out(call, partial(host_requests.drain, name=host_name, zap=zap, force=force))
+    decommissioning.carry_out(
+        call, partial(host_requests.drain, name=host_name, zap=zap, force=force)
+    )
 
 
 @host.command(epilog=EXIT_CODES)
@@ -46,11 +48,13 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
     Nothing is stopped, so there is no question. The first run after the host has restarted ends
     the maintenance.
     """
-    from orchestrator.cli.maintenance import retirement
-    from orchestrator.planning.retirement import host_requests
+    from orchestrator.cli.maintenance import decommissioning
+    from orchestrator.planning.decommissioning import host_requests
 
     propose = partial(host_requests.maintenance, name=host_name, force=force)
-    retirement.store_only(call, propose, f"{host_name} is in maintenance, and can be switched off")
+    decommissioning.store_only(
+        call, propose, f"{host_name} is in maintenance, and can be switched off"
+    )
 
 
 @host.command(name="return", epilog=EXIT_CODES)
@@ -58,10 +62,10 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
 @request_options.shared_options
 def return_host(call: Invocation, host_name: HostName) -> None:
     """End the maintenance or the drain of a host."""
-    from orchestrator.cli.maintenance import retirement
-    from orchestrator.planning.retirement import host_requests
+    from orchestrator.cli.maintenance import decommissioning
+    from orchestrator.planning.decommissioning import host_requests
 
-    retirement.carry_out(call, partial(host_requests.return_to_service, name=host_name))
+    decommissioning.carry_out(call, partial(host_requests.return_to_service, name=host_name))
 
 
 @host.command(epilog=ending.EXIT_CODES)

@@ -41,17 +41,17 @@ def undo(target: options.Target) -> NoReturn:
 
 
 def _request(target: options.Target, action: str, final_message: str) -> NoReturn:
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
-    from orchestrator.planning.moves import gentle
+    from orchestrator.planning.moves import throttle
     from orchestrator.workstation.procedures import mon_playbooks
 
-    station = stations.build_workstation(target, reading.quiet_progress_view())
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view())
     given = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
-    if target.inventories and mon_playbooks.store_on_last_host(station, "objects.yml", given):
+    if target.inventories and mon_playbooks.store_on_last_host(workstation, "objects.yml", given):
         ending.stop(ending.CONVERGED, final_message)
-    cluster, plan = daemons.look(station).cluster, station.plan()[0]
+    cluster, plan = daemons.gather_facts(workstation).cluster, workstation.plan()[0]
     if not (cluster and plan.admin_host) or not cluster.requests.are_known:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
@@ -61,6 +61,6 @@ def _request(target: options.Target, action: str, final_message: str) -> NoRetur
         action=Action.SET, subject=Subject(Noun.PART, "throttled backfill"), reason=action
     )
     mon_playbooks.require_ok(
-        station, station.request(gentle.step(plan.layout, change, action=action))
+        workstation, workstation.request(throttle.step(plan.layout, change, action=action))
     )
     ending.stop(ending.CONVERGED, final_message)

@@ -34,11 +34,11 @@ def osd() -> None:
 @request_options.shared_options
 def drain(call: Invocation, ids: list[OsdId]) -> None:
     """Move all data off OSDs, and keep them running."""
-    from orchestrator.cli.maintenance import retirement
+    from orchestrator.cli.maintenance import decommissioning
     from orchestrator.model.stored_requests.retirements import OsdGoal
-    from orchestrator.planning.retirement import osd_requests
+    from orchestrator.planning.decommissioning import osd_requests
 
-    retirement.carry_out(call, partial(osd_requests.retire, ids=ids, goal=OsdGoal.DRAIN))
+    decommissioning.carry_out(call, partial(osd_requests.decommission, ids=ids, goal=OsdGoal.DRAIN))
 
 
 @osd.command(epilog=EXIT_CODES)
@@ -51,12 +51,12 @@ def remove(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> Non
 
     Their disks are not used again, even if the manifest selects them, until `osd forget`.
     """
-    from orchestrator.cli.maintenance import retirement
+    from orchestrator.cli.maintenance import decommissioning
     from orchestrator.model.stored_requests.retirements import OsdGoal
-    from orchestrator.planning.retirement import osd_requests
+    from orchestrator.planning.decommissioning import osd_requests
 
-    propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REMOVE, zap=zap, force=force)
-    retirement.carry_out(call, propose)
+    propose = partial(osd_requests.decommission, ids=ids, goal=OsdGoal.REMOVE, zap=zap, force=force)
+    decommissioning.carry_out(call, propose)
 
 
 @osd.command(epilog=EXIT_CODES)
@@ -70,12 +70,14 @@ def replace(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> No
     The next blank disk that the manifest selects on the same host gets the id. With --zap, that
     may be the old disk. A database on a metadata device is deleted, to make room for the new one.
     """
-    from orchestrator.cli.maintenance import retirement
+    from orchestrator.cli.maintenance import decommissioning
     from orchestrator.model.stored_requests.retirements import OsdGoal
-    from orchestrator.planning.retirement import osd_requests
+    from orchestrator.planning.decommissioning import osd_requests
 
-    propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REPLACE, zap=zap, force=force)
-    retirement.carry_out(call, propose)
+    propose = partial(
+        osd_requests.decommission, ids=ids, goal=OsdGoal.REPLACE, zap=zap, force=force
+    )
+    decommissioning.carry_out(call, propose)
 
 
 @osd.command(epilog=EXIT_CODES)
@@ -83,10 +85,10 @@ def replace(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> No
 @request_options.shared_options
 def cancel(call: Invocation, ids: list[OsdId]) -> None:
     """Take back a drain, removal or replacement, unless the OSD is destroyed already."""
-    from orchestrator.cli.maintenance import retirement
-    from orchestrator.planning.retirement import osd_requests
+    from orchestrator.cli.maintenance import decommissioning
+    from orchestrator.planning.decommissioning import osd_requests
 
-    retirement.carry_out(call, partial(osd_requests.cancel, ids=ids))
+    decommissioning.carry_out(call, partial(osd_requests.cancel, ids=ids))
 
 
 @osd.command(epilog=EXIT_CODES)
@@ -94,7 +96,7 @@ def cancel(call: Invocation, ids: list[OsdId]) -> None:
 @request_options.shared_options
 def forget(call: Invocation, ids: list[OsdId]) -> None:
     """Let the disks of removed OSDs be used again. Nothing is wiped."""
-    from orchestrator.cli.maintenance import retirement
-    from orchestrator.planning.retirement import osd_requests
+    from orchestrator.cli.maintenance import decommissioning
+    from orchestrator.planning.decommissioning import osd_requests
 
-    retirement.carry_out(call, partial(osd_requests.forget, ids=ids))
+    decommissioning.carry_out(call, partial(osd_requests.forget, ids=ids))

@@ -8,23 +8,23 @@ from pathlib import Path
 import click
 import yaml
 
-from orchestrator.cli.common import ending, options, reading, stations
+from orchestrator.cli.common import ending, options, reading, workstations
 from orchestrator.cli.daily import daemons
-from orchestrator.cli.maintenance import retirement
+from orchestrator.cli.maintenance import decommissioning
 from orchestrator.console import signals
 from orchestrator.console.output import echo
-from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
-from orchestrator.reconcile.converge import Patience
+from orchestrator.planning.decommissioning.request_change import NotFoundError, RefusedError
+from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, RebootOptions
 
 
 def build(target: options.Target, arguments: RebootOptions, timeout: float) -> Reboot:
     for path in filter(None, (arguments.before, arguments.after)):
         _require_playbook(path)
-    station = stations.build_workstation(target, reading.quiet_progress_view())
-    if daemons.look(station).platform.places_daemons:
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view())
+    if daemons.gather_facts(workstation).platform.places_daemons:
         raise click.UsageError("use `kubectl drain` for nodes; the disruption budgets guard it")
-    return Reboot(station, arguments, Patience(seconds=timeout, sleep=time.sleep), echo)
+    return Reboot(workstation, arguments, WaitLimit(seconds=timeout, sleep=time.sleep), echo)
 
 
 def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
@@ -38,7 +38,7 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
         return
     if check:
         sys.exit(ending.PENDING)
-    retirement.confirm(yes=yes)
+    decommissioning.confirm(yes=yes)
     ending.if_interrupted(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
         reboot.carry_out(sequence)

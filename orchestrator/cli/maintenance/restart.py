@@ -28,7 +28,7 @@ _SMALLEST_QUORUM = 2
 @click.option("--check", is_flag=True, help="Only show what would be done.")
 @click.option("--cancel", is_flag=True, help="Take back all restarts that have not begun.")
 @options.output_option
-@options.patience_option
+@options.timeout_option
 @options.lock_option
 @ending.report_user_errors
 def restart(  # noqa: PLR0913 - one for each option
@@ -47,29 +47,31 @@ def restart(  # noqa: PLR0913 - one for each option
     NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
     interrupted, the next run or the operator goes on.
     """
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents
     from orchestrator.model.stored_requests import StoredRequests
-    from orchestrator.reconcile.converge import Patience
+    from orchestrator.reconcile.converge import WaitLimit
     from orchestrator.workstation.procedures import mon_playbooks
     from orchestrator.workstation.procedures import restart as restarting
 
     if bool(names or types) == cancel:
         raise click.UsageError("name daemons, or a --type; or use --cancel without both")
     view = reading.progress_view(output)
-    station = stations.build_workstation(target, view)
-    facts, plan = daemons.look(station), station.plan()[0]
-    if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
+    workstation = workstations.build_workstation(target, view)
+    facts, plan = daemons.gather_facts(workstation), workstation.plan()[0]
+    if facts.cluster is None or plan.admin_host is None or workstation.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
-    chosen = sorted(facts.requests.restarts) if cancel else _choose(station, facts, names, types)
+    chosen = (
+        sorted(facts.requests.restarts) if cancel else _choose(workstation, facts, names, types)
+    )
     request = {"cancel" if cancel else "restart": chosen}
     text = f"{next(iter(request))}: {', '.join(chosen) or 'nothing is requested'}"
     echo(documents.dumps_line("request", request) if output == "json" else text)
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [StoredRequests.restarts.key(name) for name in chosen]
-    stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
-    mon_playbooks.require_ok(station, stored)
+    stored = workstation.store_requests(plan, [] if cancel else keys, keys if cancel else [])
+    mon_playbooks.require_ok(workstation, stored)
     if cancel:
         ending.print_to_stderr("a restart that has already begun goes on")
         sys.exit(ending.CONVERGED)
@@ -78,34 +80,34 @@ def restart(  # noqa: PLR0913 - one for each option
         "and `orchestrator restart --cancel` takes them back"
     )
     with view.showing():
-        waiting = Patience(seconds=patience, sleep=time.sleep)
+        waiting = WaitLimit(seconds=patience, sleep=time.sleep)
         own_lock = lock_seconds if target.inventories else None
-        result = restarting.follow(station, chosen, waiting, own_lock)
+        result = restarting.follow(workstation, chosen, waiting, own_lock)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
     if result.failed or result.plan.blocked:
         ending.print_to_stderr(
             "open requests stay for a day, or until `orchestrator restart --cancel`"
         )
-        ending.finish(station, result)
-    ending.print_to_stderr(f"{station.cluster.key}: restarted and serving")
+        ending.finish(workstation, result)
+    ending.print_to_stderr(f"{workstation.cluster.key}: restarted and serving")
     sys.exit(ending.CONVERGED)
 
 
 def _choose(
-    station: on_hosts.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
+    workstation: on_hosts.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
 ) -> list[str]:
     from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
-    from orchestrator.planning.retirement import in_service
-    from orchestrator.planning.retirement.proposal import RefusedError
+    from orchestrator.planning.decommissioning import in_service
+    from orchestrator.planning.decommissioning.request_change import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
     addons = roster.beside_daemons(facts)
     if addon := next((row for row in addons if {row.name, row.service} & {*names}), None):
         command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
-    rows = roster.rows(in_service.without_leavers(facts))
+    rows = roster.rows(in_service.without_decommissioned(facts))
     chosen = [row for row in rows if row.type in types]
     chosen += (row for name in names for row in daemons.named(rows, name))
     if not chosen:
@@ -113,7 +115,7 @@ def _choose(
     if hostless := [row for row in chosen if row.host is None]:
         ending.refuse(f"{hostless[0].name} is on no reachable host; name the others")
     try:
-        queue = restarting.admitted(station, facts, {row.name for row in chosen})
+        queue = restarting.admitted(workstation, facts, {row.name for row in chosen})
     except RefusedError as error:
         ending.refuse(str(error))
     for row in chosen:

@@ -31,13 +31,13 @@ def upgrade() -> None:
 @ending.report_user_errors
 def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans, upgrades
-    from orchestrator.planning.upgrades.obstacles import pauses
+    from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
-    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    plan, outcome = station.plan()
-    ending.exit_if_no_facts(station, outcome)
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    plan, outcome = workstation.plan()
+    ending.exit_if_no_facts(workstation, outcome)
     if plan.upgrade is None:  # only the CephCluster's own blockers can keep one from beginning
         plan = replace(
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
@@ -49,8 +49,8 @@ def status(target: options.Target, output: str) -> NoReturn:
             else ["no upgrade is in progress"]
         )
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
-            facts = station.world.cache.facts.get(station.cluster.key)
-            ahead = pauses(station.cluster.annotations, facts.cluster if facts else None)
+            facts = workstation.world.cache.facts.get(workstation.cluster.key)
+            ahead = pauses(workstation.cluster.annotations, facts.cluster if facts else None)
             lines += [
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
                 for before, remedy in ahead
@@ -78,7 +78,7 @@ def pause(target: options.Target, before: str | None) -> None:
     """
     from orchestrator.cli.common import kubernetes
 
-    if kubernetes.is_meant(target):
+    if kubernetes.is_targeted(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
     else:
         key = _store_pause(target, paused=True, before=before or "").key
@@ -92,7 +92,7 @@ def resume(target: options.Target) -> None:
     """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
     from orchestrator.cli.common import kubernetes
 
-    if kubernetes.is_meant(target):
+    if kubernetes.is_targeted(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
         echo(f"{key}: upgrades are not paused")
         return
@@ -106,15 +106,15 @@ def resume(target: options.Target) -> None:
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
-    from orchestrator.cli.common import reading, stations
+    from orchestrator.cli.common import reading, workstations
     from orchestrator.workstation.procedures import mon_playbooks
 
-    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     given = {"upgrade_paused": paused, "upgrade_pause_before": before}
-    if not mon_playbooks.store_on_last_host(station, "upgrade_pause.yml", given):
+    if not mon_playbooks.store_on_last_host(workstation, "upgrade_pause.yml", given):
         why = (
             "the pause is stored in the mons, and they do not answer; try again, or use the "
             f"annotation {PAUSE_ANNOTATION}"
         )
-        mon_playbooks.run_after_look(station, "upgrade_pause.yml", given, without_quorum=why)
-    return station.cluster
+        mon_playbooks.gather_and_run(workstation, "upgrade_pause.yml", given, without_quorum=why)
+    return workstation.cluster

@@ -139,14 +139,14 @@ def _public_keys(given: str) -> list[str]:
 
 
 def _saver(target: options.Target) -> Callable[..., ClusterKey]:
-    from orchestrator.cli.common import kubernetes, reading, stations
+    from orchestrator.cli.common import kubernetes, reading, workstations
     from orchestrator.workstation.procedures.backup import save_from_host
 
-    if kubernetes.is_meant(target):
+    if kubernetes.is_targeted(target):
         kubernetes.refuse_options_for_hosts(target)
         kubernetes.import_operator()
         from orchestrator.cli.recovery import backup_kubernetes
 
         return partial(backup_kubernetes.save, target)
-    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    return partial(save_from_host, station)
+    workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    return partial(save_from_host, workstation)

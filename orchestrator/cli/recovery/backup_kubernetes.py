@@ -5,7 +5,7 @@ from pathlib import Path
 
 import click
 
-from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError
 from orchestrator.cli.common import kubernetes
 from orchestrator.cli.common.options import Target
 from orchestrator.model.formats.raw import value_at
@@ -30,7 +30,7 @@ def save(target: Target, file: Path, recipients: Sequence[str], *, recorded: boo
         )
     except backup_on_nodes.WriteError as error:
         raise click.ClickException(str(error)) from error
-    except LookError as error:
+    except FactsError as error:
         is_other = "No module named" in str(error)
         remedy = "; this operator makes no backups, install that of this release"
         raise click.ClickException(f"{error}{remedy if is_other else ''}") from error

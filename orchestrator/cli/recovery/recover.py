@@ -23,7 +23,7 @@ from orchestrator.cli.common import ending, options
 )
 @click.option("--check", is_flag=True, help="Only show what is lost, and what would be done.")
 @click.option("-y", "--yes", is_flag=True, help="Do not ask.")
-@options.patience_option
+@options.timeout_option
 @options.lock_option
 @ending.report_user_errors
 def recover(  # noqa: PLR0913 - one for each option
@@ -53,7 +53,7 @@ def recover(  # noqa: PLR0913 - one for each option
         raise click.UsageError("name the backup with --from, and its private key with --identity")
     try:
         saved = contents.read(age.decrypt(file, identity)) if file and identity else None
-        if kubernetes.is_meant(target):
+        if kubernetes.is_targeted(target):
             kubernetes.import_operator()
             from orchestrator.cli.recovery import recover_kubernetes
 

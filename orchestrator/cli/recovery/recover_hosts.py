@@ -10,7 +10,7 @@ from typing import NoReturn
 import click
 
 from orchestrator.backups.contents import Backup
-from orchestrator.cli.common import consent, ending, options, reading, stations
+from orchestrator.cli.common import confirmation, ending, options, reading, workstations
 from orchestrator.console import recoveries
 from orchestrator.console.output import echo
 from orchestrator.model.mons.recovery import Recovery
@@ -32,11 +32,11 @@ class Command:
 
     def recover(self, *, check: bool, yes: bool) -> NoReturn:
         view = reading.progress_view("plain")
-        station = stations.build_workstation(self.target, view, warn=False)
-        if station.cluster.deleting:
+        workstation = workstations.build_workstation(self.target, view, warn=False)
+        if workstation.cluster.deleting:
             raise click.UsageError(f"{self.target.manifest}: {reading.TO_BE_DELETED}")
         recover = Recover(
-            station=station,
+            workstation=workstation,
             backup=self.backup,
             lost=self.lost,
             patience=self.patience,
@@ -44,16 +44,18 @@ class Command:
         )
         try:
             plan = self._until_quorum(recover, check=check, yes=yes)
-            station.world.review = consent.hold_steps
+            workstation.world.review = confirmation.block_unconfirmed_steps
             with view.showing():
-                result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
-            ending.finish(station, recover.end(plan, result))
+                result = workstation.run(
+                    patience_seconds=self.patience, lock_seconds=self.lock_seconds
+                )
+            ending.finish(workstation, recover.end(plan, result))
         except RefusedError as error:
-            echo(recoveries.plan_text(station.cluster.key, Recovery(blocked=(error.reason,))))
+            echo(recoveries.plan_text(workstation.cluster.key, Recovery(blocked=(error.reason,))))
             sys.exit(ending.BLOCKED)
 
     def _until_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
-        home, key = recover.station.home, recover.station.cluster.key
+        home, key = recover.workstation.home, recover.workstation.cluster.key
         with nullcontext() if check else files.FileLock(home).hold(key):
             plan = recover.propose()
             echo(recoveries.plan_text(key, plan))
@@ -67,7 +69,7 @@ class Command:
 
     def _ask(self, recover: Recover, plan: Recovery) -> None:
         asked = time.monotonic()
-        consent.require_name(self.target, recover.station.cluster.key.name)
+        confirmation.require_name(self.target, recover.workstation.cluster.key.name)
         if time.monotonic() - asked > FRESH_SECONDS and recover.propose().steps != plan.steps:
             raise RefusedError(
                 "the hosts have changed since this plan was made; run the command again"

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError
 from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
-from orchestrator.cli.common import consent, ending, kubernetes, reading
+from orchestrator.cli.common import confirmation, ending, kubernetes, reading
 from orchestrator.cli.recovery import backup as backups
 from orchestrator.console import escaping
 from orchestrator.console.output import echo
@@ -55,12 +55,12 @@ def recover(  # noqa: PLR0913 - one for each option
             warn=ending.print_to_stderr,
         ).run(
             partial(_build_runner, target, backup),
-            ask=None if yes else partial(consent.require_name, target),
+            ask=None if yes else partial(confirmation.require_name, target),
             check=check,
         )
     except RefusedError as error:
         ending.stop(ending.BLOCKED, f"refused: {error}\nnothing was changed")
-    except LookError as error:
+    except FactsError as error:
         ending.stop(ending.FAILED, f"Error: {error}\n{_GOES_ON}")
     except KeyboardInterrupt:
         ending.print_to_stderr(f"interrupted; {_GOES_ON}")

@@ -2,7 +2,7 @@
 
 from orchestrator.kinds.buckets import bindings, delivery
 from orchestrator.kinds.buckets.bindings import Claim
-from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
@@ -15,6 +15,6 @@ def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
     return Access(
         user=binding.user,
         store=binding.store,
-        realm=found_gateways.realm_input(binding.store, facts, wanted),
+        realm=foreign_gateways.realm_input(binding.store, facts, wanted),
         variables=delivery.variables(binding),
     )

@@ -8,8 +8,8 @@ from functools import partial
 
 from orchestrator.kinds.buckets import lifecycle
 from orchestrator.kinds.object_stores import placements
-from orchestrator.kinds.object_stores.user_namespaces import RESERVED
-from orchestrator.planning.options.records import config_hash
+from orchestrator.kinds.object_stores.s3_users.user_namespaces import RESERVED
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared import quantities
 from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 

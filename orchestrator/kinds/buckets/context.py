@@ -97,7 +97,7 @@ def cluster_namespace(claim: Raw, around: Surroundings) -> str:
     ).rstrip(".")
 
 
-def is_shut_out(claim: Raw, around: Surroundings) -> bool:
+def is_new_and_unserved(claim: Raw, around: Surroundings) -> bool:
     """Return whether the claim is new, and the operator takes no new claims.
 
     Only an ObjectBucket proves that a claim was taken: a tenant can write annotations and

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from orchestrator.kinds.daemon_sets.ports import of_daemon
-from orchestrator.kinds.object_stores import addresses, found_gateways, gateways, options
+from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
@@ -47,7 +47,7 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
 
 
 def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
-    for adopted in found_gateways.find_gateways(facts):
+    for adopted in foreign_gateways.find_gateways(facts):
         if adopted.zone == store.key.name:
             yield adopted.bound_address or addresses.of_host(adopted.host), str(adopted.ports[0])
     our_gateways = gateways.existing_gateways(store.key.name, facts)

@@ -9,7 +9,7 @@ from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 
-def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
+def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
     """Yield an error message for each setting of the claim that its existing bucket cannot get."""
     config = claim.spec.additional_config
     for key, present in zip(OF_PLACE, (bucket.placement, bucket.storage_class), strict=True):

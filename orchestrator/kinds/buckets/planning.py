@@ -15,9 +15,10 @@ from orchestrator.kinds.buckets import (
 )
 from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
 from orchestrator.kinds.buckets.delivery import Delivery
-from orchestrator.kinds.object_stores import contents, found_gateways, placements
+from orchestrator.kinds.object_stores import contents, placements
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.planning import Usability
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
@@ -82,7 +83,7 @@ def _plan_claims(wanted: Objects, view: View) -> list[_ClaimPlan]:
     }
     claims = (claim for claim in wanted.of(names.KIND) if not claim.deleting)
     work = (_plan_claim(claim, stores_by_name, usable, view) for claim in claims)
-    locations = {name: found_gateways.realm_input(name, view, wanted) for name in stores_by_name}
+    locations = {name: foreign_gateways.realm_input(name, view, wanted) for name in stores_by_name}
     return [_with_location(claim_plan, locations) for claim_plan in work]
 
 
@@ -252,7 +253,7 @@ def _bucket_errors(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str
     """
     bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
     if bucket and (binding.granted or (bucket.owner == binding.user and binding.ready)):
-        yield from lasting.refusals(claim, binding.bucket, bucket)
+        yield from lasting.validation_errors(claim, binding.bucket, bucket)
 
 
 def _name_is_taken(claim: Claim, kind: str) -> str:
@@ -289,7 +290,7 @@ def _store_blockers(
     if store is None:
         text = f"no valid CephObjectStore describes its object store {name}"
         yield replace(_impossible(claim, text), dangling=True)
-    elif found_gateways.is_realm_unknown(store, facts):
+    elif foreign_gateways.is_realm_unknown(store, facts):
         text = f"no adopted RGW of the zone {name} is found: bring the RGW's host back"
         yield _impossible(claim, text)
     elif usable[name] is not Usability.USABLE:
@@ -301,7 +302,7 @@ def _store_blockers(
         placement, storage_class = (
             claim.spec.additional_config.get(key, "") for key in additional_config.OF_PLACE
         )
-        for text, is_coming in placements.obstacles(placement, storage_class, store, facts):
+        for text, is_coming in placements.blockers(placement, storage_class, store, facts):
             code = "BucketClaimWaits" if is_coming else "BucketClaimImpossible"
             yield Reason(
                 code=code,

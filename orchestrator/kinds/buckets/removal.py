@@ -10,7 +10,8 @@ from orchestrator.kinds.buckets import bindings, delivery, names, planning
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.buckets.context import BucketClass, Context
 from orchestrator.kinds.buckets.spec import ClaimSpec
-from orchestrator.kinds.object_stores import contents, found_gateways
+from orchestrator.kinds.object_stores import contents
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.applications.store_contents import Bucket
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
@@ -35,7 +36,7 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     binding = replace(binding, retain=binding.retain or _file_says_retain(claim, facts))
     files = delivery.plan_removal(claim, facts)
-    location = found_gateways.realm_input(binding.store, facts)
+    location = foreign_gateways.realm_input(binding.store, facts)
     bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
     unlocked = {"unlocked": True} if bucket and not bucket.object_lock else {}
     variables = {

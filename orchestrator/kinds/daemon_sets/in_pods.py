@@ -1,7 +1,7 @@
 """Compares a set of daemons with their Deployments. The scheduler chooses their nodes."""
 
 from orchestrator.kinds import pod_daemons
-from orchestrator.kinds.daemon_sets import order
+from orchestrator.kinds.daemon_sets import rollout
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
@@ -29,10 +29,10 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
             entry={"id": daemon.id},
         )
         for host, daemon in wanted.present
-        if daemon.id not in wanted.ids and not view.turn(host, daemon).rest
+        if daemon.id not in wanted.ids and not view.directive(host, daemon).rest
     ]
     creations = [work for work in pending.values() if work.change.action is Action.CREATE]
-    return order.plan(wanted, members, creations, removals)
+    return rollout.plan(wanted, members, creations, removals)
 
 
 def _member(
@@ -41,19 +41,19 @@ def _member(
     placed: tuple[Host, Daemon],
     work: DaemonChange | None,
     starting: Reason | None,
-) -> order.Member:
+) -> rollout.Member:
     host, daemon = placed
     down = daemon.running_seconds < 0
-    why = daemon.not_serving or ("no pod runs" if down else wanted.objection(daemon))
-    outage = order.outage(host, daemon, why, view.namespace) if why else None
+    why = daemon.not_serving or ("no pod runs" if down else wanted.blocker(daemon))
+    outage = rollout.outage(host, daemon, why, view.namespace) if why else None
     if down:  # if it needs a change, the failure of that change tells more
         outage = None if work else starting or outage
     # A Deployment without a config hash is Rook's, and its takeover only writes annotations.
-    return order.Member(
+    return rollout.Member(
         daemon=daemon,
         down=down,
         outage=outage,
         work=work,
         restarts=bool(daemon.record),
-        rest=view.turn(host, daemon).rest,
+        rest=view.directive(host, daemon).rest,
     )

@@ -5,11 +5,11 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from orchestrator.kinds import known
-from orchestrator.kinds.daemon_sets import order, ports
+from orchestrator.kinds.daemon_sets import ports, rollout
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -35,7 +35,7 @@ def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tupl
     """Return the ids of daemons that have a key, and may be on a host that does not answer."""
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons or all(
-        retirement.is_drained(facts, name) for name in unreachable
+        decommissioning.is_drained(facts, name) for name in unreachable
     ):
         return ()
     return tuple(daemon_id for daemon_id in keyed if daemon_id not in present)
@@ -82,7 +82,7 @@ class HostSet:
         absent = self._unseen if len(members) < wanted.count else ()
         removals = list(self._removals())
         ordered = self._with_removals_gated(
-            order.plan(wanted, members, creations, removals, absent)
+            rollout.plan(wanted, members, creations, removals, absent)
         )
         lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
         absences = tuple(self._absences(members, absent))
@@ -108,7 +108,7 @@ class HostSet:
         kept = () if self._port_conflicts else self._with_our_ports
         daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
         daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
-        return ports.promised(self.view, daemons, self.ports)
+        return ports.with_reserved_ports(self.view, daemons, self.ports)
 
     # Which daemons stay, and which go
 
@@ -205,7 +205,7 @@ class HostSet:
             packages = self.packages or f"the package {about.program}"
             text = f"{about.program} is not installed; install {packages} to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)
-        rival = ports.obstacle(host, subject, self.ports)
+        rival = ports.blocking_port(host, subject, self.ports)
         return self._port_in_use(host, f"no place for {subject}", rival) if rival else None
 
     def _creation(self, daemon_id: str, host: Host) -> DaemonChange:
@@ -232,22 +232,22 @@ class HostSet:
         Otherwise the gate would delay the whole step, and with it the work of all other resources.
         """
         names = [removal.change.subject for removal in ordered.surplus]
-        if not (why := self._gate.objection_to_removal(names)):
+        if not (why := self._gate.blocker_of_removal(names)):
             return ordered
         later = (*ordered.later, *(removal.change for removal in ordered.surplus))
         blocked = (*ordered.blocked, gate.delay(names, why))
         return replace(ordered, surplus=(), later=later, blocked=blocked)
 
-    def _member(self, host: Host, daemon: Daemon) -> order.Member:
+    def _member(self, host: Host, daemon: Daemon) -> rollout.Member:
         # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
         why = (
-            (daemon.not_serving or self.wanted.objection(daemon))
+            (daemon.not_serving or self.wanted.blocker(daemon))
             if daemon.running and daemon.record
             else ""
         )
-        outage = order.outage(host, daemon, why, self.view.namespace) if why else None
-        directive = self.view.turn(host, daemon)
-        member = order.Member(
+        outage = rollout.outage(host, daemon, why, self.view.namespace) if why else None
+        directive = self.view.directive(host, daemon)
+        member = rollout.Member(
             daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
         )
         if (
@@ -261,17 +261,19 @@ class HostSet:
             if self._port_conflicts and repair.restarts and not member.down:
                 return member  # or clients would find some daemons at the old port, some at the new
             work = self._work(repair.change, daemon.id, host)
-            blocker = self._gate.objection(daemon.name) if repair.restarts else None
-            return replace(member, work=work, restarts=repair.restarts, objection=blocker)
+            blocker = self._gate.blocker(daemon.name) if repair.restarts else None
+            return replace(member, work=work, restarts=repair.restarts, blocker=blocker)
         closed = () if daemon.id in self.adopted else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
 
-    def _absences(self, members: Sequence[order.Member], unseen: Sequence[str]) -> Iterator[Reason]:
+    def _absences(
+        self, members: Sequence[rollout.Member], unseen: Sequence[str]
+    ) -> Iterator[Reason]:
         """Warn if clients depend on hosts that are switched off, or may be at any moment."""
         if any(member.serves and not member.rest for member in members):
             return
-        in_maintenance = {request.host for request in retirement.maintenances(self.view)}
+        in_maintenance = {request.host for request in decommissioning.maintenances(self.view)}
         away = [
             f"{daemon.name} is on {host.name}, which is in maintenance"
             for host, daemon in self._kept
@@ -286,7 +288,7 @@ class HostSet:
         fsid = self.view.cluster.fsid if self.view.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.view)
         daemon = caps.with_lost_user(daemon, self.view.cluster)
-        directive = self.view.turn(host, daemon)
+        directive = self.view.directive(host, daemon)
         repair = needed_repair(host, daemon, directive, record=record, fsid=fsid, mons=mons)
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
@@ -329,7 +331,7 @@ class HostSet:
         return {
             daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", rival)
             for host, daemon in self._with_our_ports
-            if (rival := ports.obstacle(host, daemon.name, self.ports))
+            if (rival := ports.blocking_port(host, daemon.name, self.ports))
         }
 
     def _port_in_use(self, host: Host, subject: str, rival: HeldPort) -> Reason:

@@ -22,7 +22,7 @@ def rivals(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPo
             yield other
 
 
-def obstacle(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort | None:
+def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort | None:
     """Return another program's port that keeps the daemon `name` from its wanted ports, or None.
 
     A daemon gets no port that is reserved for another one. But if both have it in their
@@ -60,7 +60,7 @@ def contested(host: Host, name: str, rival: HeldPort) -> Reason:
     return Reason(code="PortInUse", host=host.name, message=text)
 
 
-def promised(
+def with_reserved_ports(
     view: View, daemons: Iterable[tuple[HostName, str]], wanted: Sequence[HeldPort]
 ) -> View:
     """Return a view in which the ports are reserved for these daemons, to plan the next set."""

@@ -22,7 +22,7 @@ class DaemonSet:
     - `describe`: returns a daemon as input for its role, with its config hash in `record`
     - `reason`: what the plan says about a new daemon
     - `last`: the ids of daemons that restart after the others
-    - `objection`: returns why Ceph's maps do not show a daemon at work, or ""
+    - `blocker`: returns why Ceph's maps do not show a daemon at work, or ""
     """
 
     type: DaemonType
@@ -33,7 +33,7 @@ class DaemonSet:
     describe: Callable[[str], Mapping[str, Any]]
     reason: str
     last: Collection[str] = ()
-    objection: Callable[[Daemon], str] = lambda _daemon: ""
+    blocker: Callable[[Daemon], str] = lambda _daemon: ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

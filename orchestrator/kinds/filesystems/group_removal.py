@@ -22,7 +22,7 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.filesystems is None:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
-    if blockers := groups.module_obstacles(child, facts):
+    if blockers := groups.mgr_module_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
     name, filesystem = groups.group_name(child), child.spec.filesystem_name
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""

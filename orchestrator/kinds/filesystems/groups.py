@@ -21,7 +21,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.mgrs import failed_modules
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared import quantities, wording
 from orchestrator.shared.stored import NEW_MARK, TAKEN_PREFIX
 
@@ -49,7 +49,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if child.spec.filesystem_name not in usable:
             blocked.append(replace(_wait_reason(child, wanted, view), object=child.key))
         elif change := _change(child, view):
-            blockers = (*module_obstacles(child, view), *_pool_blockers(child, wanted, view))
+            blockers = (*mgr_module_blockers(child, view), *_pool_blockers(child, wanted, view))
             blocked += about(child.key, blockers)
             if not blockers:
                 changes.append(replace(change, object=child.key))
@@ -70,7 +70,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     )
 
 
-def module_obstacles(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...]:
+def mgr_module_blockers(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...]:
     work = f"group {group_name(child)} of filesystem {child.spec.filesystem_name}"
     return failed_modules.blocking_reasons(facts, "volumes", work)
 

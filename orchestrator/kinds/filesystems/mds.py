@@ -20,7 +20,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.records import describe
+from orchestrator.planning.options.config_hashes import describe
 from orchestrator.planning.placement import pods
 
 AT_WORK = frozenset({"up:active", "up:standby", "up:standby-replay"})
@@ -102,7 +102,7 @@ class Daemons:
             describe=self._entry,
             reason=self.reason,
             last=self._filesystem.active if self._filesystem else (),
-            objection=self._why_not_working,
+            blocker=self._why_not_working,
         )
 
     @cached_property
@@ -151,7 +151,7 @@ class Daemons:
         versions = {mds.version for _, mds in placed if mds.version}
         unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
         mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
-        return mixed or any(self.view.turn(host, mds).upgrade_to for host, mds in placed)
+        return mixed or any(self.view.directive(host, mds).upgrade_to for host, mds in placed)
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
@@ -212,7 +212,7 @@ class Daemons:
         waiting = ", ".join(change.subject for change in self.plan.later)
         for host, daemon in self.present.values() if waiting else ():
             if daemon.id not in self.wanted or not did_not_come_back(
-                daemon, self._entry(daemon.id)["record"], self.view.turn(host, daemon)
+                daemon, self._entry(daemon.id)["record"], self.view.directive(host, daemon)
             ):
                 continue
             text = f"{daemon.name} is not running with its new configuration; the restart of "

@@ -13,7 +13,7 @@ from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
-from orchestrator.planning.upgrades import turns
+from orchestrator.planning.upgrades import directives
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,11 +25,11 @@ class PodDaemons(Daemons):
     @cached_property
     def waits(self) -> bool:
         """Whether the MDS daemons must keep their version until an upgrade reaches them."""
-        directives = [self.view.turn(host, mds) for host, mds in self.present.values()]
-        pinned = any(directive.held for directive in directives) and not any(
-            directive.upgrade_to for directive in directives
+        per_mds = [self.view.directive(host, mds) for host, mds in self.present.values()]
+        pinned = any(directive.held for directive in per_mds) and not any(
+            directive.upgrade_to for directive in per_mds
         )
-        return pinned or turns.is_image_ahead(self.view)
+        return pinned or directives.is_image_ahead(self.view)
 
     @cached_property
     def plan(self) -> SetPlan:

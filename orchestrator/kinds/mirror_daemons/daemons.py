@@ -22,7 +22,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import describe
+from orchestrator.planning.options.config_hashes import describe
 from orchestrator.shared.wording import pluralize
 
 
@@ -53,7 +53,7 @@ def plan_hosts(
         present=present,
         describe=partial(_host_entry, kind, child.spec),
         reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
-        objection=partial(_why_not_working, view),
+        blocker=partial(_why_not_working, view),
     )
     plan = HostSet(wanted=wanted, view=view, cluster=cluster, placement=child.spec.placement).plan
     if not plan.lacking:
@@ -86,7 +86,7 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan
         present=[placed for placed in view.daemons(kind) if placed[1].id in ids],
         describe=partial(pod_daemons.describe_daemon, kind, object=owner),
         reason=f"{child.spec.daemons} wanted",
-        objection=partial(_why_not_working, view),
+        blocker=partial(_why_not_working, view),
     )
     text = f"no pod of {kind.about.program} runs yet: "
     text += supervisor.pods_command(view.namespace, f"app=rook-ceph-{kind}")

@@ -12,7 +12,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
-from orchestrator.planning.options import option_values, records
+from orchestrator.planning.options import config_hashes, option_values
 
 DAEMON_KIND = "CephRBDMirror"
 
@@ -108,7 +108,7 @@ def _values(name: str, facts: Facts) -> Mapping[str, str]:
 def _digest(name: str, facts: Facts) -> str:
     values = _values(name, facts)
     token, direction = values.get("token"), values.get("direction")
-    return records.config_hash(token=token, direction=direction) if token else ""
+    return config_hashes.config_hash(token=token, direction=direction) if token else ""
 
 
 def _is_for_pool(name: str, pool: str, facts: Facts) -> bool:

@@ -17,7 +17,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.stored import NFS_EXPORT, TAKEN_PREFIX
 
 

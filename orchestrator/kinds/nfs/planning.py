@@ -23,7 +23,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning import new_daemons
 from orchestrator.planning.mgrs import failed_modules, modules
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.wording import pluralize
 
 ROLE = MODULE = "nfs"

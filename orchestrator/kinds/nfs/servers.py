@@ -23,7 +23,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import describe
+from orchestrator.planning.options.config_hashes import describe
 
 KIND = "CephNFS"
 NFS = DaemonType.NFS

@@ -13,7 +13,7 @@ from orchestrator.model.manifest.surroundings import Surroundings
 class Context:
     """A topic's login Secrets, and its store's value of `rgw_relaxed_topic_names`, if any."""
 
-    secrets: Mapping[str, given_secrets.Seen]
+    secrets: Mapping[str, given_secrets.SecretDigests]
     relaxed_names: str
 
 

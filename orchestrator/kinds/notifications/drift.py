@@ -30,11 +30,13 @@ def of_topic(
     return [name for name, digest in wanted.items() if present.get(name) != digest]
 
 
-def of_notification(spec: NotificationSpec, namesakes: Sequence[Notification]) -> list[str]:
+def of_notification(
+    spec: NotificationSpec, notifications_named: Sequence[Notification]
+) -> list[str]:
     """Name the fields that differ. A bucket can have the same id once for each topic."""
-    if [present.topic for present in namesakes] != [spec.topic]:
+    if [present.topic for present in notifications_named] != [spec.topic]:
         return ["topic"]
-    (present,), wanted = namesakes, spec.filter
+    (present,), wanted = notifications_named, spec.filter
     filters = (
         {rule.name: rule.value for rule in wanted.key_filters if rule.value},
         {rule.name: rule.value for rule in wanted.metadata_filters},

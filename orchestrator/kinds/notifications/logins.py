@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
 from orchestrator.kinds.object_stores import given_secrets
-from orchestrator.kinds.object_stores.given_secrets import Seen
+from orchestrator.kinds.object_stores.given_secrets import SecretDigests
 from orchestrator.kinds.object_stores.spec import SecretValue
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats.raw import Raw, mapping_at
@@ -18,7 +18,7 @@ from orchestrator.model.plan import Reason
 _PARTS = ("user", "password")
 
 
-def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
+def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, SecretDigests]:
     """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
     kafka = mapping_at(raw, "spec", "endpoint", "kafka")
     return {
@@ -28,7 +28,7 @@ def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
     }
 
 
-def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, Seen]:
+def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, SecretDigests]:
     return topic.context.secrets if topic.context else {}
 
 
@@ -50,10 +50,10 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     }
 
 
-def refusal(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reason | None:
+def unusable_reason(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reason | None:
     """Return why the user name or the password cannot be used, although its Secret exists."""
     name = references(topic.spec)[part].name
-    return given_secrets.refusal(name, _secrets_of(topic).get(part), user, facts)
+    return given_secrets.unusable_reason(name, _secrets_of(topic).get(part), user, facts)
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:

@@ -21,7 +21,7 @@ from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason, about
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -197,14 +197,18 @@ class _Notification:
         entry = {**after.module_input(self.facts), **settings}
         write = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
         bucket = self._buckets_in(bound.store).get(bound.bucket)
-        namesakes = (
+        notifications_named = (
             [other for other in bucket.notifications if other.name == after.name] if bucket else []
         )
-        differing = drift.of_notification(self.child.spec, namesakes) if namesakes else []
+        differing = (
+            drift.of_notification(self.child.spec, notifications_named)
+            if notifications_named
+            else []
+        )
         if before is None or before.settings != after.settings:
             is_edit = differing and write.change.action is Action.UPDATE
             yield write.because(Action.UPDATE, contents.edited(differing)) if is_edit else write
-        elif bucket and not namesakes:
+        elif bucket and not notifications_named:
             yield write.because(Action.CREATE, contents.GONE)
         elif differing:
             yield write.because(Action.UPDATE, contents.differs(differing))

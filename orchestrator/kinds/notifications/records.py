@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.kinds import sites
-from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
@@ -62,7 +62,7 @@ class NotificationRecord:
             "name": self.name,
             "namespace": self.namespace,
             "store": self.store,
-            **found_gateways.realm_input(self.store, facts, wanted),
+            **foreign_gateways.realm_input(self.store, facts, wanted),
             **({"topic": self.topic, "bucket": self.bucket} if self.bucket else {}),
         }
 

@@ -9,16 +9,17 @@ from orchestrator.kinds import immutable, sites
 from orchestrator.kinds.notifications import drift, logins, records, work
 from orchestrator.kinds.notifications.records import TOPIC, NotificationRecord
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
-from orchestrator.kinds.object_stores import contents, found_gateways
+from orchestrator.kinds.object_stores import contents
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason
 from orchestrator.model.view import View
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 
 Topic = Child[TopicSpec]
 
@@ -141,7 +142,7 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
     digests = logins.digests(topic, facts)
     place = facts.platform.place_of_secrets(f"the namespace {topic.key.namespace}")
     for part, source in logins.references(topic.spec).items():
-        if refused := logins.refusal(topic, part, identity(topic).subject, facts):
+        if refused := logins.unusable_reason(topic, part, identity(topic).subject, facts):
             yield refused
         elif part not in digests and not source.optional:
             text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
@@ -163,7 +164,7 @@ def _store_blockers(
         )
     elif is_external(store.spec):
         yield _impossible(topic, "topics are not supported in an external store")
-    elif found_gateways.is_realm_unknown(store, facts):
+    elif foreign_gateways.is_realm_unknown(store, facts):
         yield _impossible(topic, "no adopted RGW is found; bring the RGW's host back")
     elif usable[name] is not Usability.USABLE:
         text = f"{identity(topic).subject} waits for this store"

@@ -12,7 +12,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import daemon_letter
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
-from orchestrator.planning.upgrades import turns
+from orchestrator.planning.upgrades import directives
 from orchestrator.shared.stored import NVMEOF_IMAGE_OPTION
 
 KIND = "CephNVMeOFGateway"
@@ -35,7 +35,7 @@ def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Fact
         for index in range(child.spec.instances)
     ]
     # In an upgrade, mons, mgrs and OSDs get the new image first.
-    return workloads.plan(child, entries, facts, may_restart=not turns.is_image_ahead(facts))
+    return workloads.plan(child, entries, facts, may_restart=not directives.is_image_ahead(facts))
 
 
 def _name(child: Child[NvmeofGatewaySpec], index: int) -> str:

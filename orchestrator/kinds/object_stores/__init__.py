@@ -3,24 +3,20 @@
 from typing import Any
 
 from orchestrator.kinds import field_effects
-from orchestrator.kinds.object_stores import (
+from orchestrator.kinds.object_stores import host_removal, planning, removal, reported, rules
+from orchestrator.kinds.object_stores.rgw import gateway_secrets
+from orchestrator.kinds.object_stores.s3_users import (
     access,
     accounts,
-    gateway_secrets,
-    host_removal,
-    planning,
-    removal,
-    reported,
-    rules,
     secrets,
     user_context,
     user_removal,
     users,
 )
-from orchestrator.kinds.object_stores.account_spec import AccountSpec, AccountStatus
+from orchestrator.kinds.object_stores.s3_users.account_spec import AccountSpec, AccountStatus
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.status import ObjectStoreStatus, ObjectStoreUserStatus
-from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Column, Kind
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child

@@ -7,29 +7,26 @@ from typing import Any
 
 from orchestrator.kinds import known, sites, takeover
 from orchestrator.kinds.object_stores import (
-    addresses,
     contents,
-    found_gateways,
-    options,
-    secrets,
     shared_pools,
     unbuilt,
-    vault,
-    zone_obstacles,
+    zone_blockers,
     zone_pools,
 )
-from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
-from orchestrator.kinds.object_stores.gateway_secrets import GatewaySecrets
-from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.layouts import StoreLayout
-from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, options, vault
+from orchestrator.kinds.object_stores.rgw.adopted_gateways import AdoptedGateways
+from orchestrator.kinds.object_stores.rgw.gateway_secrets import GatewaySecrets
+from orchestrator.kinds.object_stores.rgw.gateways import Gateways
+from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways
+from orchestrator.kinds.object_stores.s3_users import secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import DATA
 from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.model import adoption, consent
+from orchestrator.model import adoption, confirmations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -131,7 +128,7 @@ class ComparedStore:
             yield from unsupported  # the other remedies would lead away from this one
             return
         yield from self.stored.blocked
-        yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
+        yield from zone_blockers.of_store(self._child, self._wanted, self._facts)
         if self.adopted and (self.spec.zone.name or self._layout.as_input):
             text = f"object store {self.name}: adopted RGWs keep their zone; remove spec."
             text += "zone" if self.spec.zone.name else "sharedPools"
@@ -139,7 +136,7 @@ class ComparedStore:
         if self._has_own_zone:
             yield from self._own_zone_blockers()
         yield from self.secrets.missing()
-        yield from self.secrets.lost_names(consent.names_to_lose(self._child.annotations))
+        yield from self.secrets.lost_names(confirmations.names_to_lose(self._child.annotations))
         if self.gateways.plan.work:  # else an expired certificate would also hold up new users
             yield from self.secrets.certificate_refusals()
         if self.gateways.lacking >= self.gateways.count:
@@ -147,8 +144,8 @@ class ComparedStore:
 
     def _own_zone_blockers(self) -> Iterator[Reason]:
         if not self.gateways.present:
-            yield from found_gateways.new_realm_obstacles(f"object store {self.name}", self._facts)
-        yield from list(self._layout.refusals()) or zone_obstacles.pool_obstacles(
+            yield from foreign_gateways.new_realm_blockers(f"object store {self.name}", self._facts)
+        yield from list(self._layout.refusals()) or zone_blockers.pool_blockers(
             self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._facts
         )
 
@@ -211,7 +208,7 @@ class ComparedStore:
                 ", because they are adopted; change them there by hand"
                 if self.adopted
                 else " until their next change or upgrade. To restart them now, add the annotation "
-                f"`{takeover.ANNOTATION}: {takeover.CONSENT}`"
+                f"`{takeover.ANNOTATION}: {takeover.CONFIRMATION}`"
             )
             yield Reason(code="ObjectStoreIncomplete", message=text)
         yield from contents.unread_notices(self.name, self._facts)
@@ -234,7 +231,7 @@ class ComparedStore:
         if self.site:
             return entry | self.site.as_input
         entry |= {
-            "pools": [RGW_ROOT_POOL, *zone_obstacles.needed_pools(self._child)],
+            "pools": [RGW_ROOT_POOL, *zone_blockers.needed_pools(self._child)],
             **self._layout.as_input,
         }
         return {**entry, "default": True} if self.spec.default_realm else entry

@@ -8,7 +8,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.stored import EXTERNAL_STORE, RGW_ADMIN_USER
 
 SERVED = ("CephObjectStoreUser", "ObjectBucketClaim")

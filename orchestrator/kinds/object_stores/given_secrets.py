@@ -16,7 +16,7 @@ from orchestrator.shared.kube_names import NAME_LIMIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Seen:
+class SecretDigests:
     """The digests of a value in a Kubernetes Secret.
 
     `digest` goes into our config hash. `in_ceph` is the digest that the facts show for this value.
@@ -37,19 +37,19 @@ def is_secret_name(name: str) -> bool:
     return fits and all(letter.isalnum() or letter in "._-" for letter in name)
 
 
-def beside(resource: Raw, name: str, around: Surroundings) -> Raw | None:
+def secret_in_same_namespace(resource: Raw, name: str, around: Surroundings) -> Raw | None:
     namespace = text_at(resource, "metadata", "namespace")
     readable = around.platform.has_secrets and is_secret_name(name)
     return around.get("Secret", namespace, name) if readable else None
 
 
-def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
+def read(resource: Raw, reference: Raw, around: Surroundings) -> SecretDigests | None:
     """Read the value that `reference` names with its `name` and `key`.
 
     Return None if it is missing, and on hosts, where the values are in the inventory.
     """
     name = text_at(reference, "name")
-    secret = beside(resource, name, around)
+    secret = secret_in_same_namespace(resource, name, around)
     if not (value := text_at(secret, "data", text_at(reference, "key"))):
         return None
     uid, version = (text_at(secret, "metadata", field) for field in ("uid", "resourceVersion"))
@@ -57,12 +57,14 @@ def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
     in_ceph = contents.digest_of_data(value)
     problem = ciphertext.problem(base64.b64decode(value).decode(errors="replace"))
     encrypted = problem and f"its key {text_at(reference, 'key')} {problem}"
-    return Seen(
+    return SecretDigests(
         secret=name, digest=digest, uid=uid, version=version, in_ceph=in_ceph, encrypted=encrypted
     )
 
 
-def refusal(name: str, secret_value: Seen | None, user: str, facts: Facts) -> Reason | None:
+def unusable_reason(
+    name: str, secret_value: SecretDigests | None, user: str, facts: Facts
+) -> Reason | None:
     """Return why `user` cannot have a value that exists, in its namespace or in the inventory."""
     if not facts.platform.has_secrets:
         return unreadable_secrets.refusal(name, user, facts)
@@ -72,7 +74,7 @@ def refusal(name: str, secret_value: Seen | None, user: str, facts: Facts) -> Re
     return None
 
 
-def for_status(values: Iterable[Seen], namespace: str) -> list[dict[str, str]]:
+def for_status(values: Iterable[SecretDigests], namespace: str) -> list[dict[str, str]]:
     return [
         {
             "name": name,

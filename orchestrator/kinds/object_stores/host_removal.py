@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import known, sites
-from orchestrator.kinds.object_stores import gateways, options, planning
+from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores.rgw import gateways, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, Zone
 from orchestrator.kinds.pools import owners, removal
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated

@@ -8,7 +8,7 @@ from orchestrator.kinds.object_stores import shared_pools
 from orchestrator.kinds.object_stores.spec import SharedPools
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Reason
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.stored import STORE_LAYOUT
 
 

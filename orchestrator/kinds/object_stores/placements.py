@@ -15,7 +15,7 @@ Ceph reads a slash as the start of the class, and trims spaces in a header.
 """
 
 
-def obstacles(
+def blockers(
     placement: str, storage_class: str, store: Child[ObjectStoreSpec], facts: Facts
 ) -> Iterator[tuple[str, bool]]:
     """Yield (message, is coming) if the store's zone lacks this placement or storage class.

@@ -7,14 +7,10 @@ from typing import Any
 from orchestrator.kinds import sites
 from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.joining import joined
-from orchestrator.kinds.object_stores import (
-    external,
-    zone_obstacles,
-    zone_pools,
-)
+from orchestrator.kinds.object_stores import external, zone_blockers, zone_pools
 from orchestrator.kinds.object_stores.comparison import ComparedStore
-from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.rgw.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.model import unreadable_secrets
@@ -153,7 +149,7 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    named = {RGW_ROOT_POOL} & zone_obstacles.block_pools(wanted)
+    named = {RGW_ROOT_POOL} & zone_blockers.block_pools(wanted)
     if zone_pools.has_root(view) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(RGW_ROOT_POOL)
     for child in children:

@@ -7,8 +7,8 @@ from typing import Any
 
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import external, host_removal, planning
-from orchestrator.kinds.object_stores.gateways import belongs_to_store
-from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
+from orchestrator.kinds.object_stores.rgw.gateways import belongs_to_store
+from orchestrator.kinds.object_stores.rgw.pod_gateways import RGW, daemon_id
 from orchestrator.kinds.object_stores.shared_pools import metadata_pool
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import owners

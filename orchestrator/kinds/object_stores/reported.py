@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts

@@ -7,7 +7,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orchestrator.kinds.object_stores import shared_pools, vault
+from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores.rgw import vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools

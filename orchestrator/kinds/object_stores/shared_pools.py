@@ -61,7 +61,7 @@ def pool_names(shared: SharedPools) -> list[str]:
     return sorted(set(filter(None, names)))
 
 
-def needing_copies(shared: SharedPools) -> list[str]:
+def must_be_replicated(shared: SharedPools) -> list[str]:
     """Return the shared pools that hold indexes, which erasure coded pools cannot."""
     names = [shared.metadata_pool_name]
     for placement in shared.pool_placements:

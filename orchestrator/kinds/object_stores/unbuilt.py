@@ -6,7 +6,7 @@ refuse to create the store, because it would not work as the user expects (`bloc
 
 from collections.abc import Iterator
 
-from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
 from orchestrator.model.platform import Platform

@@ -207,7 +207,7 @@ def unapplied_setting_notices(
     name: str, spec: PoolSpec, existing: Pool, cluster: Cluster
 ) -> Iterator[Reason]:
     """Report the settings of the manifest that will not be applied to the existing pool."""
-    if why := why_never_like(spec, existing):
+    if why := immutable_difference(spec, existing):
         yield _difference_notice(name, why)
     rule, can_move = _rule_of(existing, cluster), not existing.erasure_coded
     if rule and not _rule_matches_spec(spec, rule) and not (can_move and spec.enable_crush_updates):
@@ -220,7 +220,7 @@ def unapplied_setting_notices(
         )
 
 
-def why_never_like(spec: PoolSpec, existing: Pool) -> str:
+def immutable_difference(spec: PoolSpec, existing: Pool) -> str:
     if spec.is_erasure_coded != existing.erasure_coded:
         now = "erasure coded" if existing.erasure_coded else "replicated"
         return f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"

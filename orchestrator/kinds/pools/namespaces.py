@@ -11,7 +11,7 @@ from orchestrator.kinds import immutable, known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
 from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
-from orchestrator.kinds.pools.removal import force_obstacles, is_forced
+from orchestrator.kinds.pools.removal import forced_deletion_blockers, is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.applications import client_profiles, losses
 from orchestrator.model.applications.client_profiles import ClientProfile
@@ -74,7 +74,7 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if place not in _managed_namespaces(cluster, unfinished=True):
         return _leave_in_ceph(pool, name, cluster)
     subject, reason = _subject(pool, name), "one with images stays"
-    if blockers := force_obstacles(child, facts):
+    if blockers := forced_deletion_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(

@@ -193,7 +193,7 @@ class _ComparedPool:
             changes.pool_changes(name, wanted.application, spec, existing, cluster)
         )
         self.blocked, undersized = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
-        if existing and changes.why_never_like(spec, existing):
+        if existing and changes.immutable_difference(spec, existing):
             self.blocked = undersized = ()  # they would be about a pool that will not exist
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
@@ -229,7 +229,9 @@ class _ComparedPool:
         )
         if not self.rule:
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
-        self.blocked += tuple(consequences.refusals(Subject(Noun.POOL, wanted.name), cluster))
+        self.blocked += tuple(
+            consequences.blocking_reasons(Subject(Noun.POOL, wanted.name), cluster)
+        )
         self.notices += tuple(
             changes.unapplied_setting_notices(wanted.name, wanted.spec, existing, cluster)
         )

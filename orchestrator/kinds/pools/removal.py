@@ -59,7 +59,7 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
 
 def _deletion(child: Child[BlockPoolSpec], facts: Facts, change: Change) -> ObjectPlan:
     name = planning.pool_name(child)
-    if blockers := force_obstacles(child, facts):
+    if blockers := forced_deletion_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
     after = after_deletion(mirroring.pool_target(child), facts)
@@ -68,7 +68,7 @@ def _deletion(child: Child[BlockPoolSpec], facts: Facts, change: Change) -> Obje
     )
 
 
-def force_obstacles(child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
+def forced_deletion_blockers(child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
     if not is_forced(child, facts):
         return ()
     return failed_modules.blocking_reasons(facts, "rbd_support", f"{FORCED} of {child.key}")

@@ -2,7 +2,7 @@
 
 from orchestrator.kinds import field_effects, sites
 from orchestrator.kinds.object_stores import rules as store_rules
-from orchestrator.kinds.object_stores import zone_obstacles
+from orchestrator.kinds.object_stores import zone_blockers
 from orchestrator.kinds.zones import planning, realms, removal, replication, rules
 from orchestrator.kinds.zones.spec import RealmSpec, SiteStatus, ZoneGroupSpec, ZoneSpec
 from orchestrator.model.manifest.kind import RECONCILE_PHASES, Kind
@@ -20,7 +20,7 @@ REALM = Kind(
     phases=RECONCILE_PHASES,
     plan=realms.plan,
     access=realms.access,
-    secrets=lambda child: (zone_obstacles.secret_name(child.key.name),),
+    secrets=lambda child: (zone_blockers.secret_name(child.key.name),),
     remove=removal.plan,
     has_finalizer=False,
     made=removal.created_realms,

@@ -4,7 +4,7 @@ from typing import Any
 
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import planning as stores
-from orchestrator.kinds.object_stores import shared_pools, zone_obstacles
+from orchestrator.kinds.object_stores import shared_pools, zone_blockers
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
@@ -14,7 +14,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.model.view import View
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
@@ -38,7 +38,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 def _plan_zone(
     zone: Child[ZoneSpec], urls: list[str], wanted: Objects, facts: Facts
 ) -> list[ObjectPlan]:
-    blocked = tuple(zone_obstacles.of_zone(zone, wanted, facts))
+    blocked = tuple(zone_blockers.of_zone(zone, wanted, facts))
     site = sites.of_zone(zone.key.name, facts.cluster, wanted)
     realm = sites.find(REALM, site.realm, wanted) if site else None
     if blocked or site is None or realm is None:
@@ -50,7 +50,7 @@ def _plan_zone(
     changes = tuple(realms.changes_for(zone, entry["record"], why, drifted, facts))
     return [
         pools.plan_pools(
-            zone_obstacles.described_pools(zone), facts.cluster, crush_roots.of_cluster(wanted)
+            zone_blockers.described_pools(zone), facts.cluster, crush_roots.of_cluster(wanted)
         ),
         ObjectPlan(
             changes=changes, roles={realms.ROLE: {"zones_wanted": [entry] if changes else []}}
@@ -85,12 +85,12 @@ def _module_input(
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
     reached = stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)
-    settings = config_hash(keys=dict(zone_obstacles.given_keys(realm, facts)), layout=layout)
+    settings = config_hash(keys=dict(zone_blockers.given_keys(realm, facts)), layout=layout)
     return {
         "name": site.zone,
         "realm": site.realm,
         "zonegroup": site.zonegroup,
-        "pools": zone_obstacles.needed_pools(zone),
+        "pools": zone_blockers.needed_pools(zone),
         "layout": layout,
         "endpoints": endpoints,
         "try_endpoints": bool(zone.spec.custom_endpoints),  # our own gateways start after this

@@ -6,7 +6,7 @@ from typing import Any
 
 from orchestrator.kinds import sites, takeover, user_secrets
 from orchestrator.kinds.joining import joined
-from orchestrator.kinds.object_stores import zone_obstacles
+from orchestrator.kinds.object_stores import zone_blockers
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
@@ -17,7 +17,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Subject
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 
 ROLE = "zones"
 
@@ -33,9 +33,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
-    if blocked := tuple(zone_obstacles.of_realm(realm, wanted, facts)):
+    if blocked := tuple(zone_blockers.of_realm(realm, wanted, facts)):
         return ObjectPlan(blocked=blocked)
-    spec, given = realm.spec, zone_obstacles.given_keys(realm, facts)
+    spec, given = realm.spec, zone_blockers.given_keys(realm, facts)
     values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
     record = config_hash(**values, keys=dict(given))
     entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
@@ -54,16 +54,16 @@ def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
 
     The result is empty if the user has not provided keys.
     """
-    given = zone_obstacles.given_keys(realm, facts)
-    return {"keys_from": zone_obstacles.secret_name(realm.key.name)} if given else {}
+    given = zone_blockers.given_keys(realm, facts)
+    return {"keys_from": zone_blockers.secret_name(realm.key.name)} if given else {}
 
 
 def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
     if not facts.platform.has_secrets:
         return SecretChanges()
     name = realm.key.name
-    keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_obstacles.KEYS}
-    secret = Wanted(name=zone_obstacles.secret_name(name), texts={}, keys=keys)
+    keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_blockers.KEYS}
+    secret = Wanted(name=zone_blockers.secret_name(name), texts={}, keys=keys)
     work = user_secrets.plan_secret(realm, secret, facts)
     why = "other clusters join the realm with these keys"
     return replace(work, changes=tuple(replace(change, reason=why) for change in work.changes))
@@ -76,7 +76,7 @@ def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
-    if blocked := tuple(zone_obstacles.of_group(group, wanted, facts)):
+    if blocked := tuple(zone_blockers.of_group(group, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     realm = group.spec.realm
     entry = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
@@ -93,7 +93,7 @@ def changes_for(
     `record` is the desired settings as text. The mons store this text for the settings that
     were last applied. `drifted` says what somebody has changed in Ceph since then.
     """
-    subject = Subject(zone_obstacles.NOUNS[child.key.kind], child.key.name)
+    subject = Subject(zone_blockers.NOUNS[child.key.kind], child.key.name)
     stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if stored is None:
         reason = f"{why_new}; {takeover.if_exists_message(child)}"
@@ -135,4 +135,4 @@ def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:
     record = sites.records(REALM, facts.cluster).get(name)
     if not (record and record.finished):
         return Access(problem=f"the cluster has no realm {name} yet; `orchestrator run` makes it")
-    return Access(user=name, realm_secret=zone_obstacles.secret_name(name))
+    return Access(user=name, realm_secret=zone_blockers.secret_name(name))

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
-from orchestrator.kinds.object_stores import shared_pools, zone_obstacles, zone_pools
+from orchestrator.kinds.object_stores import shared_pools, zone_blockers, zone_pools
 from orchestrator.kinds.pools import owners, removal
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
 from orchestrator.kinds.zones.realms import ROLE
@@ -30,9 +30,9 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
-        return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))
+        return ObjectPlan(blocked=(zone_blockers.UNKNOWN,))
     record = sites.records(kind, cluster).get(name)
-    subject = Subject(zone_obstacles.NOUNS[kind], name)
+    subject = Subject(zone_blockers.NOUNS[kind], name)
     if record is None:
         return takeover.leave_in_ceph(subject)
     names = (*record.words[1:3], name)

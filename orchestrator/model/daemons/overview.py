@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.model import certificates
-from orchestrator.model.disks import pace, retirement
+from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.objects import Objects
@@ -18,7 +18,7 @@ FIELD = "overview"
 MOST_NAMES = 50
 
 Status = Mapping[str, Any]
-Roll = dict[str, bool]
+ServingById = dict[str, bool]
 """The ids of the daemons of one type, and whether each serves."""
 
 SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
@@ -33,7 +33,7 @@ SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
 }
 
 
-def in_maps(cluster: Cluster) -> dict[DaemonType, Roll]:
+def in_maps(cluster: Cluster) -> dict[DaemonType, ServingById]:
     """Return the mons, mgrs and OSDs as the mons see them. A map that was not read is left out."""
     rolls = {DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}}
     if "mgr" not in cluster.unanswered:
@@ -41,12 +41,12 @@ def in_maps(cluster: Cluster) -> dict[DaemonType, Roll]:
         rolls[DaemonType.MGR] = active | dict.fromkeys(cluster.mgr.standbys, True)
     if "osds" not in cluster.unanswered:
         rolls[DaemonType.OSD] = {
-            str(osd.id): osd.up for osd in cluster.osds if osd.uuid != retirement.DESTROYED
+            str(osd.id): osd.up for osd in cluster.osds if osd.uuid != decommissioning.DESTROYED
         }
     return rolls
 
 
-def serving(facts: Facts) -> dict[DaemonType, Roll]:
+def serving(facts: Facts) -> dict[DaemonType, ServingById]:
     """Return the daemons of each type. Without a quorum, nothing is known of any."""
     if facts.cluster is None:
         return {}
@@ -75,7 +75,7 @@ def wanted_by_resources(objects: Objects) -> dict[DaemonType, int]:
     }
 
 
-def after_look(
+def after_gathering_facts(
     status: Status,
     facts: Facts,
     wanted: Mapping[DaemonType, int],
@@ -148,7 +148,7 @@ def numbers(status: Status) -> list[Status]:
     return [{**row, "lastChecked": ""} for row in rows]
 
 
-def _count(roll: Roll, stamp: str) -> dict[str, Any]:
+def _count(roll: ServingById, stamp: str) -> dict[str, Any]:
     down = [name for name, serves in roll.items() if not serves]
     return {"running": len(roll) - len(down), "down": down[:MOST_NAMES], "lastChecked": stamp}
 
@@ -167,17 +167,17 @@ def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
 
     A drain or a maintenance lasts until somebody ends it. A removal is over when it is done.
     """
-    for request in retirement.host_requests(facts):
+    for request in decommissioning.host_requests(facts):
         if not request.done or request.host in facts.hosts:
             yield {"goal": str(request.goal), "host": request.host}
     for host in facts.requests.reboots:
         yield {"goal": "reboot", "host": host}
-    for osd in retirement.osd_requests(facts):
+    for osd in decommissioning.osd_requests(facts):
         if not (osd.done and osd.goal is OsdGoal.REMOVE) and not _is_id_reused(osd, facts):
             yield {"goal": str(osd.goal), "host": osd.host, "osd": osd.id}
 
 
 def _is_id_reused(request: OsdRequest, facts: Facts) -> bool:
-    old = {request.uuid, retirement.DESTROYED}
+    old = {request.uuid, decommissioning.DESTROYED}
     osds = facts.cluster.osds if facts.cluster else ()
     return any(osd.id == request.id and osd.uuid not in old for osd in osds)

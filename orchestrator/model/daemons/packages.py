@@ -52,7 +52,7 @@ class Packages:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Order:
+class PackageRequest:
     """The Ceph packages to install on a host.
 
     - `release`: a Ceph version or release name; it only selects the package repository

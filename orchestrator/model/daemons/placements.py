@@ -7,7 +7,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import HostName
 
 
-class Standing(StrEnum):
+class PlacementResult(StrEnum):
     """The placement result of one host for one daemon type.
 
     `FITS` means that the host is eligible but not needed. `UNKNOWN` means that the host is
@@ -23,10 +23,10 @@ class Standing(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HostVerdict:
+class PlacementDecision:
     """The placement decision for one host and one daemon type, with a readable reason."""
 
     daemon: DaemonType
     host: HostName
-    standing: Standing
+    standing: PlacementResult
     reason: str

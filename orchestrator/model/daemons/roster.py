@@ -162,7 +162,7 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
     )
 
 
-def _row(host: Host, daemon: Daemon, roll: overview.Roll | None, facts: Facts) -> Row:
+def _row(host: Host, daemon: Daemon, roll: overview.ServingById | None, facts: Facts) -> Row:
     runs = daemon.running and not supervisor.awaits_process(host, daemon)
     age = max(daemon.uptime, daemon.running_seconds)
     ports = {port.port for port in host.held_ports if port.daemon == daemon.name and port.listens}

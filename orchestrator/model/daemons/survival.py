@@ -73,7 +73,7 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
 
 
 @dataclass(frozen=True, slots=True)
-class Alike:
+class PoolGroup:
     """Pools with the same rule and sizes."""
 
     pools: Sequence[Pool]
@@ -98,7 +98,7 @@ class Rules:
             cluster.pools or (), lambda pool: (pool.rule, pool.size, pool.min_size, pool.profile)
         )
         self.alike = [
-            Alike(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
+            PoolGroup(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
             for (rule, size, *_), pools in kinds.items()
         ]
         states = _pg_states(cluster.status)
@@ -148,7 +148,7 @@ class Rules:
         short_pgs = {pool.name: pool.pg_num for pool in short}
         return Healing(short_pgs=short_pgs, unknown="" if short_pgs else unknown)
 
-    def _has_one_site(self, group: Alike, unavailable: Sequence[Leaf]) -> bool:
+    def _has_one_site(self, group: PoolGroup, unavailable: Sequence[Leaf]) -> bool:
         """Return whether one site of a stretch cluster is left. The mons then lower `min_size`."""
         if not self._cluster.tiebreaker:
             return False

@@ -57,7 +57,7 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Obstacle:
+class UpgradeBlocker:
     """The reason why the next daemon cannot be upgraded now.
 
     A transient blocker may go away without any action by the user.
@@ -83,5 +83,5 @@ class Upgrade:
     target: str
     parts: tuple[Part, ...]
     current: DaemonType
-    obstacles: tuple[Obstacle, ...] = ()
+    obstacles: tuple[UpgradeBlocker, ...] = ()
     osd_release: str = ""

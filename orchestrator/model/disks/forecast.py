@@ -102,7 +102,7 @@ class Forecast:
     def answers(self, edits: Sequence[Edit]) -> bool:
         return all(edit in self.asked for edit in edits)
 
-    def objection(self, key: str) -> str:
+    def blocker(self, key: str) -> str:
         if self.transient and any(edit["key"] == key for edit in self.asked):
             return f"it is not known yet whether there is capacity for the data ({self.error})"
         return self.harms.get(key, "")

@@ -94,7 +94,7 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     return round(rates[0] + (rates[-1] - rates[0]) * _WEIGHT_OF_LATEST_RATE) if rates else 0
 
 
-def holding_flags(cluster: Cluster) -> tuple[str, ...]:
+def blocking_flags(cluster: Cluster) -> tuple[str, ...]:
     """Return those of the cluster's flags that hold data back."""
     holding = ("nobackfill", "norebalance", "norecover")
     return tuple(flag for flag in cluster.osd_flags.get("", ()) if flag in holding)

@@ -21,7 +21,7 @@ class JobState(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ClaimJob:
+class PrepareJob:
     """The Kubernetes Job that creates an OSD on PersistentVolumeClaims.
 
     - `record`: a hash of the settings with which the Job was created
@@ -103,7 +103,7 @@ class VolumeClaim:
     deleting: bool = False
     fsid: str = ""
     osd: ClaimedOsd | None = None
-    job: ClaimJob | None = None
+    job: PrepareJob | None = None
     rotation: Rotation | None = None
 
     @property

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import addon_requests, adoption, consent
+from orchestrator.model import addon_requests, adoption, confirmations
 from orchestrator.model.daemons import upgrade
 from orchestrator.model.disks import pace
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
@@ -53,7 +53,7 @@ def keeps_ceph_name(metadata: Metadata) -> bool:
 
 def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     """Check the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
-    path = ("metadata", "annotations", consent.DESPITE)
+    path = ("metadata", "annotations", confirmations.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     of_addons = tuple(
         Finding(("metadata", "annotations", name), message, advice, metadata.annotations[name])
@@ -67,7 +67,7 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
         + of_addons
         + tuple(
             Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
-            for word in consent.invalid_fsids(metadata.annotations)
+            for word in confirmations.invalid_fsids(metadata.annotations)
         )
     )
 

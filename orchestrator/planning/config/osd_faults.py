@@ -33,7 +33,9 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
         if parse_version(host.ceph_version) in FAULT
     )
     concerned = any(
-        decision.wanted for name in faulty for decision in context.survey.decisions.get(name, ())
+        decision.wanted
+        for name in faulty
+        for decision in context.disk_inventory.decisions.get(name, ())
     )
     mons = mon_release.oldest_version(context)
     if concerned and mons and mons >= FAULT.first and not _is_set_by_others(context):

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import AbsentStep, Action, Change, PlacedMon, Remains, RemovedDaemon
+from orchestrator.model.plan import AbsentStep, Action, Change, DataPolicy, PlacedMon, RemovedDaemon
 
 Removal = tuple[Host, Daemon, str]
 """A daemon, the host that reports it, and why it is removed."""
@@ -17,7 +17,7 @@ _NOT_SERVING_WHEN_REMOVED = (DaemonType.MON, DaemonType.OSD)
 def step(  # noqa: PLR0913, PLR0917 - three of them name the cluster
     phase: Phase,
     removals: Sequence[Removal],
-    data: Remains,
+    data: DataPolicy,
     fsid: Fsid | None,
     mons: tuple[PlacedMon, ...],
     admin_host: HostName,

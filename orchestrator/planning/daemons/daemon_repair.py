@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model import deltas
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.mons import endpoints
@@ -14,7 +14,7 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.network import addresses
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 CONF_SECRET = Subject(Noun.SECRET, "rook-ceph-config")
@@ -41,7 +41,7 @@ class Repair:
 def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     host: Host,
     daemon: Daemon,
-    turn: Turn,
+    directive: Directive,
     *,
     record: str,
     fsid: Fsid | None,
@@ -57,13 +57,13 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    if turn.held:
+    if directive.held:
         return None  # the repair might start the new version before the upgrade reaches it
-    if turn.rest:
+    if directive.rest:
         return None  # even for ceph.conf, its role would start or restart it
-    daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, turn)
-    if turn.upgrade_to:
-        daemon_fault = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
+    daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, directive)
+    if directive.upgrade_to:
+        daemon_fault = Action.UPGRADE, f"from Ceph {daemon.version} to {directive.upgrade_to}"
     fault = (
         daemon_fault
         or _ceph_conf_fault(host, daemon, fsid, mons)
@@ -84,9 +84,13 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
     differs = (
-        _differences(daemon, record, turn)[1] if action is Action.UPDATE and daemon.record else ()
+        _differences(daemon, record, directive)[1]
+        if action is Action.UPDATE and daemon.record
+        else ()
     )
-    changed = bool(daemon.drifted or turn.upgrade_to or turn.renewal) or daemon.record != record
+    changed = (
+        bool(daemon.drifted or directive.upgrade_to or directive.renewal) or daemon.record != record
+    )
     restarts = daemon_fault is not None and not is_adopted and daemon.running and changed
     stops = daemon.name if restarts else ""
     return Repair(
@@ -113,7 +117,7 @@ def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
             yield replace(change, reason="; ".join(merged))
 
 
-def did_not_come_back(daemon: Daemon, record: str, directive: Turn) -> bool:
+def did_not_come_back(daemon: Daemon, record: str, directive: Directive) -> bool:
     """Return whether `daemon` is down after we tried to start it with a new configuration.
 
     In that case, restarts of other daemons must wait.
@@ -141,7 +145,7 @@ def missing_keyring(lost_secrets: Sequence[str]) -> str:
     return "; ".join(f"Secret {name}: missing" for name in lost_secrets) or "its keyring is missing"
 
 
-def _file_fault(daemon: Daemon, record: str, directive: Turn) -> tuple[Action, str] | None:
+def _file_fault(daemon: Daemon, record: str, directive: Directive) -> tuple[Action, str] | None:
     if not daemon.keyring:
         return Action.REPAIR, missing_keyring(daemon.lost_secrets)
     if daemon.drifted:
@@ -153,13 +157,15 @@ def _file_fault(daemon: Daemon, record: str, directive: Turn) -> tuple[Action, s
     return None
 
 
-def _differences(daemon: Daemon, record: str, directive: Turn) -> tuple[str, tuple[Delta, ...]]:
-    text, differences = records.compare(record, daemon.described)
+def _differences(
+    daemon: Daemon, record: str, directive: Directive
+) -> tuple[str, tuple[Delta, ...]]:
+    text, differences = config_hashes.compare(record, daemon.described)
     if directive.renewal:
         return directive.renewal, differences if daemon.described else ()
     if not daemon.stale:
         return text, differences
-    of_pod = records.between(*map(records.as_texts, daemon.pod_settings or ({}, {})))
+    of_pod = config_hashes.between(*map(config_hashes.as_texts, daemon.pod_settings or ({}, {})))
     differs = (*(differences if daemon.described else ()), *of_pod)
     return deltas.text(differs) or daemon.stale, differs
 

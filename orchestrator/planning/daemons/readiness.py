@@ -13,7 +13,7 @@ from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import deleted_claims, drained_nodes
+from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
@@ -31,7 +31,7 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
 
 def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
     def cause(host: Host, daemon: Daemon) -> str:
-        if suspension := view.turn(host, daemon).rest:
+        if suspension := view.directive(host, daemon).rest:
             return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
             return "these have no running pod yet, and `kubectl describe pod` says why"
@@ -55,7 +55,7 @@ def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemo
         if (
             osd.running
             and (osd.id, osd.osd_uuid) in down
-            and not deleted_claims.lost_by(facts, osd)
+            and not deleted_pvcs.lost_by(facts, osd)
             and not drained_nodes.waits(host, osd)
         ):
             yield host, osd

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Step
 from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import needed_repair
@@ -35,7 +35,7 @@ def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
     host = view.hosts[change.host or step.admin_host]
     daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
     record = dict(_wanted_config_hashes(step)).get(daemon.id, "")
-    without_upgrade = Turn(renewal=view.turn(host, daemon).renewal)
+    without_upgrade = Directive(renewal=view.directive(host, daemon).renewal)
     other_repair = needed_repair(
         host, daemon, without_upgrade, record=record, fsid=step.fsid, mons=step.mons
     )

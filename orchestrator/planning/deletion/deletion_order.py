@@ -21,8 +21,8 @@ from orchestrator.model.plan import (
     Change,
     CleanHost,
     CleanupStep,
+    DataPolicy,
     Reason,
-    Remains,
     Sanitizing,
     Step,
 )
@@ -30,7 +30,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
-from orchestrator.planning.deletion import claims, cluster_parts, volumes
+from orchestrator.planning.deletion import cluster_parts, pvcs, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.osds import osd_reasons
@@ -72,7 +72,7 @@ def propose(inputs: Inputs) -> Proposal:
         *_stop_steps(parts, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
         *_stop_steps(parts, fsid, (DaemonType.MON,)),
         *_cleanup_steps(parts, fsid, destroy),
-        *claims.steps(facts, fsid, destroy=destroy is not None),
+        *pvcs.steps(facts, fsid, destroy=destroy is not None),
     )
     return Proposal(steps=steps, blocked=unreachable, notices=tuple(_foreign_daemon_notices(facts)))
 
@@ -154,7 +154,9 @@ def _stop_steps(
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
         removals = [(host, daemon, DELETED) for host, daemon in pairs]
-        yield daemon_removal.step(Phase.REMOVAL, removals, Remains.KEEP, fsid, (), pairs[0][0].name)
+        yield daemon_removal.step(
+            Phase.REMOVAL, removals, DataPolicy.KEEP, fsid, (), pairs[0][0].name
+        )
 
 
 def _cleanup_steps(

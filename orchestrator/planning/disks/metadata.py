@@ -16,8 +16,8 @@ from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import LvmOsd
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks.osd_settings import OsdSettings
-from orchestrator.planning.disks.refusals import Finding, Tree
 from orchestrator.planning.disks.selectors import device_names, find_device
+from orchestrator.planning.disks.unusable_devices import Finding, Tree
 
 OURS = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates.
@@ -39,7 +39,7 @@ class Metadata:
 
     disks: Mapping[str, Disk | None]
 
-    def is_one(self, disk: Disk) -> bool:
+    def is_metadata_device(self, disk: Disk) -> bool:
         return any(disk is device for device in self.disks.values())
 
 

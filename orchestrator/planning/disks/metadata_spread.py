@@ -10,9 +10,9 @@ from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks import metadata
-from orchestrator.planning.disks.osd_settings import WHOLE, Narrowing, OsdSettings
-from orchestrator.planning.disks.refusals import MINIMUM_BYTES, Tree, refusals
+from orchestrator.planning.disks.osd_settings import WHOLE, DeviceFilters, OsdSettings
 from orchestrator.planning.disks.selectors import device_names
+from orchestrator.planning.disks.unusable_devices import MINIMUM_BYTES, Tree, refusals
 from orchestrator.shared import lvm_layout
 from orchestrator.shared.wording import join_limited
 
@@ -47,7 +47,7 @@ class _Share:
 
 
 def spread(
-    filters: Mapping[str, Narrowing],
+    filters: Mapping[str, DeviceFilters],
     tree: Tree,
     fsid: Fsid | None,
     decisions: Sequence[Decision],
@@ -75,7 +75,7 @@ def spread(
 
 
 def _shares(
-    use: str, narrowing: Narrowing, tree: Tree, fsid: Fsid | None, decisions: Sequence[Decision]
+    use: str, narrowing: DeviceFilters, tree: Tree, fsid: Fsid | None, decisions: Sequence[Decision]
 ) -> list[_Share]:
     """Return the disks that may take databases or logs, up to the filter's limit.
 

@@ -97,7 +97,7 @@ def _number(config: Mapping[str, str], key: str) -> int:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Narrowing:
+class DeviceFilters:
     """Filters that exclude selected devices, for example by size or model.
 
     Rook does not have these fields. They have the same names as in cephadm.
@@ -144,10 +144,10 @@ class Narrowing:
             yield "it is not a whole disk"
 
 
-def parse_device_filters(config: Mapping[str, str], use: str = "") -> Narrowing:
+def parse_device_filters(config: Mapping[str, str], use: str = "") -> DeviceFilters:
     """Return the filters for data devices, or those for `use`: "metadata" or "wal" devices."""
     given = {name: config.get(filter_key(use, name), "") for name in FILTERS}
-    return Narrowing(
+    return DeviceFilters(
         size=given["size"],
         model=given["model"],
         vendor=given["vendor"],

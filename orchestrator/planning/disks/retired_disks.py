@@ -10,12 +10,12 @@ from shlex import quote
 
 from orchestrator.model.disks import logical_volumes
 from orchestrator.model.disks.decisions import Decision, State
-from orchestrator.model.disks.retirement import DESTROYED
+from orchestrator.model.disks.decommissioning import DESTROYED
 from orchestrator.model.facts import Cluster, Device, Host
 from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
-from orchestrator.planning.disks.refusals import Tree
 from orchestrator.planning.disks.selection import mark_skipped
 from orchestrator.planning.disks.selectors import device_names
+from orchestrator.planning.disks.unusable_devices import Tree
 
 UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
 
@@ -33,7 +33,7 @@ def apply_requests(
     if cluster is None or not requests:
         return decisions
     if "osds" in cluster.unanswered:
-        return hold_blank_disks(decisions)
+        return skip_blank_disks(decisions)
     alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
     tree = Tree(host=host)
     destroyed = {
@@ -54,7 +54,7 @@ def apply_requests(
     return tuple(_with_old_database_size(decision, adjusted, waiting) for decision in adjusted)
 
 
-def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
+def skip_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     """Mark every disk that would get a new OSD as skipped, and return all disk decisions.
 
     Use this while the list of removed OSDs is unknown. Any blank disk might come from a

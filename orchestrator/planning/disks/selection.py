@@ -12,10 +12,10 @@ from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Host
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks import metadata, metadata_spread
-from orchestrator.planning.disks.osd_settings import Narrowing
-from orchestrator.planning.disks.refusals import Finding, Tree
+from orchestrator.planning.disks.device_decisions import DeviceEvaluator
+from orchestrator.planning.disks.osd_settings import DeviceFilters
 from orchestrator.planning.disks.selectors import Selector
-from orchestrator.planning.disks.verdicts import DeviceJudge
+from orchestrator.planning.disks.unusable_devices import Finding, Tree
 
 
 def decide(
@@ -41,10 +41,10 @@ def decide(
 
 def _build_evaluator(
     host: Host, selector: Selector | None, fsid: Fsid | None, duplicate_uuids: Collection[str]
-) -> DeviceJudge:
+) -> DeviceEvaluator:
     tree = Tree(host=host)
     requests = ((disk.name, selector.request(disk)) for disk in host.devices) if selector else ()
-    return DeviceJudge(
+    return DeviceEvaluator(
         tree=tree,
         selector=selector,
         requests={name: request for name, request in requests if request},
@@ -85,7 +85,7 @@ def _skip_if_second_path(decision: Decision, first: str) -> Decision:
 
 
 def _with_metadata(
-    evaluator: DeviceJudge, selector: Selector, decisions: Sequence[Decision]
+    evaluator: DeviceEvaluator, selector: Selector, decisions: Sequence[Decision]
 ) -> list[Decision]:
     tree, selected = (
         evaluator.tree,
@@ -113,7 +113,9 @@ def _with_metadata(
     return [settled.get(decision.disk.name, decision) for decision in decisions]
 
 
-def _apply_host_limit(narrowing: Narrowing, decisions: Sequence[Decision]) -> Iterator[Decision]:
+def _apply_host_limit(
+    narrowing: DeviceFilters, decisions: Sequence[Decision]
+) -> Iterator[Decision]:
     """Skip selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.spec import CephClusterSpec, Device, Node, patterns
 from orchestrator.planning.disks.osd_settings import (
-    Narrowing,
+    DeviceFilters,
     OsdSettings,
     parse_device_filters,
     parse_osd_settings,
@@ -54,8 +54,8 @@ class Selector:
     device_path_filter: str
     use_all_devices: bool
     settings: OsdSettings
-    narrowing: Narrowing
-    filters: Mapping[str, Narrowing]
+    narrowing: DeviceFilters
+    filters: Mapping[str, DeviceFilters]
 
     def request(self, disk: Disk) -> Request | None:
         """Return the manifest's request to use this device for OSDs.
@@ -159,7 +159,9 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         use_all_devices=bool(chosen),
         settings=parse_osd_settings(config),
         narrowing=parse_device_filters(config),
-        filters={use: narrowing for use, narrowing in filters.items() if narrowing != Narrowing()},
+        filters={
+            use: narrowing for use, narrowing in filters.items() if narrowing != DeviceFilters()
+        },
     )
 
 

@@ -11,8 +11,8 @@ from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
-from orchestrator.planning.disks.refusals import LEVELS, Tree
 from orchestrator.planning.disks.selection import mark_skipped
+from orchestrator.planning.disks.unusable_devices import LEVELS, Tree
 
 MADE_UP = ("nvme.", "t10.")
 """The prefixes of WWNs that are built from the disk's model and serial number.

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 
 from orchestrator.model.plan import Reason
 from orchestrator.planning.disks import unused_disks
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 
 
-def unmatched(survey: Survey) -> Iterator[Reason]:
+def unmatched(survey: DiskInventory) -> Iterator[Reason]:
     """Report names of hosts and devices that are unknown or ambiguous.
 
     Hosts that have no devices are reported too.

@@ -50,7 +50,7 @@ def address_of(host: Host) -> str:
     return host.reached_at or host.address or host.hostname
 
 
-def refusals(facts: Facts) -> Iterator[Reason]:
+def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
         yield from (_refusal(text, host) for text in host.containers.obstacles)
     if not (facts.cluster and is_in_charge(facts)):

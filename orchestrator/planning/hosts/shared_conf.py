@@ -15,7 +15,7 @@ _HARM = "A run would write one host's CRUSH location into it, and all OSDs would
 _READING = "`orchestrator status` and `orchestrator devices` only read"
 
 
-def refusals(facts: Facts) -> Iterator[Reason]:
+def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     marked = (host for host in facts.hosts.values() if host.conf_mark)
     for mark, hosts in grouped(marked, lambda host: host.conf_mark).items():
         if mark == PROXMOX:

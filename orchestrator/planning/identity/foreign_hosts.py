@@ -15,9 +15,9 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.planning.identity import other_clusters
-from orchestrator.planning.identity.identity import Claim, format_locations, fsids_on_host
+from orchestrator.planning.identity.identity import FsidSighting, format_locations, fsids_on_host
 
-Foreign = Mapping[HostName, Sequence[Claim]]
+Foreign = Mapping[HostName, Sequence[FsidSighting]]
 
 
 def exclude(view: View) -> tuple[View, tuple[Reason, ...]]:
@@ -75,7 +75,7 @@ def _mark_unreachable(host: Host) -> Host:
     )
 
 
-def _reason(name: HostName, our_fsid: Fsid, sources: Sequence[Claim]) -> Reason:
+def _reason(name: HostName, our_fsid: Fsid, sources: Sequence[FsidSighting]) -> Reason:
     theirs = ", ".join(dict.fromkeys(source.fsid for source in sources))
     places = format_locations([source.where for source in sources])
     return Reason(

@@ -10,7 +10,7 @@ be reachable.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.consent import DESPITE
+from orchestrator.model.confirmations import DESPITE
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
@@ -49,7 +49,7 @@ Identity = Known | Fresh | Unknown
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Claim:
+class FsidSighting:
     """An fsid and the place where it was found.
 
     `alive` is true if a daemon of that cluster is running.
@@ -118,32 +118,32 @@ NO_MEMBER = (
 )
 
 
-def _fsid_sources(facts: Facts) -> Iterator[Claim]:
+def _fsid_sources(facts: Facts) -> Iterator[FsidSighting]:
     if facts.cluster and facts.cluster.fsid:
-        yield Claim(fsid=facts.cluster.fsid, where=QUORUM, alive=True)
+        yield FsidSighting(fsid=facts.cluster.fsid, where=QUORUM, alive=True)
     for host in facts.hosts.values():
         yield from fsids_on_host(host)
     if facts.identity:
-        yield Claim(fsid=facts.identity.fsid, where=STORED)
+        yield FsidSighting(fsid=facts.identity.fsid, where=STORED)
 
 
-def fsids_on_host(host: Host) -> Iterator[Claim]:
+def fsids_on_host(host: Host) -> Iterator[FsidSighting]:
     """Yield the fsids found on `host`: in ceph.conf, in the data of mons, and in running OSDs.
 
     The disk of a stopped OSD does not count here.
     """
     if host.conf.fsid:
-        yield Claim(fsid=host.conf.fsid, where=f"{host.name}:/etc/ceph/ceph.conf")
+        yield FsidSighting(fsid=host.conf.fsid, where=f"{host.name}:/etc/ceph/ceph.conf")
     for mon in host.daemons_of(DaemonType.MON):
         if mon.fsid:
             where = f"{host.name}:{supervisor.folder(mon)}"
-            yield Claim(fsid=mon.fsid, where=where, alive=mon.running)
+            yield FsidSighting(fsid=mon.fsid, where=where, alive=mon.running)
     for osd in host.daemons_of(DaemonType.OSD):
         if osd.fsid and osd.running:
-            yield Claim(fsid=osd.fsid, where=f"{host.name}:{osd.name} (it runs)", alive=True)
+            yield FsidSighting(fsid=osd.fsid, where=f"{host.name}:{osd.name} (it runs)", alive=True)
 
 
-def _mismatch(sources: Sequence[Claim]) -> Reason:
+def _mismatch(sources: Sequence[FsidSighting]) -> Reason:
     places: dict[Fsid, list[str]] = {}
     for source in sources:
         places.setdefault(source.fsid, []).append(source.where)
@@ -189,7 +189,7 @@ def _containerized_reasons(facts: Facts) -> Iterator[Reason]:
 def _identify_new_cluster(
     facts: Facts,
     mon_hosts: Sequence[Host],
-    sources: Sequence[Claim],
+    sources: Sequence[FsidSighting],
     tolerated_fsids: Collection[Fsid],
 ) -> Identity:
     stored = facts.identity
@@ -281,7 +281,7 @@ def _osds_without_mons_reason(fsid: Fsid, where: str) -> Reason:
     )
 
 
-def _orphaned_fsid_reason(source: Claim) -> Reason:
+def _orphaned_fsid_reason(source: FsidSighting) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"{source.where} names cluster {source.fsid}, yet no host holds one of its mons. "

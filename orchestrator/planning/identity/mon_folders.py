@@ -8,7 +8,7 @@ cluster's fsid in an annotation of the manifest.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.consent import DESPITE
+from orchestrator.model.confirmations import DESPITE
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import PlacedMon, Reason

@@ -10,7 +10,7 @@ The other cluster's disks and folders are never touched.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.consent import DESPITE
+from orchestrator.model.confirmations import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.turn import Rest
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.view import View
-from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.upgrades import parts
 
 OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
@@ -90,13 +90,13 @@ def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
     for host in view.hosts.values():
         for daemon in host.daemons if host.reachable else ():
             if parts.is_managed(host, daemon) and daemon.osd_uuid == uuids.get(daemon.name, ""):
-                endangered = daemon.claim and deleted_claims.endangers(view, daemon)
+                endangered = daemon.claim and deleted_pvcs.endangers(view, daemon)
                 blocker = "its PVC was deleted" if endangered else ""
                 blocker = "it is down" if daemon.name in down else blocker
-                yield _daemon(host, daemon, view.turn(host, daemon).rest, blocker)
+                yield _daemon(host, daemon, view.directive(host, daemon).rest, blocker)
 
 
-def _daemon(host: Host, daemon: Daemon, suspension: Rest | None, blocker: str) -> Member:
+def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
     if suspension:
         blocker = suspension

@@ -13,14 +13,14 @@ from functools import cached_property
 from itertools import groupby
 
 from orchestrator.model.daemons import key_generations
-from orchestrator.model.daemons.turn import Rest
-from orchestrator.model.disks import retirement
+from orchestrator.model.daemons.directive import Suspension
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning import stop_consent
+from orchestrator.planning import ok_to_stop
 from orchestrator.planning.context import Context
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.keys import members, releases
@@ -28,7 +28,7 @@ from orchestrator.planning.keys.members import Member
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 FIELD = "spec.security.cephx.daemon"
-SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
+UNREACHABLE_CODES = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
 """Error codes that mean: we cannot use the host now, but it may have our keyrings.
 
 Any other code means that the host belongs to another cluster.
@@ -64,7 +64,7 @@ class Rotation:
         for member in self._unfinished:
             stored = key_generations.record(self.context.view, member.record_name)
             served = set(member.hosts) <= set(stored.hosts)
-            in_reach = member.hosts and not isinstance(member.obstacle, Rest)
+            in_reach = member.hosts and not isinstance(member.obstacle, Suspension)
             if in_reach and not (served and self._unreachable_hosts):
                 yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
@@ -198,7 +198,9 @@ class Rotation:
         Empty in Kubernetes, where pods get their keys from Secrets.
         """
         hosts = () if self.context.view.platform.has_secrets else self.context.view.hosts.values()
-        return [host.name for host in hosts if not host.reachable and host.refusal in SILENT]
+        return [
+            host.name for host in hosts if not host.reachable and host.refusal in UNREACHABLE_CODES
+        ]
 
     @cached_property
     def _blocker(self) -> Reason | None:
@@ -233,7 +235,7 @@ class Rotation:
         for mon in cluster.mons:
             if mon.name not in cluster.quorum_names:
                 yield f"mon.{mon.name} is out of quorum"
-        for request in retirement.host_requests(facts):
+        for request in decommissioning.host_requests(facts):
             if request.goal is HostGoal.MAINTENANCE:
                 yield f"{request.host} is in maintenance"
         too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
@@ -289,7 +291,7 @@ class Rotation:
         does not wait for it to come up.
         """
         working = [member for member in batch if not member.obstacle and not member.shared]
-        policy = stop_consent.restart_policy(self.context.spec, len(self.cluster.osds))
+        policy = ok_to_stop.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
             "keys_users": [member.name for member in batch if member.has_key],

@@ -100,18 +100,18 @@ def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
 
 def _given_certificate(context: Context) -> str:
     """Return the digest of the certificate in the Secret, or "" if the dashboard cannot use it."""
-    is_usable = context.spec.dashboard.ssl and not any(certificate_refusals(context))
+    is_usable = context.spec.dashboard.ssl and not any(certificate_blockers(context))
     return secrets.digest(context, _certificate_parts(context)[0]) if is_usable else ""
 
 
-def refusals(context: Context) -> Iterator[Reason]:
-    yield from certificate_refusals(context)
+def blockers(context: Context) -> Iterator[Reason]:
+    yield from certificate_blockers(context)
     unreadable = unreadable_secrets.refusal(PASSWORD.name, "the dashboard's login", context.view)
     if unreadable and context.spec.dashboard.enabled:
         yield unreadable
 
 
-def certificate_refusals(context: Context) -> Iterator[Reason]:
+def certificate_blockers(context: Context) -> Iterator[Reason]:
     dashboard, facts = context.spec.dashboard, context.view
     if not (dashboard.enabled and dashboard.ssl):
         return
@@ -187,5 +187,5 @@ def _is_not_yet_served(context: Context, cluster: Cluster) -> bool:
         and cluster.mgr.available
         and NAME not in cluster.mgr.services
         and plan_setup(context)[0] is None
-        and not any(map(unreadable_secrets.is_about_secret, refusals(context)))
+        and not any(map(unreadable_secrets.is_about_secret, blockers(context)))
     )

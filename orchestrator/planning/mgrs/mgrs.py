@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
 from orchestrator.model.names import HostName
 from orchestrator.model.phases import Phase
@@ -27,7 +27,7 @@ from orchestrator.planning.daemons.daemon_repair import (
 )
 from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import describe
+from orchestrator.planning.options.config_hashes import describe
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps, unfinished_creation
@@ -85,7 +85,7 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
         (host, mgr)
         for host, mgr in _existing_mgrs(context.view)
         if did_not_come_back(
-            mgr, _target(context, mgr.id, host.name).record, context.view.turn(host, mgr)
+            mgr, _target(context, mgr.id, host.name).record, context.view.directive(host, mgr)
         )
     )
 
@@ -129,7 +129,7 @@ def _step(
     )
 
 
-def mgr_record(name: str, limits: DaemonResources = UNLIMITED) -> str:
+def mgr_config_hash(name: str, limits: DaemonResources = UNLIMITED) -> str:
     return describe(type="mgr", id=name, **resources.config_hash_fields(limits))
 
 
@@ -138,7 +138,7 @@ def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
     return PlacedDaemon(
         id=name,
         host=host,
-        record=mgr_record(name, limits),
+        record=mgr_config_hash(name, limits),
         resources=limits,
         closed_ports=firewall.blocked_mgr_ports(context, name, host),
     )
@@ -298,7 +298,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
 
 def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.view):
-        directive = context.view.turn(host, mgr)
+        directive = context.view.directive(host, mgr)
         if host.skipped or directive.held:
             continue
         target = _target(context, mgr.id, host.name)
@@ -345,7 +345,7 @@ def _shortfall(context: Context) -> Iterator[Reason]:
 def _off_for_maintenance(context: Context) -> int:
     """Return how many missing mgrs can be expected back with the hosts in maintenance."""
     facts = context.view
-    hosts = (facts.hosts.get(request.host) for request in retirement.maintenances(facts))
+    hosts = (facts.hosts.get(request.host) for request in decommissioning.maintenances(facts))
     off = sum(host is not None and not host.reachable for host in hosts)
     missing = len(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(facts))
     return min(missing, off * (_limit(context) or missing))

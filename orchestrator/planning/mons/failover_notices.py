@@ -8,7 +8,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -32,7 +32,7 @@ have rejoined the quorum between them. Any mon election in that time would then 
 timer.
 """
 
-LONGEST_LOOK = 15.0
+LONGEST_GATHERING_SECONDS = 15.0
 """An estimate of the longest time, in seconds, that a run needs to collect facts.
 
 It includes the 10 seconds that SSH waits for a dead host.
@@ -74,7 +74,9 @@ def pause_before_next_run(
     - Three or more mons: limit `usual` to half of the failover timeout, to report a failure early.
     """
     if left := _seconds_left(spec, facts) if facts else {}:
-        return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
+        return _pause_in_outage(
+            usual, min(left.values()), min(run_seconds, LONGEST_GATHERING_SECONDS)
+        )
     limit = failover_rules.timeout(spec)
     return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
 
@@ -101,7 +103,7 @@ def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
     limit = failover_rules.timeout(spec)
     return {
         name: math.floor(limit - outage.seconds) + 1
-        for name, outage in sorted(retirement.unexpected_outages(facts).items())
+        for name, outage in sorted(decommissioning.unexpected_outages(facts).items())
         if limit and outage.seconds <= limit
     }
 

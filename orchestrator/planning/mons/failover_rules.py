@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import durations
 from orchestrator.model.plan import PlacedMon
@@ -33,7 +33,7 @@ def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Judge:
+class FailoverEvaluator:
     """Decides which mons must be replaced.
 
     `evicted` is a callback. It returns why a mon must leave a host, or "" if it may stay.
@@ -67,7 +67,7 @@ class Judge:
             return self.evicted(address_owner)
         if is_any_unreachable or not mon.address:
             return ""
-        for request in retirement.host_requests(self.view):
+        for request in decommissioning.host_requests(self.view):
             if request.goal is HostGoal.DRAIN and mon.name in request.mons:
                 return f"{request.host} is drained"
         if self.view.platform.places_daemons:
@@ -100,7 +100,10 @@ class Judge:
         Otherwise return "". Also return "" if it is enough to start the mon. As in Rook, a
         failover timeout of 0 turns this check off.
         """
-        limit, outage = timeout(self.spec), retirement.unexpected_outages(self.view).get(mon.name)
+        limit, outage = (
+            timeout(self.spec),
+            decommissioning.unexpected_outages(self.view).get(mon.name),
+        )
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
         if mon_members.can_be_repaired(self.view, mon) and not _start_failed(self.view, mon):
@@ -115,7 +118,9 @@ class Judge:
         The quorum may depend on that mon. So the failover timeout is ignored for all mons
         meanwhile.
         """
-        return any(self.view.turn(*placed).rest for placed in self.view.daemons(DaemonType.MON))
+        return any(
+            self.view.directive(*placed).rest for placed in self.view.daemons(DaemonType.MON)
+        )
 
     def _mons_sharing_a_host(
         self, mons: Sequence[PlacedMon], faults: Mapping[str, str]

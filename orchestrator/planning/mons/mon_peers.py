@@ -11,20 +11,20 @@ a later start time. So mon.b restarts only once, and we store no state.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.plan import PlacedMon, Reason
 
 GRACE = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
-SOON = 300.0
+MAX_OUTAGE_DELAY_SECONDS = 300.0
 """The longest time, in seconds, between a monmap change and a mon outage that it caused.
 
 If a mon leaves the quorum later than this, we assume that the outage has another cause.
 """
 
-SURE = 90.0
+POD_OUTAGE_SECONDS = 90.0
 """Seconds that a mon in a pod must be out of quorum before we suspect the other mons.
 
 We wait because the real cause may be a failed node. Kubernetes needs time to notice
@@ -97,16 +97,16 @@ def find_rejected_mon(
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
     """Return whether a running mon has been out of quorum since about the last monmap change."""
-    outage = retirement.unexpected_outages(facts).get(mon.name)
+    outage = decommissioning.unexpected_outages(facts).get(mon.name)
     running = any(daemon.running and daemon.mon_state in OUTSIDE for daemon in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False
-    return running and outage.seconds + SOON >= age
+    return running and outage.seconds + MAX_OUTAGE_DELAY_SECONDS >= age
 
 
 def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     host = facts.hosts.get(mon.host) if mon.host else None
-    return SURE if host is not None and host.platform.places_daemons else 0.0
+    return POD_OUTAGE_SECONDS if host is not None and host.platform.places_daemons else 0.0
 
 
 def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:

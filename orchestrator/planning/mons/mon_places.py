@@ -18,17 +18,17 @@ from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
     failover_rules,
-    mon_claims,
     mon_members,
     mon_peers,
+    mon_pvcs,
     mon_spreading,
 )
 from orchestrator.planning.mons.mon_hosts import MOST_MONS, Places
 from orchestrator.planning.mons.mon_peers import KeptOut
 from orchestrator.planning.mons.monmap_order import (
     Add,
+    Monmap,
     Remove,
-    Seats,
     Transition,
     out_of_quorum_reason,
     transitions,
@@ -100,7 +100,7 @@ def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mo
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
-    without_pvc = mon_claims.without_store(spec, view)
+    without_pvc = mon_pvcs.without_store(spec, view)
     empty = tuple(
         mon
         for mon in mons.placed
@@ -185,10 +185,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         return Mons(blocked=(_unreadable_monmap_reason(unread),))
     if unread:
         return Mons(placed=members)  # a monmap that cannot be read is not changed
-    evaluator = failover_rules.Judge(spec=spec, view=facts, evicted=places.evicted)
+    evaluator = failover_rules.FailoverEvaluator(spec=spec, view=facts, evicted=places.evicted)
     faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
-    seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
+    seats = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
     names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)
     outcomes = tuple(
@@ -204,8 +204,8 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     with_new_ports = tuple(
         _with_wanted_ports(spec, mon)
         if _may_change_ports(seats, mon)
-        and not gate.objection(f"mon.{mon.name}")
-        and not mon_claims.forbids_new_pod(facts, mon.name)
+        and not gate.blocker(f"mon.{mon.name}")
+        and not mon_pvcs.forbids_new_pod(facts, mon.name)
         else mon
         for mon in staying
     )
@@ -266,7 +266,7 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
 
 
 def _quorum_wait_reasons(
-    spec: CephClusterSpec, seats: Seats, mons: Sequence[PlacedMon], kept_out: KeptOut | None
+    spec: CephClusterSpec, seats: Monmap, mons: Sequence[PlacedMon], kept_out: KeptOut | None
 ) -> Iterator[Reason]:
     """Say which changes must wait until a mon is in quorum again."""
     if kept_out and not kept_out.certain:
@@ -277,7 +277,7 @@ def _quorum_wait_reasons(
         yield out_of_quorum_reason(seats, "no address of a mon is changed")
 
 
-def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
+def _may_change_ports(seats: Monmap, mon: PlacedMon) -> bool:
     """Return whether the mon may get new ports now.
 
     The mon must restart for that. So all mons must be in quorum, and the mon's host must be known.
@@ -286,7 +286,7 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
 
 
 def _place_next_mon(
-    places: Places, seats: Seats, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
+    places: Places, seats: Monmap, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
     """Return the name, host and address of the next new mon, or None if no host is available.
 
@@ -312,7 +312,7 @@ def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple
             yield mon.id, host
 
 
-def _frees_its_host(places: Places, seats: Seats, mon: PlacedMon) -> bool:
+def _frees_its_host(places: Places, seats: Monmap, mon: PlacedMon) -> bool:
     host = places.facts.hosts.get(mon.host) if mon.host else None
     if mon.served:
         return False

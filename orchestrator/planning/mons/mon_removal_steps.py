@@ -13,7 +13,7 @@ from dataclasses import replace
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import AbsentStep, Action, Change, Remains
+from orchestrator.model.plan import AbsentStep, Action, Change, DataPolicy
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mons.mon_places import Mons
@@ -34,7 +34,7 @@ def step(
         if host.name == mon.host and daemon.id == mon.name and host.reachable
     ]
     removal = daemon_removal.step(
-        Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
+        Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
     )
     # `ends` is empty: the gate checks the new monmap instead, and then the mon serves nobody.
     change = Change(
@@ -62,7 +62,7 @@ def leftover_removal_steps(
     if leftovers:
         removals = [(host, mon, "the monmap has no such mon here") for host, mon in leftovers]
         removal = daemon_removal.step(
-            Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
+            Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
         )
         yield replace(
             removal, unmapped=tuple(mon.id for _, mon in leftovers if mon.id not in members)

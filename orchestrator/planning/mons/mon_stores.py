@@ -13,11 +13,7 @@ from dataclasses import replace
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Store
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import (
-    AbsentStep,
-    Reason,
-    Remains,
-)
+from orchestrator.model.plan import AbsentStep, DataPolicy, Reason
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mons.mon_places import Mons
@@ -90,7 +86,7 @@ def steps(
     if damaged:
         removals = [(host, mon, f"its data is put aside: {mon.problem}") for host, mon in damaged]
         yield daemon_removal.step(
-            Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
+            Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
         )
 
 

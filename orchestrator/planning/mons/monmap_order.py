@@ -17,7 +17,7 @@ SHOWN = 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Seats:
+class Monmap:
     """The members of the monmap, and which of them are in quorum.
 
     `faults` says why a member must be replaced.
@@ -40,10 +40,10 @@ class Seats:
         present = sum(mon.name in self.quorum for mon in self.members)
         return 2 * present > len(self.members)
 
-    def with_(self, mon: PlacedMon) -> "Seats":
+    def with_(self, mon: PlacedMon) -> "Monmap":
         return replace(self, members=(*self.members, mon), quorum=self.quorum | {mon.name})
 
-    def without(self, mon: PlacedMon) -> "Seats":
+    def without(self, mon: PlacedMon) -> "Monmap":
         members = tuple(member for member in self.members if member.name != mon.name)
         return replace(self, members=members, quorum=self.quorum - {mon.name})
 
@@ -56,7 +56,7 @@ class Add:
     """
 
     mon: PlacedMon
-    seats: Seats
+    seats: Monmap
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,15 +65,15 @@ class Remove:
 
     mon: PlacedMon
     reason: str
-    seats: Seats
+    seats: Monmap
 
 
 Transition = Add | Remove
-Place = Callable[[Seats], PlacedMon | None]
+Place = Callable[[Monmap], PlacedMon | None]
 """A function that chooses the host of the next mon. It returns None if no host is left."""
 
 
-def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition | Reason]:
+def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition | Reason]:
     """Yield the monmap changes, in order, that lead to the desired number of healthy mons.
 
     If that is impossible, the last item is the reason.
@@ -92,7 +92,7 @@ def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition |
                 seats = seats.without(transition.mon)
 
 
-def _next_transition(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
+def _next_transition(seats: Monmap, count: int, place: Place) -> Transition | Reason | None:
     if len(seats.members) > count:
         return _removal(seats, count)
     if len(seats.good) < count:
@@ -100,7 +100,7 @@ def _next_transition(seats: Seats, count: int, place: Place) -> Transition | Rea
     return None
 
 
-def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
+def _addition(seats: Monmap, count: int, place: Place) -> Transition | Reason | None:
     if len(seats.members) == 1 and count == 1:
         return _single_mon_reason(seats)
     if seats.outside:
@@ -111,7 +111,7 @@ def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | N
     return _no_replacement_reason(seats) if len(seats.members) >= count else None
 
 
-def _removal(seats: Seats, count: int) -> Transition | Reason:
+def _removal(seats: Monmap, count: int) -> Transition | Reason:
     if len(seats.members) == PAIR:
         text = (
             f"2 mons exist and spec.mon.count is {count}; 2 mons are never reduced to 1: a removal "
@@ -129,7 +129,7 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
     return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)
 
 
-def _mon_to_remove(seats: Seats) -> PlacedMon:
+def _mon_to_remove(seats: Monmap) -> PlacedMon:
     """Return the mon to remove first.
 
     The order of preference is:
@@ -152,7 +152,7 @@ def _mon_to_remove(seats: Seats) -> PlacedMon:
     return max(candidates, key=order)
 
 
-def _single_mon_reason(seats: Seats) -> Reason | None:
+def _single_mon_reason(seats: Monmap) -> Reason | None:
     mon = seats.members[0]
     text = (
         f"mon.{mon.name} should be replaced ({seats.faults[mon.name]}), but a single mon "
@@ -161,13 +161,13 @@ def _single_mon_reason(seats: Seats) -> Reason | None:
     return Reason(code="MonNotReplaced", message=text, host=mon.host)
 
 
-def _no_replacement_reason(seats: Seats) -> Reason:
+def _no_replacement_reason(seats: Monmap) -> Reason:
     faulty = [f"mon.{name} ({why})" for name, why in list(seats.faults.items())[:SHOWN]]
     text = f"no other host may hold a mon in place of {', '.join(faulty)}; add a host"
     return Reason(code="MonNotReplaced", message=text)
 
 
-def out_of_quorum_reason(seats: Seats, consequence: str) -> Reason:
+def out_of_quorum_reason(seats: Monmap, consequence: str) -> Reason:
     names = ", ".join(f"mon.{name}" for name in seats.outside)
     text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

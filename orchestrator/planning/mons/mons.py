@@ -32,23 +32,23 @@ from orchestrator.planning.daemons.daemon_repair import (
     needed_repair,
 )
 from orchestrator.planning.mons import (
-    mon_claims,
     mon_messengers,
     mon_peers,
+    mon_pvcs,
     mon_removal_steps,
     mon_stores,
 )
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
+from orchestrator.planning.options.config_hashes import describe
 from orchestrator.planning.options.mutes import NO_MUTES, Mutes
-from orchestrator.planning.options.records import describe
 
 __all__ = ["admin_host", "reachable_hosts"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Beginning:
+class InitialSettings:
     """Settings of a new cluster: options, muted health checks, and OSD full ratios."""
 
     settings: tuple[ConfigSetting, ...] = ()
@@ -60,7 +60,7 @@ def steps(
     view: View,
     fsid: Fsid | None,
     mons: Mons,
-    beginning: Beginning,
+    beginning: InitialSettings,
 ) -> Iterator[MonStep | AbsentStep]:
     if mons.forming:
         yield from _new_cluster_steps(view, fsid, mons, beginning)
@@ -122,7 +122,7 @@ class Batches:
 
 
 def _new_cluster_steps(
-    facts: Facts, fsid: Fsid | None, mons: Mons, beginning: Beginning
+    facts: Facts, fsid: Fsid | None, mons: Mons, beginning: InitialSettings
 ) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
     begun = {mon.name for mon in mons.placed}
@@ -175,13 +175,13 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
     for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(view, mon)):
         for host, daemon in _daemon(view, mon):
-            directive, wanted_hash = view.turn(host, daemon), mon_record(mon, mons.limits)
+            directive, wanted_hash = view.directive(host, daemon), mon_config_hash(mon, mons.limits)
             need = needed_repair(
                 host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons.wanted
             )
             if need is None or mon_stores.is_starting(daemon):
                 continue
-            if mon_claims.forbids_new_pod(view, mon.name):
+            if mon_pvcs.forbids_new_pod(view, mon.name):
                 continue
             if need.restarts and not has_a_restart_failed:
                 alone.append([(need.change, mon)])
@@ -204,7 +204,7 @@ def _is_upgraded_last(view: View, mon: PlacedMon) -> bool:
     new Ceph release. That mgr must not connect to a mon with the old release.
     """
     return any(
-        view.turn(host, daemon).upgrade_to
+        view.directive(host, daemon).upgrade_to
         for host, daemon in _daemon(view, mon)
         if daemon.mon_state == "leader" and not supervisor.runs_image(host)
     )
@@ -217,7 +217,7 @@ def _has_failed_restart(view: View, mons: Mons, mon: PlacedMon) -> bool:
     """
     host = view.hosts.get(mon.host) if mon.host else None
     return host is not None and any(
-        did_not_come_back(daemon, mon_record(mon, mons.limits), view.turn(host, daemon))
+        did_not_come_back(daemon, mon_config_hash(mon, mons.limits), view.directive(host, daemon))
         for daemon in host.daemons_of(DaemonType.MON)
         if daemon.id == mon.name
     )
@@ -285,7 +285,7 @@ def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Mo
 
 
 def _restartable(facts: Facts, mons: Sequence[PlacedMon]) -> list[PlacedMon]:
-    return [mon for mon in mons if not mon_claims.forbids_new_pod(facts, mon.name)]
+    return [mon for mon in mons if not mon_pvcs.forbids_new_pod(facts, mon.name)]
 
 
 def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
@@ -349,11 +349,11 @@ def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: C
 
 def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
     assert mon.host is not None  # noqa: S101 - only mons with a host are created or repaired
-    wanted_hash = mon_record(mon, mons.limits)
+    wanted_hash = mon_config_hash(mon, mons.limits)
     return PlacedDaemon(id=mon.name, host=mon.host, record=wanted_hash, resources=mons.limits)
 
 
-def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
+def mon_config_hash(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     """Return the hash of a mon's configuration: its name, address, location and resources.
 
     The hash leaves out the ports, because a mon reads its ports from the monmap. It also

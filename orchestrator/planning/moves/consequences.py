@@ -30,7 +30,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
         return plan
     # New disks may be what the cluster needs to answer again.
     checked_keys = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
-    blocked = {key: reason for key in checked_keys for reason in refusals(key, cluster)}
+    blocked = {key: reason for key in checked_keys for reason in blocking_reasons(key, cluster)}
     return replace(
         plan,
         steps=step_edits.without(plan.steps, [edit for edit in planned if edit["key"] in blocked]),
@@ -40,7 +40,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     )
 
 
-def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
+def needs_forecast(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
     """Return whether Ceph must be asked for a forecast now: for the next step, or `all_steps`."""
     if not plan.edits or plan.forecast:
         return False
@@ -49,7 +49,7 @@ def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
     return all_steps or is_next
 
 
-def question(plan: Plan) -> dict[str, object]:
+def forecast_request(plan: Plan) -> dict[str, object]:
     """Return the request for a forecast of the plan's edits.
 
     The edits are checked against the full ratios that the same plan sets.
@@ -61,9 +61,9 @@ def question(plan: Plan) -> dict[str, object]:
     return {"edits": list(plan.edits), "ratios": ratios}
 
 
-def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:
+def blocking_reasons(key: str, cluster: Cluster) -> Iterator[Reason]:
     """Yield the blocker for the edits of the group `key`, if the forecast shows one."""
-    if not (forecast := cluster.forecast) or not (why := forecast.objection(key)):
+    if not (forecast := cluster.forecast) or not (why := forecast.blocker(key)):
         return
     if forecast.transient:
         yield Reason(code="ConsequencesUnknown", message=f"{key}: {why}", transient=True)

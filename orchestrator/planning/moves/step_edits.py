@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from orchestrator.model.disks.forecast import Edit
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.plan import Action, ConfigStep, OsdStep, RetirementStep, Step
+from orchestrator.model.plan import Action, ConfigStep, DecommissionStep, OsdStep, Step
 from orchestrator.model.subjects import Subject
 
 
@@ -43,4 +43,4 @@ def _without(step: Step, dropped: Collection[Edit]) -> Step:
             weights={osd: weight for osd, weight in step.weights.items() if osd not in osds},
             device_classes={osd: name for osd, name in classes if osd not in osds},
         )
-    return step.without(removed) if isinstance(step, RetirementStep) else step
+    return step.without(removed) if isinstance(step, DecommissionStep) else step

@@ -5,7 +5,7 @@ from typing import Any
 
 from orchestrator.model.daemons import overview, survival
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Judge, LossVerdict
+from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
 from orchestrator.shared.wording import join_limited
 
 FIELD = "survives"
@@ -28,7 +28,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     `warning` names the losses that the pools' CRUSH rules promise to survive, but that stop
     clients.
     """
-    evaluator = Judge(facts, cluster)
+    evaluator = LossEvaluator(facts, cluster)
     rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
     today = evaluator.by_rules([])
     levels = {
@@ -54,7 +54,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _warnings(evaluator: Judge, level: str, results: Sequence[LossVerdict]) -> Iterator[str]:
+def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult]) -> Iterator[str]:
     pools = (
         pool for group in evaluator.rules.alike if group.domain == level for pool in group.pools
     )

@@ -54,7 +54,7 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LossVerdict:
+class LossResult:
     """What clients notice after the loss of some parts.
 
     `pools`, `filesystems` and `gateways` are those that stop, for all or some of their data.
@@ -162,7 +162,7 @@ def _risks(damage: Damage) -> Iterator[str]:
         yield f"whether these pools lose data: {names}"
 
 
-class Judge:
+class LossEvaluator:
     """Evaluates losses. It knows the parts of a cluster, and the daemons that go with each."""
 
     def __init__(self, facts: Facts, cluster: Cluster) -> None:
@@ -255,18 +255,18 @@ class Judge:
         )
         return {"key": "move", "forced": True, **what, "location": place}
 
-    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
+    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
         """Evaluate the loss of these parts at the same time."""
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
             return self.by_rules(parts, forecast.error), forecast
         return self._with_places(parts, forecast.losses[0]), forecast
 
-    def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossVerdict]:
+    def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossResult]:
         """Evaluate each part of a level, the worst first. `forecast` covers their buckets."""
         known = {damage.name: damage for damage in forecast.losses}
 
-        def evaluate(part: Part) -> LossVerdict:
+        def evaluate(part: Part) -> LossResult:
             if forecast.error:
                 return self.by_rules([part], forecast.error)
             if len(self.items(part)) > 1:
@@ -297,7 +297,7 @@ class Judge:
             f"osd.{group[0].id}": [self.parts[f"osd.{osd.id}"] for osd in group] for group in groups
         }
 
-    def by_rules(self, parts: Sequence[Part], why: str = "") -> LossVerdict:
+    def by_rules(self, parts: Sequence[Part], why: str = "") -> LossResult:
         """Evaluate a loss from the pools' CRUSH rules alone.
 
         `why` says why the PGs were not queried. Without it, the recovery is not worked out.
@@ -306,20 +306,20 @@ class Judge:
         healing = self.rules.healing(osds, why) if why else None
         return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
 
-    def _with_places(self, parts: Sequence[Part], damage: Damage) -> LossVerdict:
+    def _with_places(self, parts: Sequence[Part], damage: Damage) -> LossResult:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
         return self.verdict(parts, replace(damage, doubt=self.rules.damage_today))
 
-    def verdict(self, lost: Sequence[Part], damage: Damage) -> LossVerdict:
+    def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
         left = list(self._staying(lost))
         stopped = self._stopped(left, damage.inactive_pgs.keys())
         sure = [server for server in left if not self._may_be_lost(server, lost)]
         at_worst = self._stopped(sure, damage.inactive_pgs.keys())
         has_mgr = any(server.type == DaemonType.MGR for server in left)
         knows_mgrs = any(server.type == DaemonType.MGR for server in self._servers)
-        return LossVerdict(
+        return LossResult(
             lost=tuple(lost),
             mons=len(self._cluster.mons),
             has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.unanswered else None,

@@ -14,18 +14,18 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 from functools import cached_property
 
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Osd
 from orchestrator.model.formats import durations
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import stop_consent
+from orchestrator.planning import ok_to_stop
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
 
 SETTLING = 60.0
 """How many seconds we give Ceph to notice the evicted OSDs after a node drain starts."""
 
-LOOK_SECONDS = 60.0
+DEFAULT_RECHECK_SECONDS = 60.0
 """Rook's default interval between two health checks of OSDs, in seconds."""
 
 UNKNOWN_SECONDS = 5.0
@@ -37,7 +37,7 @@ LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wanted:
+class EvictionRules:
     """The rules that say which OSD pods Kubernetes may evict.
 
     - `level`: the type of failure domain, such as `host`
@@ -98,7 +98,7 @@ class _Drain:
     @property
     def clean(self) -> bool:
         pattern = self.spec.disruption_management.pg_healthy_regex
-        return stop_consent.are_pgs_healthy(stop_consent.pgmap(self.cluster), pattern)
+        return ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(self.cluster), pattern)
 
     def domain(self, osd: Osd) -> str:
         if self.level == HOST:
@@ -131,7 +131,7 @@ class _Drain:
 
     @property
     def in_maintenance(self) -> list[Osd]:
-        ids = {osd for request in retirement.maintenances(self.facts) for osd in request.osds}
+        ids = {osd for request in decommissioning.maintenances(self.facts) for osd in request.osds}
         return [osd for osd in self.cluster.osds if osd.id in ids]
 
     def draining(self) -> str:
@@ -161,7 +161,7 @@ class _Drain:
     @property
     def missed(self) -> list[Osd]:
         """The down OSDs that still have PGs. These look clean until a mgr counts them again."""
-        has_pgs = stop_consent.pgmap(self.cluster).get("num_pgs")
+        has_pgs = ok_to_stop.pgmap(self.cluster).get("num_pgs")
         weights = self.cluster.crush_weights
         return [osd for osd in self.down if has_pgs and osd.in_ and weights.get(osd.id) != 0]
 
@@ -181,10 +181,12 @@ class _Drain:
             return 0
         if self.down:
             return 1 if self.level == OSD else len(self.down) + 1
-        return 1 if self.clean or stop_consent.is_whole(self.cluster) else 0
+        return 1 if self.clean or ok_to_stop.is_whole(self.cluster) else 0
 
 
-def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]) -> Wanted | None:
+def eviction_rules(
+    spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]
+) -> EvictionRules | None:
     """Return the rules for the PodDisruptionBudgets.
 
     Return None if the state of the cluster is unknown. `notes` is the state that the
@@ -194,7 +196,7 @@ def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]
     cluster = facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
         return None
-    if retirement.are_requests_unanswered(facts):
+    if decommissioning.are_requests_unanswered(facts):
         return None
     noted = notes.get("draining", "")
     drain = _Drain(
@@ -208,7 +210,7 @@ def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]
     draining = drain.draining()
     noout = drain.noout(draining)
     set_before = noted if notes.get("noout") == "true" else ""
-    return Wanted(
+    return EvictionRules(
         level=drain.level,
         draining=draining,
         noout=noout,
@@ -216,7 +218,7 @@ def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]
         domains=tuple(_protected_domains(drain, draining)),
         released=(set_before,) if set_before and not (noout and set_before == draining) else (),
         mons_away=tuple(
-            sorted(mon for request in retirement.maintenances(facts) for mon in request.mons)
+            sorted(mon for request in decommissioning.maintenances(facts) for mon in request.mons)
         ),
     )
 
@@ -228,7 +230,7 @@ def recheck_seconds(spec: CephClusterSpec) -> float:
     `healthCheck.daemonHealth.osd.interval` in the manifest.
     """
     seconds = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
-    return seconds if seconds > 0 else LOOK_SECONDS
+    return seconds if seconds > 0 else DEFAULT_RECHECK_SECONDS
 
 
 def smallest_failure_domain(domains: tuple[str, ...]) -> str:

@@ -10,12 +10,12 @@ from orchestrator.model.facts import Host
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import resources
 
-REST = ""
+OTHER_CLASSES = ""
 """The key for all device classes that have no entry in `spec.resources`."""
 
 
 def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
-    node = context.survey.assignment.nodes.get(host.name)
+    node = context.disk_inventory.assignment.nodes.get(host.name)
     return resources.for_osd(context.spec, node, device_class)
 
 
@@ -25,7 +25,7 @@ def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResource
     The key `""` stands for all classes without their own entry in `spec.resources`. The result is
     empty if the manifest sets no CPU or memory for OSDs.
     """
-    names = (REST, *resources.osd_classes(context.spec))
+    names = (OTHER_CLASSES, *resources.osd_classes(context.spec))
     by_class = {name: limits(context, host, name) for name in names}
     return by_class if any(class_limits != UNLIMITED for class_limits in by_class.values()) else {}
 

@@ -7,13 +7,13 @@ from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change, Reason
 
 
-def is_due(daemon: Daemon) -> bool:
+def needs_restart(daemon: Daemon) -> bool:
     return daemon.grown and daemon.running
 
 
 def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
     """Return those of the given OSDs that need a restart to use an enlarged device."""
-    grown = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
+    grown = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if needs_restart(daemon)}
     return tuple(osd for osd in osds if str(osd) in grown)
 
 

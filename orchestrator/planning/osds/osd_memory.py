@@ -16,12 +16,12 @@ from orchestrator.shared import quantities
 from orchestrator.shared.wording import format_bytes, pluralize
 
 OPTION = "osd_memory_target"
-USUAL = 4 << 30
+DEFAULT_TARGET = 4 << 30
 """Ceph's default. The system, a mon and a mgr need as much together."""
 _SLACK = 0.9  # the kernel reserves some of the installed memory
 
 
-class Promise(NamedTuple):
+class MemoryDemand(NamedTuple):
     host: Host
     targets: Sequence[int]
 
@@ -31,13 +31,13 @@ class Promise(NamedTuple):
 
     @property
     def is_tight(self) -> bool:
-        needed = _SLACK * (sum(self.targets) + USUAL)
+        needed = _SLACK * (sum(self.targets) + DEFAULT_TARGET)
         return self.is_beyond or bool(self.targets and 0 < self.host.memory_bytes < needed)
 
     @property
     def fitting(self) -> int:
         """The target for each OSD that leaves memory for the system. Ceph's minimum is 896 MiB."""
-        return max(896, (self.host.memory_bytes - USUAL) // len(self.targets) >> 20) << 20
+        return max(896, (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets) >> 20) << 20
 
     def __str__(self) -> str:
         has, aimed = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
@@ -45,14 +45,14 @@ class Promise(NamedTuple):
         return f"{self.host.name} has {has} of memory, and promises {aimed} to {osds}"
 
 
-def promise(host: Host, cluster: Cluster | None) -> Promise:
+def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
     classes = _classes(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
-        requested = mapping_at(osd.described, "resources").get("memory_request", USUAL)
+        requested = mapping_at(osd.described, "resources").get("memory_request", DEFAULT_TARGET)
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
         targets.append(_target(host, masks, _stored(cluster)) or int(requested))
-    return Promise(host, targets)
+    return MemoryDemand(host, targets)
 
 
 def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) -> Iterator[Reason]:
@@ -68,14 +68,15 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
     from_spec = {
         who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
     }
-    requested = resources.for_osd(spec, None, "").memory_request or USUAL
+    requested = resources.for_osd(spec, None, "").memory_request or DEFAULT_TARGET
     for host in (host for host in facts.hosts.values() if new[host.name]):
         target = (
             _target(host, _masks(host, ""), {**_stored(facts.cluster), **from_spec}) or requested
         )
         old = [target for _ in host.daemons_of(DaemonType.OSD)] if from_spec else None
-        after = Promise(
-            host, [*(old or promise(host, facts.cluster).targets), *[target] * new[host.name]]
+        after = MemoryDemand(
+            host,
+            [*(old or memory_targets(host, facts.cluster).targets), *[target] * new[host.name]],
         )
         if after.is_tight:
             text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.facts import Osd
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import AbsentStep, Remains
+from orchestrator.model.plan import AbsentStep, DataPolicy
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import osd_places
@@ -21,14 +21,14 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     hosts = context.view.hosts
     removals = [
         (hosts[moved.old], moved.daemon, f"its disk is {moved.new.path} on {moved.new.host} now")
-        for moved in context.survey.moved
+        for moved in context.disk_inventory.moved
         if is_obsolete(context, moved)
     ]
     if removals:
         yield daemon_removal.step(
             Phase.OSD_CLEANUP,
             removals,
-            Remains.ASIDE,
+            DataPolicy.ASIDE,
             context.fsid,
             context.mons,
             context.admin_host,

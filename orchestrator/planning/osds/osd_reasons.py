@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
@@ -27,7 +27,7 @@ def has_uuid(osd: Osd | None, uuid: str) -> bool:
 
 def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Report problems that prevent work on OSDs, such as an OSD that is on two devices."""
-    survey = context.survey
+    survey = context.disk_inventory
     yield from survey.assignment.refused
     yield from _conflicts(context)
     yield from osd_places.duplicate_osd_reasons(survey.places)
@@ -45,17 +45,19 @@ def bucket_taken(host: HostName, why: str) -> Reason:
 
 
 def _conflicts(context: Context) -> Iterator[Reason]:
-    for name, why in context.survey.conflicts.items():
+    for name, why in context.disk_inventory.conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
-    for name, why in context.survey.unplaced.items():
+    for name, why in context.disk_inventory.unplaced.items():
         yield bucket_taken(name, why)
-    for name, why in context.survey.unconnected.items():
+    for name, why in context.disk_inventory.unconnected.items():
         yield Reason(code="NoOsdAddress", host=name, message=f"no OSD is made on this host: {why}")
 
 
 def _needed_units(context: Context) -> list[osd_places.Moved]:
-    return [moved for moved in context.survey.moved if not osd_moves.is_obsolete(context, moved)]
+    return [
+        moved for moved in context.disk_inventory.moved if not osd_moves.is_obsolete(context, moved)
+    ]
 
 
 def running_elsewhere_reason(
@@ -66,11 +68,12 @@ def running_elsewhere_reason(
     If we started it, two daemons would write to the same disk. Return None if it is safe to start.
     """
     if any(
-        moved.daemon.osd_uuid == uuid and moved.daemon.running for moved in context.survey.moved
+        moved.daemon.osd_uuid == uuid and moved.daemon.running
+        for moved in context.disk_inventory.moved
     ):
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
-    buckets = context.survey.buckets
+    buckets = context.disk_inventory.buckets
     if (
         osd_map_entry is None
         or not osd_map_entry.up
@@ -85,7 +88,7 @@ def running_elsewhere_reason(
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
     """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk."""
-    survey = context.survey
+    survey = context.disk_inventory
     yield from survey.assignment.unknown
     yield from _excluded_host_notices(context)
     yield from topology.notices(context.spec, survey.buckets)
@@ -123,7 +126,7 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
     With `useAllNodes`, report nothing as long as at least one host can get OSDs.
     """
-    survey, uses_all_nodes = context.survey, context.spec.storage.use_all_nodes
+    survey, uses_all_nodes = context.disk_inventory, context.spec.storage.use_all_nodes
     if uses_all_nodes and any(survey.selector(host) for host in survey.hosts):
         return
     placements = (
@@ -146,26 +149,26 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
 
 def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
-    if retirement.host_refusal(context.view, host.name):
+    if decommissioning.out_of_service_reason(context.view, host.name):
         return
     if host.platform.examines_disks_late and not host.devices and context.view.cluster is None:
         return  # a node's disks are scanned only once the mons answer
-    selector = context.survey.selector(host)
-    decisions = context.survey.decisions[host.name]
+    selector = context.disk_inventory.selector(host)
+    decisions = context.disk_inventory.decisions[host.name]
     if selector and supervisor.can_run(host, *PROGRAMS):
         yield from unused_disks.unused_device_notices(
-            host, selector, decisions, context.survey.disks_of_few_hosts
+            host, selector, decisions, context.disk_inventory.disks_of_few_hosts
         )
     elif selector:
         text = "ceph-osd or ceph-volume is not installed; install the packages to use its disks"
         yield Reason(code="MissingPackage", host=host.name, message=text)
     yield from unused_disks.unlisted_osd_notices(
-        host, decisions, context.survey.excluded.get(host.name, "")
+        host, decisions, context.disk_inventory.excluded.get(host.name, "")
     )
 
 
 def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    removed = {request.uuid for request in context.survey.requests}
+    removed = {request.uuid for request in context.disk_inventory.requests}
     for disk in host.devices:
         if disk.osd and disk.osd.uuid in removed:
             continue

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import AbsentStep, Reason, Remains
+from orchestrator.model.plan import AbsentStep, DataPolicy, Reason
 from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
@@ -74,7 +74,7 @@ def _leaving_and_down(context: Context) -> set[str]:
     known = context.known_osds or {}
     return {
         request.uuid
-        for request in context.survey.requests
+        for request in context.disk_inventory.requests
         for osd in [known.get(request.id)]
         if request.goal is not OsdGoal.KEEP and not (osd and osd.up)
     }
@@ -99,7 +99,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
         yield daemon_removal.step(
             Phase.OSD_CLEANUP,
             removals,
-            Remains.KEEP,
+            DataPolicy.KEEP,
             context.fsid,
             context.mons,
             context.admin_host,
@@ -110,7 +110,7 @@ def notices(context: Context) -> Iterator[Reason]:
     """Report OSDs that the cluster no longer needs, so that an admin can purge them."""
     hosts = context.view.hosts.values()
     deployed = {daemon.id for host in hosts for daemon in (*host.daemons, *host.stranded)}
-    leaving = {request.id for request in context.survey.requests if not request.done}
+    leaving = {request.id for request in context.disk_inventory.requests if not request.done}
     for osd in sorted(unneeded_osds(context).keys() - leaving):
         if str(osd) not in deployed:
             text = (
@@ -141,5 +141,7 @@ def _is_removable(
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
     return (
-        same and daemon.made_seconds >= GRACE_SECONDS and not context.view.turn(host, daemon).rest
+        same
+        and daemon.made_seconds >= GRACE_SECONDS
+        and not context.view.directive(host, daemon).rest
     )

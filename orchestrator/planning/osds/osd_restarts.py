@@ -11,12 +11,12 @@ from dataclasses import dataclass, replace
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
-from orchestrator.planning import gate, stop_consent
+from orchestrator.planning import gate, ok_to_stop
 from orchestrator.planning.context import Context
-from orchestrator.planning.osds import lockboxes, osd_trials
+from orchestrator.planning.osds import lockboxes, osd_canaries
 from orchestrator.shared.wording import join_limited
 
-REGARDLESS = (
+OVERRIDE_ADVICE = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
     "meanwhile clients cannot use such placement groups"
 )
@@ -35,7 +35,7 @@ class Round:
     - `blocked`, `notices`: why the remaining OSDs wait
     """
 
-    batch: stop_consent.Batch = stop_consent.NOBODY
+    batch: ok_to_stop.Batch = ok_to_stop.EMPTY_BATCH
     restarts: Restarts = NO_RESTARTS
     next: Restarts = NO_RESTARTS
     blocked: tuple[Reason, ...] = ()
@@ -43,7 +43,7 @@ class Round:
 
 
 def plan_round(
-    context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_trials.Trials
+    context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_canaries.CanaryResults
 ) -> Round:
     """Decide which of the waiting OSDs restart next.
 
@@ -53,8 +53,8 @@ def plan_round(
         return Round()
     cluster = context.view.cluster
     answers = cluster.ok_to_stop if cluster else None
-    policy = stop_consent.restart_policy(context.spec, osds)
-    order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
+    policy = ok_to_stop.restart_policy(context.spec, osds)
+    order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
     restarts = _restarts(context, order, policy.most)
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
@@ -63,7 +63,7 @@ def plan_round(
     )
     if blocker:
         return Round(restarts=restarts, blocked=(blocker,))
-    batch = stop_consent.next_batch(order, answers, policy, restarts.refused_seconds)
+    batch = ok_to_stop.next_batch(order, answers, policy, restarts.refused_seconds)
     batch = replace(batch, osds=trials.first(batch.osds))
     refused = bool(batch.refused) and not (batch.consented or batch.unanswered)
     restarts = replace(restarts, refused=refused)
@@ -99,13 +99,13 @@ def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     An ok-to-stop check would then be wasted, and no field of the manifest overrides the gate.
     """
     names = [f"osd.{osd}" for osd in waiting]
-    blocker = gate.Gate(spec=context.spec, view=context.view).objection_to_all(names)
+    blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)
     return blocker and gate.delay(names, blocker)
 
 
 def _progress_reason(
     restarts: Restarts,
-    batch: stop_consent.Batch,
+    batch: ok_to_stop.Batch,
     remaining: Sequence[OsdId],
     remedy: str,
 ) -> Reason:
@@ -121,9 +121,9 @@ def _progress_reason(
     return Reason(code="NotOkToStop", message=text, transient=True)
 
 
-def _remedy(restarts: Restarts, policy: stop_consent.Consent, down: Sequence[OsdId]) -> str:
+def _remedy(restarts: Restarts, policy: ok_to_stop.RestartPolicy, down: Sequence[OsdId]) -> str:
     if policy.patience is None:
-        return f"first bring back {format_osd_names(down)}" if down else REGARDLESS
+        return f"first bring back {format_osd_names(down)}" if down else OVERRIDE_ADVICE
     minutes = math.ceil((policy.patience - restarts.refused_seconds) / 60)
     return (
         f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "
@@ -131,7 +131,7 @@ def _remedy(restarts: Restarts, policy: stop_consent.Consent, down: Sequence[Osd
     )
 
 
-def _wait_messages(batch: stop_consent.Batch, remaining: Sequence[OsdId]) -> Iterator[str]:
+def _wait_messages(batch: ok_to_stop.Batch, remaining: Sequence[OsdId]) -> Iterator[str]:
     yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in remaining if osd in batch.refused)
     others = [osd for osd in remaining if osd not in batch.refused]
     if others and batch.osds:

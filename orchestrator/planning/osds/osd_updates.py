@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model.disks import claim_templates, edits, retirement
+from orchestrator.model.disks import claim_templates, decommissioning, edits
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
@@ -19,7 +19,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
-from orchestrator.planning.osds import claim_groups
+from orchestrator.planning.osds import pvc_groups
 from orchestrator.shared.wording import join_limited
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
@@ -73,9 +73,9 @@ class Updates:
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
         """The OSDs whose weight should grow. One that is being removed keeps its low weight."""
         facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
-        if not (facts.cluster and allowed) or retirement.are_requests_unknown(facts):
+        if not (facts.cluster and allowed) or decommissioning.are_requests_unknown(facts):
             return ()
-        requests = (request for request in retirement.osd_requests(facts) if not request.done)
+        requests = (request for request in decommissioning.osd_requests(facts) if not request.done)
         leaving = {request.id for request in requests if request.goal is not OsdGoal.KEEP}
         return tuple(osd for osd in facts.cluster.grown_osds if osd.id not in leaving)
 
@@ -135,10 +135,10 @@ class Updates:
 
         OSDs for which the manifest sets no class are skipped.
         """
-        for name, decisions in self.context.survey.decisions.items():
+        for name, decisions in self.context.disk_inventory.decisions.items():
             uuids = _uuids(self.context.view.hosts[name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
-        for group in claim_groups.find(self.context):
+        for group in pvc_groups.find(self.context):
             yield from _class_on_claim(group, self._osds_in_crush_map)
 
     @cached_property
@@ -167,7 +167,7 @@ def _classes_on_host(
                 )
 
 
-def _class_on_claim(group: claim_groups.Group, placed: dict[OsdId, Osd]) -> Iterator[Class]:
+def _class_on_claim(group: pvc_groups.Group, placed: dict[OsdId, Osd]) -> Iterator[Class]:
     if group.osd and group.wanted and (osd := placed.get(group.osd.id)):
         wanted = claim_templates.annotation(group.wanted, claim_templates.DEVICE_CLASS)
         if wanted and osd.uuid == group.osd.uuid:

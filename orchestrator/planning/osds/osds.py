@@ -24,7 +24,7 @@ from orchestrator.model.facts import (
 )
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
+from orchestrator.model.plan import Action, Change, OsdClass, OsdHost, OsdStep, PvcStep, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
@@ -34,13 +34,9 @@ from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash, describe
+from orchestrator.planning.options.config_hashes import config_hash, describe
 from orchestrator.planning.osds import (
-    claim_groups,
-    claim_keys,
-    claim_osds,
-    claim_reasons,
-    claim_steps,
+    osd_canaries,
     osd_classes,
     osd_edits,
     osd_growth,
@@ -48,16 +44,20 @@ from orchestrator.planning.osds import (
     osd_reasons,
     osd_removal,
     osd_restarts,
-    osd_trials,
+    pvc_groups,
+    pvc_keys,
+    pvc_osds,
+    pvc_reasons,
+    pvc_steps,
 )
 from orchestrator.shared import wording
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Part:
+class OsdPlan:
     """The part of the plan that concerns OSDs. The steps in `claims` come first."""
 
-    claims: tuple[ClaimStep, ...] = ()
+    claims: tuple[PvcStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
     later: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
@@ -119,28 +119,33 @@ class _Hashes:
     def of(self, host: Host, daemon: Daemon) -> str:
         if self._keep_stored and daemon.record:
             return daemon.record
-        kind = self._context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
+        kind = self._context.classes_with_own_resources.get(
+            OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES
+        )
         if (host.name, kind) not in self._computed:
             limits = osd_classes.limits(self._context, host, kind)
-            self._computed[host.name, kind] = osd_record(self._context.spec, host, limits)
+            self._computed[host.name, kind] = osd_config_hash(self._context.spec, host, limits)
         return self._computed[host.name, kind]
 
 
-def plan_osds(context: Context) -> Part:
+def plan_osds(context: Context) -> OsdPlan:
     """Return the steps for OSDs, and the reasons why other work must wait.
 
     New OSDs are created without waiting for restarts.
     """
     known = context.known_osds
-    hosts, expected = osd_reasons.hosts_ready_for_osds(context.survey.hosts), _Hashes(context)
+    hosts, expected = (
+        osd_reasons.hosts_ready_for_osds(context.disk_inventory.hosts),
+        _Hashes(context),
+    )
     works = [_work(context, host, expected) for host in hosts]
-    groups = claim_groups.find(context)
-    claimed = claim_osds.wanted_osds(context, groups, startup_network_options(context.spec))
-    needs = list(claim_osds.needs(context, claimed))
+    groups = pvc_groups.find(context)
+    claimed = pvc_osds.wanted_osds(context, groups, startup_network_options(context.spec))
+    needs = list(pvc_osds.needs(context, claimed))
     pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
     pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
     waiting = sorted(pending_restarts)
-    trials = osd_trials.evaluate_canaries(
+    trials = osd_canaries.evaluate_canaries(
         context,
         lambda host, daemon: (
             claimed[daemon.osd_uuid].record
@@ -151,8 +156,8 @@ def plan_osds(context: Context) -> Part:
     restart_round = osd_restarts.plan_round(
         context, waiting, None if known is None else len(known), trials
     )
-    return Part(
-        claims=(*claim_steps.steps(context, groups), *claim_keys.steps(context, groups)),
+    return OsdPlan(
+        claims=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, restart_round)),
         later=tuple(
             pending_restarts[osd] for osd in waiting if osd not in restart_round.batch.osds
@@ -161,15 +166,15 @@ def plan_osds(context: Context) -> Part:
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *restart_round.blocked,
-            *claim_reasons.blocking_reasons(context, groups),
+            *pvc_reasons.blocking_reasons(context, groups),
         ),
         notices=(
             *osd_reasons.notices(context, known),
             *osd_removal.notices(context),
             *osd_growth.notices(work.quiet.host for work in works),
             *restart_round.notices,
-            *claim_reasons.notices(context, groups),
-            *claim_keys.notices(context, groups),
+            *pvc_reasons.notices(context, groups),
+            *pvc_keys.notices(context, groups),
         ),
         restarts=restart_round.restarts,
         asks=restart_round.batch.asks,
@@ -179,7 +184,7 @@ def plan_osds(context: Context) -> Part:
 def _steps(
     context: Context,
     works: Sequence[HostWork],
-    on_claims: Sequence[claim_osds.Need],
+    on_claims: Sequence[pvc_osds.Need],
     restart_round: osd_restarts.Round,
 ) -> Iterator[OsdStep]:
     """Yield the OSD steps: first all work without restarts, then one batch of restarts.
@@ -191,12 +196,12 @@ def _steps(
     if quiet:
         yield _step(context, quiet)
     if needs := [need for need in on_claims if not need.restarts]:
-        yield claim_osds.step(context, needs)
+        yield pvc_osds.step(context, needs)
     batch = frozenset(restart_round.batch.osds)
     restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
     steps = [_step(context, restarts)] if restarts else []
     if needs := [need for need in on_claims if need.restarts and need.wanted.osd.id in batch]:
-        steps.append(claim_osds.step(context, needs))
+        steps.append(pvc_osds.step(context, needs))
     for step in steps:
         yield replace(
             step,
@@ -250,7 +255,7 @@ def _with_edits(work: OsdChanges, placed: OsdHost, cluster: Cluster | None) -> I
 
 
 def _host(context: Context, work: OsdChanges) -> OsdHost:
-    spec, buckets = context.spec, context.survey.buckets
+    spec, buckets = context.spec, context.disk_inventory.buckets
     location = crush_line.desired_location(spec, buckets, work.host)
     weighted = any(device.initial_weight for _, device in work.devices)
     rekeyed = osd_keys.find_outdated_keys(context, work.host)
@@ -260,7 +265,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         host=work.host.name,
         crush_location=location,
         first_place="" if location or not weighted else topology.location(spec, buckets, work.host),
-        record=osd_record(context.spec, work.host),
+        record=osd_config_hash(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
         ignored=work.ignored,
@@ -269,14 +274,14 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         rekeyed={} if by_restart else {osd: rekeyed[osd] for osd in changed},
         renewed=tuple(changed) if by_restart else osd_growth.among(work.host, work.restarts),
         classes=_classes(context, work.host),
-        device_classes=context.told_classes,
+        device_classes=context.classes_with_own_resources,
     )
 
 
 def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
     return {
         name: OsdClass(
-            record=osd_record(context.spec, host, limits),
+            record=osd_config_hash(context.spec, host, limits),
             resources=limits,
             environment=resources.environment(limits),
         )
@@ -284,7 +289,7 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
     }
 
 
-def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
+def osd_config_hash(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
     """Return the hash of the desired configuration of an OSD on `host`.
 
     The form is `HASH1` or `HASH1.HASH2`. HASH1 covers the CRUSH root, the host's inventory
@@ -330,16 +335,16 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
         upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
     )
     decisions = (
-        () if is_ahead_of_mons else context.survey.decisions[host.name]
+        () if is_ahead_of_mons else context.disk_inventory.decisions[host.name]
     )  # no OSD newer than the mons
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
     needs = list(_needs(context, host, present, expected))
     blocked = {present[need.osd] for need in needs if need.blocked}
     restarts = {need.osd: need.change for need in needs if need.change and need.restarts}
     daemons = host.daemons_of(DaemonType.OSD)
-    blocked |= {osd.osd_uuid for osd in daemons if context.view.turn(host, osd).held}
+    blocked |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
     blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
-    blocked |= context.survey.claimed  # a node also sees the volumes of its pods
+    blocked |= context.disk_inventory.claimed  # a node also sees the volumes of its pods
     never = {label.uuid for label in _our_osd_labels(context, host)} - set(
         present.values()
     ) | blocked
@@ -411,7 +416,7 @@ def _needs(
 ) -> Iterator[Need]:
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
-    location = crush_line.desired_location(context.spec, context.survey.buckets, host)
+    location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
     rekeyed = osd_keys.find_outdated_keys(context, host)
     conf_named = False
     for osd, uuid in sorted(present.items()):
@@ -422,7 +427,7 @@ def _needs(
             )
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        directive = context.view.turn(host, daemon)
+        directive = context.view.directive(host, daemon)
         if directive.held or directive.rest or from_cephadm.is_left_stopped(host, daemon):
             continue
         expected = hashes.of(host, daemon)
@@ -435,19 +440,19 @@ def _needs(
             mons=context.mons,
             location=location,
         )
-        restarts = osd_trials.needs_restart(daemon, directive, expected) or osd_growth.is_due(
-            daemon
-        )
+        restarts = osd_canaries.needs_restart(
+            daemon, directive, expected
+        ) or osd_growth.needs_restart(daemon)
         if (
             restarts
             and not (directive.upgrade_to or directive.renewal)
-            and context.survey.selector(host) is None
+            and context.disk_inventory.selector(host) is None
         ):
             continue  # only new programs restart an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
-        elif osd_growth.is_due(daemon) and not directive.upgrade_to:
+        elif osd_growth.needs_restart(daemon) and not directive.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
@@ -457,19 +462,19 @@ def _needs(
 
 def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:
     """Give the true reason if the OSD was set up while its host had the name of its bucket."""
-    bucket = context.survey.buckets.of(host)
+    bucket = context.disk_inventory.buckets.of(host)
     if change.action is not Action.UPDATE or bucket == crush_name(str(host.name)):
         return change
-    kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
+    kind = context.classes_with_own_resources.get(OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES)
     limits = osd_classes.limits(context, host, kind)
-    if daemon.record != osd_record(context.spec, replace(host, name=HostName(bucket)), limits):
+    if daemon.record != osd_config_hash(context.spec, replace(host, name=HostName(bucket)), limits):
         return change
     reason = f"its host was renamed; the CRUSH bucket keeps the name {bucket}, so no data moves"
     return replace(change, reason=reason)
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:
-    move = crush_line.osd_move(context.spec, context.survey.buckets, host, osd)
+    move = crush_line.osd_move(context.spec, context.disk_inventory.buckets, host, osd)
     note = f"; in the CRUSH map it goes from host {move.was} to {move.wanted}" if move else ""
     change = Change(
         action=Action.ACTIVATE,
@@ -491,8 +496,8 @@ def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
     return {
         label.id: label.uuid
         for label in _our_osd_labels(context, host)
-        if label.uuid not in context.survey.cloned
-        and label.uuid not in context.survey.claimed
+        if label.uuid not in context.disk_inventory.cloned
+        and label.uuid not in context.disk_inventory.claimed
         and (known is None or osd_reasons.has_uuid(known.get(label.id), label.uuid))
     }
 

@@ -11,17 +11,17 @@ from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, OsdStep, Reason, Step
-from orchestrator.model.view import Turns, View
+from orchestrator.model.view import Directives, View
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.upgrades import releases
 from orchestrator.shared.wording import join_limited
 
 
-def turns(view: View) -> Turns:
+def directives(view: View) -> Directives:
     """Return the directives for daemons that must restart for their host's runtime or image."""
     return {
-        (host.name, daemon.name): replace(view.turn(host, daemon), renewal=why)
+        (host.name, daemon.name): replace(view.directive(host, daemon), renewal=why)
         for host, daemon in _daemons_on_container_hosts(view)
         if (why := _redeployment_reason(host, daemon, view))
     }
@@ -59,7 +59,7 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
     }
     is_known = view.cluster is not None and "osds" not in view.cluster.unanswered
     may_stop = (is_known and keeps_version) or not daemon.running
-    return why if may_stop or view.turn(host, daemon).upgrade_to else ""
+    return why if may_stop or view.directive(host, daemon).upgrade_to else ""
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -85,15 +85,15 @@ def propose(inputs: Inputs) -> Proposal:
     return Proposal(later=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
 
 
-def mark_renewals(steps: Sequence[Step], view: View) -> Sequence[Step]:
+def mark_redeployments(steps: Sequence[Step], view: View) -> Sequence[Step]:
     """Return the steps, each with the names of its daemons that get another runtime or image."""
-    if not any(directive.renewal for directive in view.turns.values()):
+    if not any(directive.renewal for directive in view.directives.values()):
         return steps
     marked = {
         (host.name, str(daemon.name)): daemon
         for host in view.hosts.values()
         for daemon in host.daemons
-        if view.turn(host, daemon).renewal
+        if view.directive(host, daemon).renewal
     }
     return [replace(step, renewed=tuple(_redeployed_names(step, marked))) for step in steps]
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.daemons.upgrade import ORDER, Upgrade
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import HostGoal
@@ -83,7 +83,7 @@ def _managed_hosts(facts: Facts) -> list[Host]:
 
 
 def in_maintenance(facts: Facts) -> set[str]:
-    requests = retirement.host_requests(facts)
+    requests = decommissioning.host_requests(facts)
     return {request.host for request in requests if request.goal is HostGoal.MAINTENANCE}
 
 
@@ -122,7 +122,7 @@ def _host_demand(joining: Demand, asked: Tag, view: View) -> Demand | None:
     ):
         return joining
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
-        install_now = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, view)
+        install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(joining, upgrade, view)
         return replace(joining, tag=target, upgrades=True, due=install_now)
     if (
         not upgrade
@@ -135,7 +135,7 @@ def _host_demand(joining: Demand, asked: Tag, view: View) -> Demand | None:
     return replace(joining, tag=installed) if needs.lacking(host, joining.programs) else None
 
 
-def has_turn(host: Host, upgrade: Upgrade) -> bool:
+def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
     """Return whether it is this host's turn to get the new packages of an upgrade.
 
     An upgrade handles one daemon type after another, mons first. A host gets the packages when

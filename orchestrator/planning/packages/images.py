@@ -22,7 +22,7 @@ from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.packages import demands, needs
 from orchestrator.planning.proposals import Proposal
-from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
+from orchestrator.planning.upgrades import host_target, known_versions, releases, version_checks
 from orchestrator.shared.wording import join_limited
 
 _FULL_NAME = re.compile(r"(?:localhost|[\w-]{1,63}[.:][\w.:-]{1,200})/[a-z0-9][\w./:@-]{0,400}")
@@ -31,7 +31,7 @@ _UPSTREAM = "quay.io/ceph/ceph"
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class ImageTask:
     """A task for the role `image` on one host."""
 
     host: Host
@@ -46,7 +46,7 @@ class Order:
 class ImagePlan:
     """The tasks of each step, and the hosts as they will be afterwards."""
 
-    steps: tuple[Sequence[Order], ...] = ()
+    steps: tuple[Sequence[ImageTask], ...] = ()
     afterwards: Mapping[HostName, Host] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
 
@@ -59,7 +59,7 @@ def propose(inputs: Inputs) -> Proposal:
     return Proposal(steps=steps, blocked=inputs.images.blocked, leads=True)
 
 
-def _step(tasks: Sequence[Order], layout: Layout, admin_host: HostName) -> ImageStep:
+def _step(tasks: Sequence[ImageTask], layout: Layout, admin_host: HostName) -> ImageStep:
     return ImageStep(
         changes=tuple(
             Change(
@@ -115,7 +115,7 @@ def with_default_image(wanted: Objects, facts: Facts) -> Objects:
     return replace(wanted, cluster=replace(wanted.cluster, spec=spec))
 
 
-def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+def validation_errors(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Yield the validation errors about runtimes and the image. They stop the whole plan."""
     hosts, image = facts.hosts.values(), spec.ceph_version.image
     if without_runtime := [host for host in hosts if host.containers.in_use and not host.runtime]:
@@ -160,7 +160,7 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
         return ImagePlan()
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
     spec, needed = wanted.cluster.spec, needs.programs(wanted, facts)
-    if any(upgrade_refusals.blocking_reasons(spec, facts)):
+    if any(version_checks.blocking_reasons(spec, facts)):
         return ImagePlan()
     hosts = [host for host in container_hosts(facts) if needed[host.name]]
     name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
@@ -171,16 +171,16 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     # Where no daemon can be harmed, one step pulls and uses.
     careful = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
     pulls = [
-        Order(
+        ImageTask(
             host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest
         )
         for host in lacking
         if careful and not _is_pinned_image(host.containers.pulled, pinned)
     ]
     uses = [
-        Order(host, "used", Action.ENABLE, name, "for daemons that start", digest)
+        ImageTask(host, "used", Action.ENABLE, name, "for daemons that start", digest)
         if careful
-        else Order(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
+        else ImageTask(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
         for host in ready
     ]
     leaving = [
@@ -190,7 +190,7 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     ]
     stuck = [host for host in leaving if not _has_packages(host, needed[host.name], facts)]
     back = [
-        Order(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
+        ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
         for host in leaving
         if host not in stuck
     ]
@@ -248,12 +248,12 @@ def _using(host: Host, *, image: bool) -> Host:
     return replace(host, containers=replace(host.containers, in_use=image))
 
 
-def _kept(hosts: Sequence[Host]) -> Iterator[Order]:
+def _kept(hosts: Sequence[Host]) -> Iterator[ImageTask]:
     for host in hosts:
         containers = host.containers
         if containers.image and not (containers.in_use and containers.has_commands):
             why = "the host has it already, and gets Ceph's commands from it"
-            yield Order(
+            yield ImageTask(
                 host, "used", Action.ENABLE, containers.image.name, why, containers.image.digest
             )
 
@@ -265,7 +265,7 @@ def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
         }
         may_cure = is_patch and not all(daemon.running for daemon in host.daemons)
         paused = not all(blocker.transient for blocker in view.upgrade.obstacles)
-        return demands.has_turn(host, view.upgrade) or (may_cure and not paused)
+        return demands.is_reached_by_upgrade(host, view.upgrade) or (may_cure and not paused)
     # Without a quorum, or before the daemons are ours, another version must wait.
     running = host_target.versions(
         daemon.version or other.ceph_version
@@ -292,7 +292,7 @@ def _lacks_packages(host: Host) -> Reason:
     return Reason(code="PackageUnavailable", host=host.name, message=text)
 
 
-def _prunes(facts: Facts) -> Iterator[Order]:
+def _prunes(facts: Facts) -> Iterator[ImageTask]:
     for host in _usable(facts):
         if names := ", ".join(host.containers.unused):
-            yield Order(host, "pruned", Action.REMOVE, names, "no daemon uses it")
+            yield ImageTask(host, "pruned", Action.REMOVE, names, "no daemon uses it")

@@ -7,7 +7,7 @@ from orchestrator.model.daemons import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.hosts import host_names
 from orchestrator.planning.upgrades import known_versions
 
@@ -33,7 +33,7 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
     delay, even while no package repository answers.
     """
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
-    inventory = Survey(spec=spec, facts=facts, fsid=None)
+    inventory = DiskInventory(spec=spec, facts=facts, fsid=None)
     existing = inventory_groups.group_names(facts.hosts.values())
     used = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
     groups = {kind: inventory_groups.allowed_groups(kind, existing) for kind in used}

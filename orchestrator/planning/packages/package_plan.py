@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.packages import Offers, Order
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.daemons.packages import Offers, PackageRequest
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
@@ -18,7 +18,7 @@ from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.packages import demands, images, needs, version_notices
 from orchestrator.planning.packages.demands import Demand
 from orchestrator.planning.proposals import Proposal
-from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
+from orchestrator.planning.upgrades import host_target, known_versions, releases, version_checks
 from orchestrator.planning.upgrades.host_target import Tag
 from orchestrator.planning.upgrades.releases import Version
 
@@ -36,10 +36,10 @@ class PackagePlan:
     - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
     """
 
-    orders: Mapping[HostName, Order] = field(default_factory=dict)
+    orders: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     changes: tuple[Change, ...] = ()
     afterwards: Mapping[HostName, Host] = field(default_factory=dict)
-    queries: Mapping[HostName, Order] = field(default_factory=dict)
+    queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     stops_upgrade: bool = False
@@ -52,10 +52,12 @@ class PackagePlan:
         """
         upgrading = (
             name
-            for name, directive in view.turns.items()
+            for name, directive in view.directives.items()
             if directive.upgrade_to and self.stops_upgrade
         )
-        return view.with_turns(dict.fromkeys(upgrading, Turn(held=True))).expecting(self.afterwards)
+        return view.with_directives(dict.fromkeys(upgrading, Directive(held=True))).expecting(
+            self.afterwards
+        )
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -90,7 +92,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
     asked, notices = host_target.image_tag(spec), tuple(version_notices.notices(spec, facts))
-    if any(upgrade_refusals.blocking_reasons(spec, facts)):
+    if any(version_checks.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
     pending = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
@@ -217,12 +219,12 @@ def _changes_version(demand: Demand) -> bool:
     return not host_target.matching(demand.tag, host_target.versions([demand.host.ceph_version]))
 
 
-def _install_task(demand: Demand, asked: Tag, version: Version | None) -> Order:
+def _install_task(demand: Demand, asked: Tag, version: Version | None) -> PackageRequest:
     resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
     tag = asked if demand.upgrades or resumed else demand.tag
     # Before a version is chosen, the repositories are asked for all that it may need.
     release = max(tag[0], known_versions.VOLUME_APART) if tag else max(releases.NAMES)
-    task = Order(
+    task = PackageRequest(
         names=needs.packages(demand.host, demand.programs, release),
         others=needs.other_packages(demand.host, demand.programs),
         release=_release(tag),
@@ -248,16 +250,16 @@ def _offers(host: Host) -> Offers:
     return host.packages.offers or Offers()
 
 
-def _not_offered(host: Host, task: Order) -> list[str]:
+def _not_offered(host: Host, task: PackageRequest) -> list[str]:
     offered = _offers(host).versions.get(task.version, {})
     return [name for name in task.names if name not in offered]
 
 
-def _is_possible(host: Host, task: Order) -> bool:
+def _is_possible(host: Host, task: PackageRequest) -> bool:
     return not _not_offered(host, task) and task.version not in _offers(host).conflicts
 
 
-def _changes(host: Host, task: Order) -> list[Change]:
+def _changes(host: Host, task: PackageRequest) -> list[Change]:
     offers = _offers(host)
     changes = []
     for name in task.names:
@@ -286,7 +288,7 @@ def _unread_repository(host: Host) -> Reason:
     return Reason(code="RepositoryFailed", host=host.name, message=text)
 
 
-def _unavailable(demand: Demand, task: Order, asked: Tag) -> Reason:
+def _unavailable(demand: Demand, task: PackageRequest, asked: Tag) -> Reason:
     host, offers = demand.host, _offers(demand.host)
     if offers.named_failed:
         text = (

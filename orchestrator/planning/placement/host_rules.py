@@ -17,7 +17,7 @@ from functools import cached_property
 
 from orchestrator.model.daemons import inventory_groups
 from orchestrator.model.daemons.inventory_groups import GROUPS
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.mons import mon_zones
 from orchestrator.model.plan import Reason
@@ -121,7 +121,7 @@ class Rules:
         The result is empty if it may stay.
         """
         scheduled = host.platform.places_daemons and self.kind is not DaemonType.MON
-        if not scheduled and retirement.is_drained(self.facts, host.name):
+        if not scheduled and decommissioning.is_drained(self.facts, host.name):
             return "the host is drained"
         return (
             inventory_groups.exclusion_message(host, self.group)
@@ -145,7 +145,7 @@ class Rules:
         """
         return (
             self.eviction(host)
-            or retirement.host_refusal(self.facts, host.name)
+            or decommissioning.out_of_service_reason(self.facts, host.name)
             or self._unknown_requests_refusal
             or inventory_groups.exclusion_message(host, self.alike)
             or _taint_refusal(tolerations.blocking_taints(host.taints, self.placement.tolerations))
@@ -153,7 +153,7 @@ class Rules:
 
     @cached_property
     def _unknown_requests_refusal(self) -> str:
-        unknown = retirement.are_requests_unknown(self.facts)
+        unknown = decommissioning.are_requests_unknown(self.facts)
         return "it is unknown whether the host is drained or in maintenance" if unknown else ""
 
     def _inter_pod_refusal(self, host: Host, added: Sequence[Host]) -> str:
@@ -224,7 +224,7 @@ def _scale_min_max(values: Sequence[int]) -> list[int]:
     return [BEST * (value - low) // (high - low) if high > low else 0 for value in values]
 
 
-def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
+def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
     """Return the reason why this host may not get a new OSD.
 
     The result is empty if it may. Both placements, `osd` and `prepareosd`, must allow the

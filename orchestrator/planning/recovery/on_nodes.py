@@ -13,7 +13,7 @@ from orchestrator.planning.recovery.choice import Method, RefusedError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Seen:
+class NodeFacts:
     """The facts that were gathered from the nodes, the namespace and the backup.
 
     - `scans`: the OSDs of each node that has answered
@@ -63,7 +63,7 @@ class Rebuild:
     outdated: bool
 
 
-def plan(seen: Seen, inputs: RecoveryInputs) -> Recovery | Rebuild:
+def plan(seen: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     """Choose the recovery, or raise RefusedError. A store named by `--lost` is not used."""
     ours = _own_stores(seen)
     if any(store.answers for store in ours):
@@ -103,7 +103,7 @@ def plan(seen: Seen, inputs: RecoveryInputs) -> Recovery | Rebuild:
     return Recovery(kept=kept, others=tuple(missing), forced=False)
 
 
-def _own_stores(seen: Seen) -> list[MonStore]:
+def _own_stores(seen: NodeFacts) -> list[MonStore]:
     """Return the stores of this cluster, the newest first.
 
     A store with epoch 0 was never in a quorum, and holds nothing.
@@ -121,7 +121,7 @@ def _own_stores(seen: Seen) -> list[MonStore]:
     return choice.newest_first([store for store in filled if seen.fsid in {"", store.fsid}])
 
 
-def _lost_mons(seen: Seen, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
+def _lost_mons(seen: NodeFacts, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
     """Return the ids of the mons that `--lost` names.
 
     A mon may be named with or without `mon.`, or by its node.
@@ -138,7 +138,7 @@ def _lost_mons(seen: Seen, ours: Sequence[MonStore], inputs: RecoveryInputs) -> 
     return {name.removeprefix("mon.") for name in named} | on_lost_nodes
 
 
-def _survivors(seen: Seen, ours: Sequence[MonStore], lost: set[str]) -> tuple[MonStore, ...]:
+def _survivors(seen: NodeFacts, ours: Sequence[MonStore], lost: set[str]) -> tuple[MonStore, ...]:
     """Return the stores of the current mons that are not lost.
 
     A mon that was replaced leaves its folder behind. The newest monmap tells which count.
@@ -150,7 +150,7 @@ def _survivors(seen: Seen, ours: Sequence[MonStore], lost: set[str]) -> tuple[Mo
     return stores
 
 
-def _require_confirmed_folder(seen: Seen, lost: set[str]) -> None:
+def _require_confirmed_folder(seen: NodeFacts, lost: set[str]) -> None:
     """Refuse if a wrong `dataDirHostPath` may be why no store was found."""
     unconfirmed = sorted(seen.mon_nodes.keys() - lost)
     if unconfirmed and seen.unconfirmed_folder and not (seen.stores or seen.damaged):
@@ -160,7 +160,7 @@ def _require_confirmed_folder(seen: Seen, lost: set[str]) -> None:
         )
 
 
-def _rebuild(seen: Seen) -> Rebuild:
+def _rebuild(seen: NodeFacts) -> Rebuild:
     commits = {
         store.mon: store.commits
         for store in seen.stores

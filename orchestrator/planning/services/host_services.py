@@ -23,8 +23,8 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.inputs import Inputs, needs_admin_host
-from orchestrator.planning.options import records, resources
-from orchestrator.planning.options.records import describe
+from orchestrator.planning.options import config_hashes, resources
+from orchestrator.planning.options.config_hashes import describe
 from orchestrator.planning.outlook import Outlook
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.users import caps, csi_users
@@ -229,7 +229,9 @@ def change_of(
     action, reason = decision
     subject = Subject(Noun.SERVICE, service.name)
     differs = (
-        records.compare(desired.record, service.described)[1] if action is Action.UPDATE else ()
+        config_hashes.compare(desired.record, service.described)[1]
+        if action is Action.UPDATE
+        else ()
     )
     if action is Action.CREATE and service.running and service.keyring:
         action, reason = Action.UPDATE, "it is taken over"
@@ -256,7 +258,9 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
         return Action.REPAIR, "; ".join(service.drifted)
     if service.record == desired.record and not (desired.name == CSI and desired.reason):
         return None
-    return Action.UPDATE, desired.reason or records.compare(desired.record, service.described)[0]
+    return Action.UPDATE, desired.reason or config_hashes.compare(
+        desired.record, service.described
+    )[0]
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:

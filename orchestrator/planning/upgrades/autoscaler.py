@@ -11,7 +11,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import known_versions, releases, target, turns
+from orchestrator.planning.upgrades import directives, known_versions, releases, target
 
 FLAG, _TARGET = "noautoscale", "mon_target_pg_per_osd"
 _SUBJECT = Subject(Noun.PART, FLAG)
@@ -23,12 +23,12 @@ HOLD = Change(
 RELEASE = Change(action=Action.UNSET, subject=_SUBJECT, reason="the upgrade has ended")
 
 
-def is_held(cluster: Cluster | None) -> bool:
+def is_paused_by_us(cluster: Cluster | None) -> bool:
     """Return whether the mons' config-key store says that we have set `noautoscale`."""
     return cluster is not None and cluster.requests.autoscaler_hold is not None
 
 
-def with_hold(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
+def with_pause(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
     """Return the steps, with `noautoscale` set before each one that upgrades a mon, mgr or OSD.
 
     So an upgrade that is refused, paused or delayed sets nothing, and repairs need not wait.
@@ -60,7 +60,7 @@ def release_changes(view: View) -> Iterator[Change]:
     """
     is_target_known = not view.platform.has_one_image or target.image_version(view)
     is_known = view.cluster and view.cluster.versions and is_target_known
-    if is_held(view.cluster) and is_known and view.upgrade is None:
+    if is_paused_by_us(view.cluster) and is_known and view.upgrade is None:
         yield RELEASE
 
 
@@ -85,7 +85,7 @@ def notices(view: View) -> Iterator[Reason]:
 
 def _upgrades_core(step: Step) -> bool:
     return any(
-        change.action is Action.UPGRADE and change.subject.noun in turns.CORE
+        change.action is Action.UPGRADE and change.subject.noun in directives.CORE
         for change in step.changes
     )
 
@@ -96,5 +96,5 @@ def _lacks_flag(cluster: Cluster) -> bool:
     if not mons or not all(mon in known_versions.AUTOSCALER_FLAG for mon in mons):
         return False
     if "osd_flags" in cluster.unanswered:
-        return not is_held(cluster)
+        return not is_paused_by_us(cluster)
     return FLAG not in cluster.osd_flags.get("", ())

@@ -8,7 +8,7 @@ Fewer ranks put more load on an MDS that may be in trouble, so the user must acc
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from orchestrator.model.daemons.upgrade import Obstacle, Part
+from orchestrator.model.daemons.upgrade import Part, UpgradeBlocker
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -64,7 +64,9 @@ class RankChange:
         return f"from {self.present} to {self.wanted} active MDS while Ceph reports {warnings}"
 
 
-def upgrade_obstacles(spec: CephClusterSpec, cluster: Cluster, part: Part) -> Iterator[Obstacle]:
+def health_blockers(
+    spec: CephClusterSpec, cluster: Cluster, part: Part
+) -> Iterator[UpgradeBlocker]:
     """Yield a blocker while a filesystem may not go down to one rank, as an upgrade needs."""
     for filesystem in cluster.filesystems or ():
         if any(f"mds.{name}" in part.waiting for name in filesystem.active):
@@ -76,4 +78,6 @@ def upgrade_obstacles(spec: CephClusterSpec, cluster: Cluster, part: Part) -> It
                 accepted=health_checks.are_accepted(spec),
             )
             for reason in change.blocking_reasons():
-                yield Obstacle(code=reason.code, message=f"the upgrade waits: {reason.message}")
+                yield UpgradeBlocker(
+                    code=reason.code, message=f"the upgrade waits: {reason.message}"
+                )

@@ -7,7 +7,7 @@ neither set nor remove it.
 
 from collections.abc import Collection, Iterator
 
-from orchestrator.model.daemons.upgrade import Obstacle
+from orchestrator.model.daemons.upgrade import UpgradeBlocker
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -26,7 +26,7 @@ _REMEDY = (
 
 def obstacles(
     spec: CephClusterSpec, cluster: Cluster, target: Version, lenient_zones: Collection[str]
-) -> Iterator[Obstacle]:
+) -> Iterator[UpgradeBlocker]:
     """Yield a blocker while a gateway with peer zones would start without the option.
 
     The gateways of `lenient_zones` get it from their manifests when they restart.
@@ -36,7 +36,7 @@ def obstacles(
     if cluster.gateways_with_peers is None:
         if not _is_stored_for("client.rgw", cluster):
             text = "the RGWs wait until `radosgw-admin period get` tells whether their zones "
-            yield Obstacle(code="UpgradeWaits", message=f"{text}have peers; or {_REMEDY}")
+            yield UpgradeBlocker(code="UpgradeWaits", message=f"{text}have peers; or {_REMEDY}")
         return
     strict_zones = {
         zone
@@ -48,7 +48,7 @@ def obstacles(
             f"no RGW is upgraded, because with Ceph {releases.format_version(target)} the zone "
             f"{zone} would reject the requests of its older peers; {_REMEDY}"
         )
-        yield Obstacle(code="MultisiteSignatures", message=text, transient=False)
+        yield UpgradeBlocker(code="MultisiteSignatures", message=text, transient=False)
 
 
 def notices(view: View) -> Iterator[Reason]:

@@ -119,7 +119,9 @@ def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User
     names = dict.fromkeys(
         osd.name
         for host, osd in view.daemons(DaemonType.OSD)
-        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not view.turn(host, osd).rest
+        if (osd.id, osd.osd_uuid) in needed
+        and osd.key_digest
+        and not view.directive(host, osd).rest
     )
     for name in (name for name in names if is_lost(name, cluster)):
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"

@@ -35,7 +35,7 @@ UNSERVED = (
 )
 LEAVING = "it waits until the operator of the CSI drivers has removed its old ClientProfile"
 
-PATIENCE = timedelta(minutes=1)
+DELETION_TIMEOUT = timedelta(minutes=1)
 """How long to wait for the CSI operator to finalize a deleted ClientProfile."""
 
 
@@ -133,7 +133,7 @@ class ClientProfiles:
         delete the CephConnection only after all of the cluster's ClientProfiles are gone.
 
         Returns False while the CSI operator is still deleting a ClientProfile. The caller must
-        then try again later. After the timeout `PATIENCE`, the method returns True anyway.
+        then try again later. After the timeout `DELETION_TIMEOUT`, the method returns True anyway.
         """
         home = self.home or namespace
         if not self._is_crd_installed:
@@ -220,9 +220,9 @@ def _cluster_of(live: Mapping[str, Any]) -> str:
 
 
 def _is_recently_deleted(live: Mapping[str, Any], now: datetime) -> bool:
-    """Return whether the ClientProfile's deletion began less than `PATIENCE` ago."""
+    """Return whether the ClientProfile's deletion began less than `DELETION_TIMEOUT` ago."""
     since = metadata(live).get("deletionTimestamp")
-    return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
+    return bool(since) and now - datetime.fromisoformat(str(since)) < DELETION_TIMEOUT
 
 
 def _deep_merge(base: Any, patch: Any) -> Any:  # noqa: ANN401 - JSON

@@ -18,7 +18,11 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     retry_on_conflict,
 )
-from orchestrator.stores.kubernetes.deletion_intent import Answer, Intent, Intents
+from orchestrator.stores.kubernetes.deletion_intent import (
+    DeletionDecision,
+    DeletionIntent,
+    DeletionIntents,
+)
 
 Finalizers = Callable[[list[str]], list[str]]
 
@@ -84,7 +88,7 @@ class OneCluster:
     with_settings: Callable[[Object], Object] = dict
     unchecked_image: str = ""
 
-    def counts_as(self, raw: Object) -> Object:
+    def as_planned(self, raw: Object) -> Object:
         """Return the CephCluster as it is planned. This is never written to the API server."""
         raw = self.with_settings(raw)
         if not self.unchecked_image or new_image(raw) != self.unchecked_image:
@@ -101,13 +105,16 @@ class OneCluster:
         raw = self.read() if key == self.key else None
         if not raw:
             return None
-        if is_being_deleted(raw) and (answer := self.judge(raw)).intent is not Intent.DELETE:
+        if (
+            is_being_deleted(raw)
+            and (answer := self.judge(raw)).intent is not DeletionIntent.DELETE
+        ):
             raise StoreError(answer.message or f"CephCluster {key} goes, and its daemons stay")
-        return parse_object(self.counts_as(raw), source=f"CephCluster {key}").cluster
+        return parse_object(self.as_planned(raw), source=f"CephCluster {key}").cluster
 
-    def judge(self, raw: Object) -> Answer:
+    def judge(self, raw: Object) -> DeletionDecision:
         """Decide whether the deletion of the CephCluster was meant to destroy its data."""
-        return Intents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
+        return DeletionIntents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
 
     def read(self) -> Object | None:
         """Read the CephCluster and cache it in `self.latest`.

@@ -26,7 +26,7 @@ from urllib3.exceptions import HTTPError, MaxRetryError
 from yaml import YAMLError
 
 from orchestrator.shared import kube_names, kube_requests
-from orchestrator.stores import AccessError, SilentError, StoreError
+from orchestrator.stores import AccessError, StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import answers, excerpts, pages
 
 Object = dict[str, Any]
@@ -270,9 +270,9 @@ def translate_errors(what: str) -> Iterator[None]:
     except (DynamicApiError, ApiException) as error:
         raise _error_class(error)(f"{what}: {_cause(error)}") from error
     except MaxRetryError as error:
-        raise SilentError(f"{what}: {_no_answer_message(error)}") from error
+        raise StoreUnavailableError(f"{what}: {_no_answer_message(error)}") from error
     except (HTTPError, OSError) as error:
-        raise SilentError(f"{what}: {_first_line(error)}") from error
+        raise StoreUnavailableError(f"{what}: {_first_line(error)}") from error
     except ValueError as error:
         raise StoreError(f"{what}: {_first_line(error)}") from error
 
@@ -288,7 +288,7 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
         return ForbiddenError
     if error.status == NOT_FOUND:
         return NotFoundError
-    return SilentError if not error.status or error.status >= BROKEN else StoreError
+    return StoreUnavailableError if not error.status or error.status >= BROKEN else StoreError
 
 
 def retry_on_conflict(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:

@@ -15,7 +15,7 @@ from orchestrator.stores.kubernetes.clusters import (
     uid_of,
 )
 from orchestrator.stores.kubernetes.connection import SECRET, Connection, Kind, Object
-from orchestrator.stores.kubernetes.deletion_intent import Intents
+from orchestrator.stores.kubernetes.deletion_intent import DeletionIntents
 
 FINALIZER = "orchestrator.ceph.io/data-protection"
 
@@ -44,7 +44,7 @@ def release_deleted(connection: Connection, namespace: str) -> None:
 def release_if_deleted(connection: Connection, kind: Kind, raw: Raw) -> None:
     """Remove the finalizer from one object if it is deleted, unless with its namespace."""
     is_waiting = _is_protected(raw) and is_being_deleted(raw)
-    if is_waiting and not Intents(connection).went_with_namespace(raw):
+    if is_waiting and not DeletionIntents(connection).went_with_namespace(raw):
         _set(connection, kind, raw, present=False)
 
 

@@ -36,7 +36,7 @@ NAMESPACE = Kind("v1", "Namespace")
 _OUR_KINDS = tuple(member for kind in KINDS for member in (kind, *kind.companions))
 
 
-class Intent(Enum):
+class DeletionIntent(Enum):
     """What the operator does with a deleted object."""
 
     DELETE = auto()  # remove what it stands for
@@ -45,16 +45,16 @@ class Intent(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class DeletionDecision:
     """The decision about one deletion. With `WAIT`, the status shows `code` and `message`."""
 
-    intent: Intent
+    intent: DeletionIntent
     code: str = ""
     message: str = ""
 
 
 @dataclass(slots=True)
-class Intents:
+class DeletionIntents:
     """Evaluates deletions. It caches what it reads, so create it after reading the objects."""
 
     connection: Connection
@@ -62,26 +62,34 @@ class Intents:
     _terminating: dict[str, bool] = field(default_factory=dict)
     _closing: tuple[str, ...] | None = None
 
-    def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Answer:
+    def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> DeletionDecision:
         """Decide what to do with the deleted object `raw`. After a read error, never `DELETE`."""
         decision = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
         if decision in {KEEP_DATA, DELETE_DATA}:
-            return Answer(Intent.KEEP if decision == KEEP_DATA else Intent.DELETE)
+            return DeletionDecision(
+                DeletionIntent.KEEP if decision == KEEP_DATA else DeletionIntent.DELETE
+            )
         status = mapping_at(raw, "status")
         earlier = condition_times.find_condition(status, condition_times.DELETION_IS_BLOCKED)
         if earlier.get("reason") == INDIRECT:  # its cause may be over, but a person must decide
-            return Answer(Intent.WAIT, INDIRECT, str(earlier.get("message")))
+            return DeletionDecision(DeletionIntent.WAIT, INDIRECT, str(earlier.get("message")))
         if decision:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
             return _waiting(CAUSE_UNKNOWN, text, kind, raw)
         try:
             if self.is_terminating(cluster_namespace):
-                return Answer(Intent.WAIT, INDIRECT, namespace_message(cluster_namespace))
+                return DeletionDecision(
+                    DeletionIntent.WAIT, INDIRECT, namespace_message(cluster_namespace)
+                )
             cause = next(self._causes(kind, raw, cluster_namespace), "")
         except StoreError as error:
             text = f"it is not known whether this deletion was aimed at the data ({error})"
             return _waiting(CAUSE_UNKNOWN, text, kind, raw)
-        return _waiting(INDIRECT, cause, kind, raw) if cause else Answer(Intent.DELETE)
+        return (
+            _waiting(INDIRECT, cause, kind, raw)
+            if cause
+            else DeletionDecision(DeletionIntent.DELETE)
+        )
 
     def _causes(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Iterator[str]:
         """Yield each sign that the deletion came from elsewhere.
@@ -210,11 +218,11 @@ def _deleted_at(raw: Raw | None) -> str:
     return text_at(raw, "metadata", "deletionTimestamp")
 
 
-def _waiting(reason: str, cause: str, kind: TableKind, raw: Raw) -> Answer:
+def _waiting(reason: str, cause: str, kind: TableKind, raw: Raw) -> DeletionDecision:
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "metadata", "name")
     command = f"kubectl -n {namespace} annotate --overwrite {kind.name.lower()} {name}"
-    return Answer(
-        Intent.WAIT,
+    return DeletionDecision(
+        DeletionIntent.WAIT,
         reason,
         f"{cause}, so nothing of this {kind.name} is removed from Ceph. To keep its data, run "
         f"`{command} {DELETION_ANNOTATION}={KEEP_DATA}` and apply it again. To delete it after "

@@ -15,7 +15,7 @@ from orchestrator.stores.kubernetes.connection import EVENT, Connection
 
 NORMAL, WARNING = "Normal", "Warning"
 LONGEST_MESSAGE = 1000
-RENEWAL = timedelta(minutes=20)
+REPEAT_INTERVAL = timedelta(minutes=20)
 """How often an Event about a lasting state is written again. Kubernetes drops it after an hour."""
 
 
@@ -34,7 +34,7 @@ class Events:
         """Write an Event about a Kubernetes object. `kind` is Normal or Warning.
 
         An Event with a `topic` reports a lasting state, which every pass finds again. A new text
-        replaces the former one. The same text is written again only after the interval `RENEWAL`.
+        replaces the former one. The same text is written again only after `REPEAT_INTERVAL`.
         """
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
@@ -54,7 +54,7 @@ class Events:
                 self._recent[name] = text, self.now()
 
     def _recent_text(self, name: str) -> str | None:
-        expired = self.now() - RENEWAL
+        expired = self.now() - REPEAT_INTERVAL
         with self._lock:
             while (oldest := next(iter(self._recent), "")) and self._recent[oldest][1] <= expired:
                 del self._recent[oldest]

@@ -16,7 +16,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.shared.well_known import PROVISIONER_LABEL
-from orchestrator.stores import SilentError, StoreError
+from orchestrator.stores import StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import claims, excerpts
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import (
@@ -45,14 +45,14 @@ class Finder:
     A Finder caches each list that it reads from the API server. Create a new Finder to get
     fresh data. The methods raise StoreError only for what concerns all objects of a kind.
 
-    With `singly`, it gets a claim's Secret, ConfigMap and ObjectBucket by name, and lists none.
+    With `gets_by_name`, it gets a claim's Secret, ConfigMap and ObjectBucket without a list.
     """
 
     connection: Connection
     namespace: str
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     warn: Callable[[str], None] = lambda _text: None
-    singly: bool = False
+    gets_by_name: bool = False
     _served: dict[str, tuple[Kind, ...]] = field(default_factory=dict)
     _lists: dict[tuple[Kind, str], Listing] = field(default_factory=dict)
 
@@ -94,7 +94,7 @@ class Finder:
         try:
             named = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
             is_claim = kind.name == bucket_names.KIND
-            if named or (is_claim and context.is_shut_out(raw, self._around)):
+            if named or (is_claim and context.is_new_and_unserved(raw, self._around)):
                 return named
         except StoreError:
             raise
@@ -133,7 +133,7 @@ class Finder:
 
         Otherwise each object would wait for its own timeout, and be blamed for it.
         """
-        if isinstance(error, SilentError):
+        if isinstance(error, StoreUnavailableError):
             self.connection.list(CEPH_CLUSTER, self.namespace)
 
     @property
@@ -141,12 +141,12 @@ class Finder:
         return Surroundings(get=self._get, settings=self.settings)
 
     def _get(self, kind_name: str, namespace: str, name: str) -> Raw | None:
-        if self.singly and kind_name == claims.OBJECT_BUCKET.name:
+        if self.gets_by_name and kind_name == claims.OBJECT_BUCKET.name:
             return self.connection.get(claims.OBJECT_BUCKET, "", name)
         if kind := claims.WITHOUT_NAMESPACE.get(kind_name):
             return self._list_if_served(kind, "").get(("", name))
         if kind := claims.DELIVERED.get(kind_name):
-            listed = None if self.singly else self._labelled(kind).get((namespace, name))
+            listed = None if self.gets_by_name else self._labelled(kind).get((namespace, name))
             is_whole = listed and not isinstance(listed, excerpts.Excerpt)
             return listed if is_whole else self.connection.get(kind, namespace, name)
         table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)

@@ -40,7 +40,7 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     retry_on_conflict,
 )
-from orchestrator.stores.kubernetes.deletion_intent import Intent, Intents
+from orchestrator.stores.kubernetes.deletion_intent import DeletionIntent, DeletionIntents
 from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 from orchestrator.stores.kubernetes.orphans import Orphans
 
@@ -52,7 +52,7 @@ Listed = Mapping[str, Sequence[tuple[Object, children.Object]]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
+class ChildResource:
     """A child resource of a CephCluster, such as a CephBlockPool.
 
     - `raw`: the excerpt of the object, which must never be written
@@ -123,9 +123,11 @@ class Objects:
     profiles: ClientProfiles
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     warn: Callable[[str], None] = lambda _text: None
-    _last: dict[str, tuple[CephCluster, dict[str, Found]]] = field(default_factory=dict)
+    _last: dict[str, tuple[CephCluster, dict[str, ChildResource]]] = field(default_factory=dict)
 
-    def found(self, cluster: CephCluster, listed: Listed | None = None) -> tuple[Found, ...]:
+    def found(
+        self, cluster: CephCluster, listed: Listed | None = None
+    ) -> tuple[ChildResource, ...]:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError.
 
         All kinds that `listed` lacks are read, but only what differs from the last call is
@@ -145,9 +147,9 @@ class Objects:
         finder = self._finder(namespace)
         return {kind.name: finder.resources(kind) for kind in OF_TENANTS}
 
-    def found_with_claims(
+    def list_with_changed_claims(
         self, cluster: CephCluster, changed: Collection[str]
-    ) -> tuple[Found, ...] | None:
+    ) -> tuple[ChildResource, ...] | None:
         """Like `found`, but read only those bucket claims that have `changed` or are not ready.
 
         The notifications are left out. Return None if the work needs all claims: a deletion must
@@ -178,7 +180,7 @@ class Objects:
     def _read_with_claims(
         self, namespace: str, named: Collection[str]
     ) -> Iterator[tuple[Object, children.Object]]:
-        finder = replace(self._finder(namespace), singly=True)
+        finder = replace(self._finder(namespace), gets_by_name=True)
         for kind in CHILDREN:
             if kind is CLAIM:
                 api_kind = Kind(kind.api_version, kind.name)
@@ -191,10 +193,10 @@ class Objects:
 
     def _parsed(
         self, cluster: CephCluster, read: Iterable[tuple[Object, children.Object]]
-    ) -> tuple[Found, ...]:
+    ) -> tuple[ChildResource, ...]:
         known = self._known(cluster) or {}
 
-        def parsed(raw: Object, prepared: children.Object) -> Found:
+        def parsed(raw: Object, prepared: children.Object) -> ChildResource:
             old = known.get(uid_of(raw))
             is_whole = old and not (old.lacks_context or old.is_unknown or prepared.lacks_context)
             if old and is_whole and (old.raw, old.child.context) == (raw, prepared.context):
@@ -203,24 +205,26 @@ class Objects:
 
         return tuple(parsed(*pair) for pair in read)
 
-    def _known(self, cluster: CephCluster) -> Mapping[str, Found] | None:
+    def _known(self, cluster: CephCluster) -> Mapping[str, ChildResource] | None:
         last_cluster, last = self._last.get(cluster.key.namespace, (None, {}))
         return last if last_cluster == cluster else None
 
-    def _remember(self, cluster: CephCluster, resources: Iterable[Found]) -> None:
+    def _remember(self, cluster: CephCluster, resources: Iterable[ChildResource]) -> None:
         self._last[cluster.key.namespace] = (
             cluster,
             {uid_of(resource.raw): resource for resource in resources},
         )
 
-    def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
+    def read_again(
+        self, cluster: CephCluster, resources: Sequence[ChildResource]
+    ) -> Sequence[ChildResource]:
         """Return at least these resources as they are now, unless they are gone or unreadable."""
         if len(resources) > MOST_SINGLE_READS:
             finder = self._finder(cluster.key.namespace)
             names = {resource.kind.name for resource in resources}
             lists = (finder.resources(kind) for kind in CHILDREN if kind.name in names)
             return self._parsed(cluster, chain.from_iterable(lists))
-        finder = replace(self._finder(cluster.key.namespace), singly=True)
+        finder = replace(self._finder(cluster.key.namespace), gets_by_name=True)
         fresh = []
         for resource in resources:
             with suppress(StoreError):
@@ -237,7 +241,7 @@ class Objects:
         return self._finder(namespace).objects(kind)
 
     def dependents(
-        self, resource: Found, every: Sequence[Found] = ()
+        self, resource: ChildResource, every: Sequence[ChildResource] = ()
     ) -> Mapping[str, tuple[str, ...]]:
         """Return the names of the resources that depend on `resource`, grouped by kind.
 
@@ -254,14 +258,14 @@ class Objects:
         by_plural = {plural: tuple(sorted(names)) for plural, names in named.items()}
         return {plural: names for plural, names in by_plural.items() if names}
 
-    def _dependents_beside(self, resource: Found, other: TableKind) -> Iterator[str]:
+    def _dependents_beside(self, resource: ChildResource, other: TableKind) -> Iterator[str]:
         key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
         for raw in self._list_objects(other, key.namespace):
             spec = immutable.with_original_values(other, raw).get("spec") or {}
             if key.name in referenced_names(spec.get(reference)):
                 yield key_of(raw).name
 
-    def hold(self, resource: Found) -> bool:
+    def hold(self, resource: ChildResource) -> bool:
         """Set the finalizer. Returns False if the object was edited or deleted in the meantime.
 
         Kubernetes refuses a new finalizer for an object that is being deleted.
@@ -282,7 +286,7 @@ class Objects:
         )
         return exists
 
-    def release(self, resource: Found) -> None:
+    def release(self, resource: ChildResource) -> None:
         """Delete the object's ClientProfile, then remove the finalizer.
 
         Kubernetes can then delete the object.
@@ -317,7 +321,10 @@ class Objects:
             raise failures[0]
 
     def _release_orphan(self, kind: TableKind, raw: Object, namespace: str) -> None:
-        if Intents(self.connection).of(kind, raw, namespace).intent is Intent.DELETE:
+        if (
+            DeletionIntents(self.connection).of(kind, raw, namespace).intent
+            is DeletionIntent.DELETE
+        ):
             self._release_object(kind, raw)
         else:
             self.release_and_keep(kind, raw)
@@ -363,7 +370,7 @@ class Objects:
             if not is_being_deleted(other)
         )
 
-    def put(self, resource: Found, state: State) -> bool:
+    def put(self, resource: ChildResource, state: State) -> bool:
         """Write `state` into the object's status. Return whether the status has changed.
 
         The fields in `Kind.polled` are refreshed regularly, so they do not count as a change.
@@ -394,7 +401,9 @@ class Objects:
         retry_on_conflict(changed)
         return written
 
-    def _status(self, resource: Found, state: State, before: Mapping[str, Any]) -> dict[str, Any]:
+    def _status(
+        self, resource: ChildResource, state: State, before: Mapping[str, Any]
+    ) -> dict[str, Any]:
         """Return the object's new status. For a ready object, the message includes its warnings."""
         if state.phase is Phase.READY:
             state = replace(
@@ -413,7 +422,7 @@ class Objects:
             status["info"] = {**(status.get("info") or {}), **recorded}
         return status
 
-    def _reread_if_unedited(self, resource: Found) -> Object | None:
+    def _reread_if_unedited(self, resource: ChildResource) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
         current = self._reread_object(resource.asked, resource.raw)
         same = current and metadata(current).get("generation") == resource.generation
@@ -429,7 +438,9 @@ class Objects:
         return current if current and uid_of(current) == uid_of(raw) else None
 
 
-def _claims_to_read(earlier: Mapping[str, Found], changed: Collection[str]) -> set[str] | None:
+def _claims_to_read(
+    earlier: Mapping[str, ChildResource], changed: Collection[str]
+) -> set[str] | None:
     """Return the claims that have changed or are not ready. None if an ObjectBucket is unknown."""
     claims_of_buckets = {
         f"/{bucket_names.object_bucket_name(*name.split('/'))}": name
@@ -441,7 +452,7 @@ def _claims_to_read(earlier: Mapping[str, Found], changed: Collection[str]) -> s
     return named | {name for name, claim in earlier.items() if not claim.ready}
 
 
-def _with_cluster_namespace(raw: Object, resource: Found) -> Object:
+def _with_cluster_namespace(raw: Object, resource: ChildResource) -> Object:
     if resource.kind.cluster_namespace is None:
         return raw
     meta = metadata(raw)
@@ -450,7 +461,7 @@ def _with_cluster_namespace(raw: Object, resource: Found) -> Object:
 
 
 def _dependents_anywhere(
-    resource: Found, other: TableKind, resources: Sequence[Found]
+    resource: ChildResource, other: TableKind, resources: Sequence[ChildResource]
 ) -> Iterator[str]:
     """Yield the names of the objects of kind `other` that refer to `resource`.
 
@@ -470,7 +481,7 @@ def _dependents_anywhere(
                 yield str(key_of(dependent.raw))
 
 
-def _may_refer_to(dependent: Found, reference: str, name: str) -> bool:
+def _may_refer_to(dependent: ChildResource, reference: str, name: str) -> bool:
     """Return whether the field names this resource. What cannot be told counts as a reference."""
     if not dependent.is_unknown:
         with suppress(Exception):
@@ -483,9 +494,9 @@ def _cluster_id(raw: Object) -> str:
     return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
 
 
-def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> Found:
+def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> ChildResource:
     child, problems, warnings, is_unknown = parse_alone(raw, prepared, cluster)
-    return Found(
+    return ChildResource(
         kind=prepared.kind,
         raw=raw,
         child=child,

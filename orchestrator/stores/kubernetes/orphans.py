@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from orchestrator.kinds.buckets import names as bucket_names
-from orchestrator.kinds.object_stores import user_context, users
+from orchestrator.kinds.object_stores.s3_users import user_context, users
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of

@@ -36,7 +36,7 @@ def short_name(host: Host) -> str:
     return host.hostname.partition(".")[0]
 
 
-def hopeless(hosts: Sequence[Host]) -> Iterator[Check]:
+def fatal_checks(hosts: Sequence[Host]) -> Iterator[Check]:
     """Yield the failed checks that make it impossible to write correct files."""
     for host in hosts:
         if not host.reachable:
@@ -168,7 +168,7 @@ def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
         yield f"nothing is known to set the clock of {join_limited(unsynchronized)}; install chrony"
     ranges = {}
     for host in facts.hosts:
-        with suppress(shells.NoWayError, OSError, ValueError):  # then it is named above
+        with suppress(shells.UnreachableError, OSError, ValueError):  # then it is named above
             ranges[host] = offset(shell.on_host(host, shells.program("clock"), as_root=False))
     yield from skew(ranges)
 

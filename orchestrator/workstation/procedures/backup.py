@@ -12,20 +12,20 @@ from orchestrator.workstation.procedures import mon_playbooks
 
 
 def save_from_host(
-    station: on_hosts.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
+    workstation: on_hosts.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
 ) -> ClusterKey:
     extra = {
         "backup_file": str(file.absolute()),
         "backup_recipients": list(recipients),
         "backup_recorded": recorded,
     }
-    quick = mon_playbooks.run_on_last_host(station, "backup.yml", extra)
+    quick = mon_playbooks.run_on_last_host(workstation, "backup.yml", extra)
     if quick and (quick.canceled or file.exists()):
-        mon_playbooks.require_ok(station, quick)
+        mon_playbooks.require_ok(workstation, quick)
     else:
         text = "the mons do not answer; `orchestrator plan` says why"
-        mon_playbooks.run_after_look(station, "backup.yml", extra, without_quorum=text)
-    return station.cluster.key
+        mon_playbooks.gather_and_run(workstation, "backup.yml", extra, without_quorum=text)
+    return workstation.cluster.key
 
 
 def read_cluster(save: Callable[..., ClusterKey]) -> Backup:

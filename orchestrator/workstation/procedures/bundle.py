@@ -38,13 +38,13 @@ _HIDDEN = b"********"
 
 
 def gather(
-    station: on_hosts.Workstation, shell: shells.Shell, facts: Facts, *, since: int, tail: int
+    workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts, *, since: int, tail: int
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the texts by file name, and why others are missing."""
     missing = {
         f"host {host.name}": host.error for host in facts.hosts.values() if not host.reachable
     }
-    own_texts = _own_texts(station, shell, facts)
+    own_texts = _own_texts(workstation, shell, facts)
     rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}
     shell.connect({row.host for row in rows.values() if row.host})
     texts, failed = shells.outputs(
@@ -71,17 +71,19 @@ def gather(
     }, missing | failed
 
 
-def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
-    key, plan = station.cluster.key, station.plan()[0]
+def _own_texts(
+    workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts
+) -> dict[str, str]:
+    key, plan = workstation.cluster.key, workstation.plan()[0]
     if not facts.platform.stores_objects:  # else the operator writes the status
-        one_round.refresh_status(key, station.world)
+        one_round.refresh_status(key, workstation.world)
     parts = {
         "plan": documents.plan_document(plan),
-        "status": station.world.statuses.get(key),
+        "status": workstation.world.statuses.get(key),
         "daemons": daemon_lists.document(
             [*shell.completed(roster.rows(facts)), *roster.beside_daemons(facts)], facts
         ),
-        "devices": devices.devices_document(station.devices()[0]),
+        "devices": devices.devices_document(workstation.devices()[0]),
         "versions": {
             "orchestrator": __version__,
             "ansible": version("ansible-core"),

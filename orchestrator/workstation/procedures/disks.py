@@ -54,9 +54,9 @@ def set_lights(
     for host, disk in disks:
         try:
             shells.output(shell.on_host(host, shells.program("disk", state, disk.path)))
-        except shells.NoWayError as error:
+        except shells.UnreachableError as error:
             serial = f" (serial number {disk.serial})" if disk.serial else ""
-            raise shells.NoWayError(f"{host}:{disk.stable_path}{serial}: {error}") from error
+            raise shells.UnreachableError(f"{host}:{disk.stable_path}{serial}: {error}") from error
     return [{"host": host, "device": disk.stable_path, "light": state} for host, disk in disks]
 
 

@@ -9,19 +9,19 @@ from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 _NO_ANSWER = "the mons do not list their records; `orchestrator plan` says why"
 
 
-def dismiss(station: Workstation, name: str) -> list[str]:
+def dismiss(workstation: Workstation, name: str) -> list[str]:
     """Remove the entries that `name` stands for from the mons' store, and return their keys."""
-    facts, plan = mon_playbooks.look(station), station.plan()[0]
+    facts, plan = mon_playbooks.gather_facts(workstation), workstation.plan()[0]
     if facts.cluster is None or plan.admin_host is None:
         raise BlockedError(f"Error: {_NO_ANSWER}")
-    if names := records(facts, facts.cluster, name):
-        mon_playbooks.require_ok(station, station.store_requests(plan, [], names))
+    if names := store_keys(facts, facts.cluster, name):
+        mon_playbooks.require_ok(workstation, workstation.store_requests(plan, [], names))
         if not facts.platform.stores_objects:  # else the operator writes the status
-            station.refresh(wait_seconds=0)
+            workstation.refresh(wait_seconds=0)
     return names
 
 
-def records(facts: Facts, cluster: Cluster, name: str) -> list[str]:
+def store_keys(facts: Facts, cluster: Cluster, name: str) -> list[str]:
     """Return the keys that `name` stands for in the mons' store, or raise BlockedError.
 
     A readable request is never among them, because its own command must also undo its flags.

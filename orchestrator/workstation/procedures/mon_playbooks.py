@@ -14,52 +14,52 @@ from orchestrator.workstation.procedures import BlockedError, FailedError
 _NAMED_HOSTS = 3
 
 
-def look(station: Workstation) -> Facts:
+def gather_facts(workstation: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
-    with station.interruption.noticed():
+    with workstation.interruption.noticed():
         facts, gathering = one_round.get_or_gather_facts(
-            station.cluster.key, station.world, station.cluster
+            workstation.cluster.key, workstation.world, workstation.cluster
         )
-    require_facts(station, gathering)
+    require_facts(workstation, gathering)
     return membership.members(facts)
 
 
-def require_facts(station: Workstation, gathering: Outcome | None) -> None:
+def require_facts(workstation: Workstation, gathering: Outcome | None) -> None:
     """Raise FailedError if the fact gathering was cancelled, or if Ansible itself failed."""
     if gathering and (gathering.canceled or one_round.failed_before_any_result(gathering)):
-        raise FailedError(gathering, station.interruption.number)
+        raise FailedError(gathering, workstation.interruption.number)
 
 
-def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None:
+def require_ok(workstation: Workstation, outcome: Outcome, advice: str = "") -> None:
     if outcome.canceled or not outcome.ok:
-        raise FailedError(outcome, station.interruption.number, advice)
+        raise FailedError(outcome, workstation.interruption.number, advice)
 
 
-def run_after_look(
-    station: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
+def gather_and_run(
+    workstation: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
 ) -> None:
     """Gather facts, and run the playbook on the host of a mon in quorum.
 
     `without_quorum` is the error for the user if no such mon is reachable.
     """
-    facts = look(station)
-    with station.interruption.noticed():
-        outcome = run(station, facts, playbook, extra)
+    facts = gather_facts(workstation)
+    with workstation.interruption.noticed():
+        outcome = run(workstation, facts, playbook, extra)
     if outcome is None:
         unreachable = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
         raise BlockedError(". ".join([f"Error: {without_quorum}", *unreachable[:_NAMED_HOSTS]]))
-    require_ok(station, outcome)
+    require_ok(workstation, outcome)
 
 
 def run(
-    station: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
+    workstation: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Run the playbook on the host of a mon in quorum. Return None if none is reachable."""
     cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
     hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
     if cluster is None or not hosts:
         return None
-    files.add_hints(station.home, station.cluster.key, mon_host=hosts[0])
+    files.add_hints(workstation.home, workstation.cluster.key, mon_host=hosts[0])
     fsid = facts.identity.fsid if facts.identity else cluster.fsid
     where = {
         "ceph_targets": "ceph_targets",
@@ -69,34 +69,36 @@ def run(
     variables = Variables(
         playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
     )
-    return station.world.ansible.apply(variables)
+    return workstation.world.ansible.apply(variables)
 
 
 def run_on_last_host(
-    station: Workstation, playbook: str, extra: Mapping[str, object]
+    workstation: Workstation, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Run the playbook on the mon host that answered last. Return None if none is known.
 
     No facts are gathered first. The modules check the fsid themselves.
     """
-    host = files.hints(station.home, station.cluster.key).get("mon_host")
-    identity = station.world.identities.remembered(station.cluster.key)
+    host = files.hints(workstation.home, workstation.cluster.key).get("mon_host")
+    identity = workstation.world.identities.remembered(workstation.cluster.key)
     if not (host and identity):
         return None
     where = {"ceph_targets": "all", "ceph_admin_host": host, "ceph_fsid": str(identity.fsid)}
     variables = Variables(
         playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
     )
-    with station.interruption.noticed():
-        return station.world.ansible.apply(variables)
+    with workstation.interruption.noticed():
+        return workstation.world.ansible.apply(variables)
 
 
-def store_on_last_host(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
+def store_on_last_host(
+    workstation: Workstation, playbook: str, extra: Mapping[str, object]
+) -> bool:
     """Store a request such as a pause through the host that answered last.
 
     Return whether it is known to be stored. Only a change proves that.
     """
-    outcome = run_on_last_host(station, playbook, extra)
+    outcome = run_on_last_host(workstation, playbook, extra)
     if outcome and outcome.canceled:
-        require_ok(station, outcome)
+        require_ok(workstation, outcome)
     return bool(outcome and outcome.ok and outcome.changed)

@@ -1,4 +1,4 @@
-"""Carries out `orchestrator host reboot`. `planning.retirement.reboots` makes its decisions."""
+"""Carries out `orchestrator host reboot`. `decommissioning.reboots` makes its decisions."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -6,7 +6,7 @@ from pathlib import Path
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.console import escaping
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -15,13 +15,13 @@ from orchestrator.model.stored_requests.records import LastReboot
 from orchestrator.model.stored_requests.requests import RebootRequest
 from orchestrator.model.view import View
 from orchestrator.planning import locks, requested_restarts
+from orchestrator.planning.decommissioning import reboots, work
+from orchestrator.planning.decommissioning.reboots import Group
+from orchestrator.planning.decommissioning.request_change import RefusedError
+from orchestrator.planning.decommissioning.work import DecommissionChange
 from orchestrator.planning.gate import Gate
-from orchestrator.planning.retirement import reboots, work
-from orchestrator.planning.retirement.proposal import RefusedError
-from orchestrator.planning.retirement.reboots import Group
-from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.reconcile import planner
-from orchestrator.reconcile.converge import Patience
+from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
@@ -51,27 +51,27 @@ class Reboot:
 
     def __init__(
         self,
-        station: Workstation,
+        workstation: Workstation,
         arguments: RebootOptions,
-        patience: Patience,
+        patience: WaitLimit,
         say: Callable[[str], None],
     ) -> None:
         self._workstation, self._arguments, self._timeout, self._say = (
-            station,
+            workstation,
             arguments,
             patience,
             say,
         )
-        station.world.memory.mode = planner.Restarts()  # edits of the manifest wait
+        workstation.world.memory.mode = planner.Restarts()  # edits of the manifest wait
 
     @property
     def _facts(self) -> Facts:
-        return mon_playbooks.look(self._workstation)
+        return mon_playbooks.gather_facts(self._workstation)
 
     def cancel(self) -> None:
-        left = reboots.requests(self._facts)
-        asked = (name for name in left if retirement.host_request(self._facts, name))
-        ended = [name for name in asked if not reboots.foreign_request(self._facts, name)]
+        left = reboots.reboot_requests(self._facts)
+        asked = (name for name in left if decommissioning.host_request(self._facts, name))
+        ended = [name for name in asked if not reboots.foreign_request_reason(self._facts, name)]
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, left)))
         self._store({}, left)
         self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
@@ -82,16 +82,16 @@ class Reboot:
         """Say what would be done, and return the rounds. Raises NotFoundError or RefusedError."""
         facts, arguments = self._facts, self._arguments
         only_asking = arguments.if_needed and not arguments.before
-        names = reboots.choose(facts, arguments.names, only_asking=only_asking)
-        for request in reboots.requests(facts).values():
+        names = reboots.choose_hosts(facts, arguments.names, only_asking=only_asking)
+        for request in reboots.reboot_requests(facts).values():
             if missing_hooks := {*request.hooks} - {*arguments.request.hooks}:
                 raise RefusedError(
                     f"this reboot began with --{min(missing_hooks)}; give it again, or use --cancel"
                 )
-        if not (rounds := reboots.groups(facts, names)):
+        if not (rounds := reboots.reboot_groups(facts, names)):
             self._say("no host asks for a reboot")
             return rounds
-        self._say(escaping.lines(reboots.lines(facts, rounds)))
+        self._say(escaping.lines(reboots.plan_lines(facts, rounds)))
         blockers = (
             () if reboots.has_begun(facts, rounds[0][0]) else self._restart_blockers(rounds[0])
         )
@@ -100,7 +100,7 @@ class Reboot:
         return rounds
 
     def carry_out(self, rounds: Sequence[Group]) -> None:
-        if not reboots.requests(self._facts):
+        if not reboots.reboot_requests(self._facts):
             self._store({name: self._arguments.request for group in rounds for name in group})
         for group in rounds:
             self._reboot_group(group)
@@ -108,13 +108,13 @@ class Reboot:
     def _reboot_group(self, group: Group) -> None:
         began, arguments, names = self._timeout.clock(), self._arguments, ", ".join(group)
         if is_resumed := reboots.has_begun(self._facts, group[0]):
-            down = {name: reboots.requests(self._facts)[name] for name in group}
+            down = {name: reboots.reboot_requests(self._facts)[name] for name in group}
         else:
             down = self._bring_down(group)
-        self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
+        self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, down))
         if arguments.after:
             self._play(arguments.after, group)
-            self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
+            self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, down))
         self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
@@ -126,7 +126,7 @@ class Reboot:
     def _bring_down(self, group: Group) -> dict[HostName, RebootRequest]:
         arguments, why = self._arguments, f"{', '.join(group)} may not stop"
         self._wait(why, lambda: self._try_maintenance(group))
-        served = {name: reboots.serving(self._facts, (name,)) for name in group}
+        served = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
             self._require_ok(self._apply_changes(reboots.hand_over(self._facts, group)))
@@ -138,7 +138,7 @@ class Reboot:
         hosts = (self._facts.hosts[name] for name in group)
         down = {
             host.name: replace(
-                arguments.request, boot=reboots.boot_of(host), daemons=tuple(served[host.name])
+                arguments.request, boot=reboots.boot_marker(host), daemons=tuple(served[host.name])
             )
             for host in hosts
             if host.wants_reboot or not arguments.if_needed
@@ -157,14 +157,14 @@ class Reboot:
         facts, force = self._facts, self._arguments.force
         yield from reboots.unsettled_reasons(facts)
         yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
-        if not reboots.requests(facts).keys() >= {*group}:
+        if not reboots.reboot_requests(facts).keys() >= {*group}:
             raise BlockedError("somebody has given this reboot up, or has done it")
         for host in (facts.hosts[name] for name in group):
             if not host.reachable:
                 yield f"{host.name} is unreachable"
-            if why := next(iter(reboots.other_versions(host)), None):
+            if why := next(iter(reboots.version_change_reasons(host)), None):
                 raise BlockedError(f"stopped: {why}")
-            yield reboots.foreign_request(facts, host.name)
+            yield reboots.foreign_request_reason(facts, host.name)
         yield from self._restart_blockers(group)
         outcome = self._apply_changes(reboots.maintenance(facts, group, force=force))
         if outcome and not outcome.ok:
@@ -179,7 +179,7 @@ class Reboot:
                 for name in group
                 for daemon in facts.hosts[name].daemons
             )
-            yield from (requested_restarts.refusal(gate, [daemon]) for daemon in placed)
+            yield from (requested_restarts.why_blocked(gate, [daemon]) for daemon in placed)
 
     def _wait(self, failure: str, reasons: Callable[[], Iterator[str]]) -> None:
         clock = self._timeout.clock
@@ -193,7 +193,7 @@ class Reboot:
             self._timeout.sleep(_PAUSE_SECONDS)
             self._workstation.world.cache.facts.clear()
 
-    def _apply_changes(self, works: Iterable[RetirementChange]) -> Outcome | None:
+    def _apply_changes(self, works: Iterable[DecommissionChange]) -> Outcome | None:
         plan = self._workstation.plan()[0]
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
@@ -210,7 +210,7 @@ class Reboot:
     ) -> None:
         given = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
         why = f"the mons have no quorum; {GO_ON}"
-        mon_playbooks.run_after_look(self._workstation, "request.yml", given, without_quorum=why)
+        mon_playbooks.gather_and_run(self._workstation, "request.yml", given, without_quorum=why)
 
     def _play(self, playbook: Path, group: Group) -> None:
         self._say(f"{', '.join(group)}: running {playbook}")

@@ -30,7 +30,7 @@ class Recover:
     Call `propose`, then `carry_out`, then a usual run, and then `end`.
     """
 
-    station: Workstation
+    workstation: Workstation
     backup: Backup | None
     lost: Sequence[str]
     patience: float
@@ -41,33 +41,35 @@ class Recover:
 
     def propose(self) -> Recovery:
         """Scan the hosts, and return the plan. Raises RefusedError if the cluster is not known."""
-        station, backup, facts = self.station, self.backup, self._facts()
+        workstation, backup, facts = self.workstation, self.backup, self._facts()
         fsid = membership.fsid(facts)
         if isinstance(fsid, Reason):
             raise RefusedError(fsid.message)
         if backup and backup.fsid != fsid:
             raise BackupError(f"it is of the cluster {backup.fsid}; this one is {fsid}")
         self._runner = RecoveryRunner(
-            apply=station.world.ansible.apply,
+            apply=workstation.world.ansible.apply,
             facts=facts,
             fsid=fsid,
-            file=station.home.runs(station.cluster.key).with_name("osd-maps"),
+            file=workstation.home.runs(workstation.cluster.key).with_name("osd-maps"),
             wait=self.patience,
             backup=backup.as_text if backup else "",
             passphrases=backup.passphrases if backup else {},
         )
-        with station.interruption.noticed():
+        with workstation.interruption.noticed():
             scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
         self._scans = scans
         self._require_ok(outcome)
         if any(scan.begun for scan in scans.values()) and not census.has_quorum(facts):
             facts = self._facts()  # the scan may have waited for a step of a killed command
-        objects = Objects(cluster=station.cluster, children=station.world.children(station.cluster))
+        objects = Objects(
+            cluster=workstation.cluster, children=workstation.world.children(workstation.cluster)
+        )
         recovery_inputs = inputs.gather(objects, backup, self.lost)
-        return on_hosts.plan(station.cluster.spec, facts, scans, recovery_inputs)
+        return on_hosts.plan(workstation.cluster.spec, facts, scans, recovery_inputs)
 
     def carry_out(self, plan: Recovery, owner: Owner) -> None:
-        with self.station.interruption.noticed():
+        with self.workstation.interruption.noticed():
             try:
                 for number, step in enumerate(plan.steps, 1):
                     self.say(f"[{number}/{len(plan.steps)}] {step.text}")
@@ -76,8 +78,8 @@ class Recover:
                         self.say(f"mon.{plan.first.name} has a quorum")
             finally:
                 if plan.steps:
-                    self.station.world.ansible.release(self._runner.unlocking(plan, owner))
-        self.station.world.cache.facts.clear()
+                    self.workstation.world.ansible.release(self._runner.unlocking(plan, owner))
+        self.workstation.world.cache.facts.clear()
 
     def end(self, plan: Recovery, run: Result) -> Result:
         """Mark the recovery as ended on the hosts, unless the usual run has not come to its end."""
@@ -107,8 +109,8 @@ class Recover:
                 yield Reason(code="PgsNotActive", message=text)
 
     def _facts(self) -> Facts:
-        self.station.world.cache.facts.clear()
-        return mon_playbooks.look(self.station)
+        self.workstation.world.cache.facts.clear()
+        return mon_playbooks.gather_facts(self.workstation)
 
     def _require_ok(self, outcome: Outcome) -> None:
         for host, answer in outcome.recovery.items():
@@ -123,4 +125,4 @@ class Recover:
         advice = (
             f"interrupted; {_GOES_ON}" if outcome.canceled else f"a step has failed; {_GOES_ON}"
         )
-        mon_playbooks.require_ok(self.station, outcome, advice)
+        mon_playbooks.require_ok(self.workstation, outcome, advice)

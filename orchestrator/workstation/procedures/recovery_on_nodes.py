@@ -99,7 +99,7 @@ class Recover:
         if len(fsids) == 1 and not any(
             store.answers and not store.is_blank for store in runner.stores
         ):
-            runner.look_at_osds(fsids.pop())
+            runner.scan_osds(fsids.pop())
         self.say(escaping.lines(sorted(_findings(runner))))
         inputs = RecoveryInputs(
             lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
@@ -155,9 +155,9 @@ def _fsid(runner: NodeRecoveryRunner) -> str:
     return str(runner.known["fsid"]) or recorded_fsid(runner.cluster)
 
 
-def _seen(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.Seen:
+def _seen(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.NodeFacts:
     has_secret = bool(runner.known["fsid"])
-    return on_nodes.Seen(
+    return on_nodes.NodeFacts(
         stores=runner.stores,
         scans=runner.scans,
         fsid=fsid,

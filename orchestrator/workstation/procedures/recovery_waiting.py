@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from orchestrator.console import plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan
-from orchestrator.planning import stop_consent
+from orchestrator.planning import ok_to_stop
 from orchestrator.shared.wording import join_limited
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks
@@ -16,16 +16,16 @@ _ACTIVE = r"\bactive\b"
 
 
 def until_served(
-    station: on_hosts.Workstation, patience: float, say: Callable[[str], None]
+    workstation: on_hosts.Workstation, patience: float, say: Callable[[str], None]
 ) -> list[str]:
     """Return what is still missing after `patience` seconds without progress, or nothing."""
     known: set[tuple[str, ...]] = set()
     until = 0.0
     while True:
-        station.world.cache.facts.clear()
-        plan, gathering = station.plan()
-        mon_playbooks.require_facts(station, gathering)
-        missing = dict(_missing(plan, station.world.cache.facts[station.cluster.key]))
+        workstation.world.cache.facts.clear()
+        plan, gathering = workstation.plan()
+        mon_playbooks.require_facts(workstation, gathering)
+        missing = dict(_missing(plan, workstation.world.cache.facts[workstation.cluster.key]))
         if missing and tuple(missing) not in known:
             known.add(tuple(missing))
             until = time.monotonic() + patience
@@ -46,5 +46,5 @@ def _missing(plan: Plan, facts: Facts) -> Iterator[tuple[str, str]]:
         yield str(reason.subject or reason.code), plans.reason_text(reason)
     if facts.cluster is None:
         yield "the mons", "the mons do not answer yet"
-    elif not stop_consent.are_pgs_healthy(stop_consent.pgmap(facts.cluster), _ACTIVE):
+    elif not ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(facts.cluster), _ACTIVE):
         yield "placement groups", "PgsNotActive: some data cannot be used; see `ceph health detail`"

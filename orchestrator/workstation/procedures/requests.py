@@ -3,8 +3,8 @@
 from collections.abc import Callable
 
 from orchestrator.model.plan import Plan
-from orchestrator.planning.retirement.proposal import Proposal
-from orchestrator.reconcile.converge import Patience
+from orchestrator.planning.decommissioning.request_change import RequestChange
+from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
@@ -15,9 +15,9 @@ STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
 
 
 def follow(
-    proposal: Proposal,
+    proposal: RequestChange,
     run: Callable[[], Result],
-    patience: Patience,
+    patience: WaitLimit,
     on_wait: Callable[[Plan], None],
 ) -> Result:
     """Repeat `run` until the request is done, is stuck, or the time is over.
@@ -40,7 +40,7 @@ def is_stuck(plan: Plan) -> bool:
     return any(reason.code in STUCK for reason in plan.blocked)
 
 
-def _has_ended(proposal: Proposal, result: Result) -> bool:
+def _has_ended(proposal: RequestChange, result: Result) -> bool:
     if (facts := result.facts) is None:
         return False
     return proposal.is_carried_out(result.plan, facts) or proposal.is_overruled(facts)

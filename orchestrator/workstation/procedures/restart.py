@@ -4,16 +4,16 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from orchestrator.model.daemons import roster
-from orchestrator.model.disks import retirement
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Facts, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import requested_restarts
+from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.gate import Gate
-from orchestrator.planning.retirement.proposal import RefusedError
 from orchestrator.reconcile import planner, views
-from orchestrator.reconcile.converge import Patience
+from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError
 from orchestrator.workstation.on_hosts import Workstation
@@ -22,29 +22,29 @@ from orchestrator.workstation.procedures import mon_playbooks
 _PAUSE_SECONDS = 3.0
 
 
-def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
+def admitted(workstation: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
     """Return the daemons in the order of their restarts.
 
     Raise RefusedError if they may not restart, as the request would then stay pending.
     """
-    cluster = station.cluster
-    objects = Objects(cluster=cluster, children=station.world.children(cluster))
-    facts = views.with_turns(objects, facts)
+    cluster = workstation.cluster
+    objects = Objects(cluster=cluster, children=workstation.world.children(cluster))
+    facts = views.with_directives(objects, facts)
     queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
-    if why := requested_restarts.refusal(gate, queue):
+    if why := requested_restarts.why_blocked(gate, queue):
         raise RefusedError(why)
-    if (osd := gate.doubtful_osd(queue[0][1].name)) is not None:
-        _check_placement_groups(station, osd)
+    if (osd := gate.osd_needing_ok_to_stop(queue[0][1].name)) is not None:
+        _check_placement_groups(workstation, osd)
     return [daemon.name for _, daemon in queue]
 
 
-def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
-    cache, key = station.world.cache, station.cluster.key
+def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
+    cache, key = workstation.world.cache, workstation.cluster.key
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
-    facts = mon_playbooks.look(station)
+    facts = mon_playbooks.gather_facts(workstation)
     away = "".join(
-        f"; {request.host} is in maintenance" for request in retirement.maintenances(facts)
+        f"; {request.host} is in maintenance" for request in decommissioning.maintenances(facts)
     )
     del cache.restarts[key]
     for answer in (facts.cluster and facts.cluster.ok_to_stop) or ():
@@ -53,31 +53,34 @@ def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
 
 
 def follow(
-    station: Workstation, names: Collection[str], patience: Patience, lock_seconds: float | None
+    workstation: Workstation,
+    names: Collection[str],
+    patience: WaitLimit,
+    lock_seconds: float | None,
 ) -> Result:
     """Run or await the requested restarts. Without `lock_seconds`, the operator does the work."""
-    station.world.memory.mode = planner.Restarts()
+    workstation.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # then that run does it
-            result = station.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)
+            result = workstation.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
-    return _await(station, names, patience)
+    return _await(workstation, names, patience)
 
 
-def _await(station: Workstation, names: Collection[str], timeout: Patience) -> Result:
+def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit) -> Result:
     """Wait until each daemon has restarted and serves. The timeout begins again with each one."""
     fewest, until = len(names) + 1, 0.0
-    while left := _unfinished(mon_playbooks.look(station), names):
+    while left := _unfinished(mon_playbooks.gather_facts(workstation), names):
         text = f"still to restart, or to serve again: {', '.join(left)}"
         waits = Reason(code="RestartWaits", message=text)
         if len(left) < fewest:
             fewest, until = len(left), timeout.clock() + timeout.seconds
-            station.world.on_wait(waits)
+            workstation.world.on_wait(waits)
         if timeout.clock() >= until:
-            return Result(plan=Plan(blocked=(waits, *station.plan()[0].blocked)))
+            return Result(plan=Plan(blocked=(waits, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
-        station.world.cache.facts.clear()
+        workstation.world.cache.facts.clear()
     return Result(plan=Plan())
 
 

@@ -18,7 +18,7 @@ _SECONDS = 120
 _AT_ONCE = 8  # sshd allows 10 sessions in one connection
 
 
-class NoWayError(Exception):
+class UnreachableError(Exception):
     """A host or a pod cannot be reached."""
 
 
@@ -51,9 +51,9 @@ def output(command: Sequence[str]) -> str:
             command, input="", capture_output=True, errors="replace", timeout=_SECONDS, check=False
         )
     except subprocess.TimeoutExpired:
-        raise NoWayError(f"no answer within {_SECONDS} s") from None
+        raise UnreachableError(f"no answer within {_SECONDS} s") from None
     if done.returncode:
-        raise NoWayError(done.stderr.strip()[-500:] or f"exit code {done.returncode}")
+        raise UnreachableError(done.stderr.strip()[-500:] or f"exit code {done.returncode}")
     return done.stdout
 
 
@@ -66,6 +66,6 @@ def outputs(
     errors = {
         key: str(error)
         for key, job in jobs.items()
-        if isinstance(error := job.exception(), NoWayError)
+        if isinstance(error := job.exception(), UnreachableError)
     }
     return {key: job.result() for key, job in jobs.items() if key not in errors}, errors

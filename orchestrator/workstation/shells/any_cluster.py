@@ -12,7 +12,7 @@ from typing import Any
 from orchestrator.ansible import config_file, logins, private
 from orchestrator.ansible.logins import failures
 from orchestrator.ansible.passwords import NONE, Passwords
-from orchestrator.workstation.shells import NoWayError, connections
+from orchestrator.workstation.shells import UnreachableError, connections
 
 _HERE = Path(__file__).parent
 _SECONDS = 300
@@ -37,9 +37,9 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
         done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
         unreachable = f"{host} is no file, and SSH does not reach it: {_last(done)}"
-        raise NoWayError(str(failures.explained(done.stderr) or unreachable))
+        raise UnreachableError(str(failures.explained(done.stderr) or unreachable))
     if done.returncode:
-        raise NoWayError(f"on {host}, {_why_no_answer(done)}")
+        raise UnreachableError(f"on {host}, {_why_no_answer(done)}")
     return done.stdout
 
 
@@ -48,7 +48,7 @@ def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.Comp
     try:
         config = config_file.find(os.environ, Path.cwd())
     except config_file.ConfigError as error:
-        raise NoWayError(str(error)) from None
+        raise UnreachableError(str(error)) from None
     if logins.host_key_checking(config) is False:
         options = [*options, "-oStrictHostKeyChecking=no"]
     with private.directory() as folder:
@@ -75,9 +75,11 @@ def _with_passwords(
             passwords=passwords,
         )
         extra = {**opened.variables, "ceph_targets": "all", "connect_name": "host"}
-        outcome = runner.run(launch.Order(playbook=connections.PLAYBOOK, extra=extra, forks=1))
+        outcome = runner.run(
+            launch.PlaybookRequest(playbook=connections.PLAYBOOK, extra=extra, forks=1)
+        )
         if outcome.failures:
-            raise NoWayError(f"{host}: {outcome.failures[0].message}")
+            raise UnreachableError(f"{host}: {outcome.failures[0].message}")
         as_root = bool(passwords.become or passwords.become_file)
         return _run(opened.command("host", ("sh", "-s"), as_root=as_root), script)
 
@@ -110,7 +112,7 @@ def from_pod(kubeconfig: Path, operator_namespace: str, namespace: str) -> str:
         if not done.returncode:
             return done.stdout
         errors.append(f"{name}: {_last(done)}")
-    raise NoWayError(
+    raise UnreachableError(
         f"no pod can ask the cluster in the namespace {namespace}; name it with --namespace, or "
         f"start Rook's toolbox. {'; '.join(errors)}"
     )
@@ -124,7 +126,7 @@ def _run(
     command: Sequence[str], given: str, environment: Mapping[str, str] = os.environ
 ) -> subprocess.CompletedProcess[str]:
     if not shutil.which(command[0], path=environment.get("PATH")):
-        raise NoWayError(f"this needs the program {command[0]}; install it")
+        raise UnreachableError(f"this needs the program {command[0]}; install it")
     try:
         return subprocess.run(
             command,
@@ -136,7 +138,7 @@ def _run(
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise NoWayError(f"{command[0]} got no answer within {_SECONDS} s") from None
+        raise UnreachableError(f"{command[0]} got no answer within {_SECONDS} s") from None
 
 
 def _last(done: subprocess.CompletedProcess[str]) -> str:

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator.ansible import private
-from orchestrator.workstation.shells import NoWayError, become_relay
+from orchestrator.workstation.shells import UnreachableError, become_relay
 
 PLAYBOOK = "connect.yml"
 _KEEPER = "logins"
@@ -51,7 +51,7 @@ class Connections:
         if self.logins.get(name, {}).get("is_local"):
             return list(words)
         if not (self.folder / name).is_socket():
-            raise NoWayError("this needs a host with the connection `ssh` or `local`")
+            raise UnreachableError("this needs a host with the connection `ssh` or `local`")
         return [*_ssh(self.folder / name, "-qtt" if terminal else "-T"), shlex.join(words)]
 
 

@@ -13,7 +13,7 @@ import jmespath
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
-from orchestrator.kinds.object_stores import frontends
+from orchestrator.kinds.object_stores.rgw import frontends
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
@@ -40,7 +40,9 @@ class PodShell:
                 and _labels(pod)["app"] == "rook-ceph-osd"
             ):
                 return self._kubectl("exec", pod["metadata"]["name"], "-cosd", "--", *words)
-        raise shells.NoWayError(f"the disks of {host} are reached in an OSD's pod, and none runs")
+        raise shells.UnreachableError(
+            f"the disks of {host} are reached in an OSD's pod, and none runs"
+        )
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
         command = ["sh", "-c", _WITH_CONF, self.namespace, *words]
@@ -54,7 +56,7 @@ class PodShell:
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         pods = self._pods_of(daemon) if isinstance(daemon, Row) else []
         if not pods:
-            raise shells.NoWayError(f"{daemon.name} has no pod")
+            raise shells.UnreachableError(f"{daemon.name} has no pod")
         labels = _labels(pods[0])
         return self._kubectl(
             "logs",
@@ -130,7 +132,7 @@ class PodShell:
 
     def _kubectl(self, *words: str) -> list[str]:
         if not (self.kubeconfig and shutil.which("kubectl")):
-            raise shells.NoWayError("this needs --kubeconfig, and the program kubectl")
+            raise shells.UnreachableError("this needs --kubeconfig, and the program kubectl")
         return ["kubectl", f"--kubeconfig={self.kubeconfig}", f"-n{self.namespace}", *words]
 
 

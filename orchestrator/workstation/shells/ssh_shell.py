@@ -22,7 +22,7 @@ _OF_IMAGE = ("sh", "-c", _FIND, "sh")
 
 @dataclass
 class SshShell:
-    station: on_hosts.Workstation
+    workstation: on_hosts.Workstation
     connections: Connections
     failures: dict[HostName | None, str] = field(default_factory=dict)
 
@@ -35,15 +35,15 @@ class SshShell:
             hosts={host: {} for host in hosts},
             extra={"ceph_targets": "ceph_targets", **self.connections.variables},
         )
-        with self.station.interruption.noticed():
-            outcome = self.station.world.ansible.apply(variables)
+        with self.workstation.interruption.noticed():
+            outcome = self.workstation.world.ansible.apply(variables)
         if outcome.canceled:
-            mon_playbooks.require_ok(self.station, outcome)
+            mon_playbooks.require_ok(self.workstation, outcome)
         self.failures |= {failure.host: failure.message for failure in outcome.failures}
 
     def on_host(self, host: HostName, words: Sequence[str], *, as_root: bool = True) -> list[str]:
         if host in self.failures:
-            raise shells.NoWayError(f"{host}: {self.failures[host]}")
+            raise shells.UnreachableError(f"{host}: {self.failures[host]}")
         return self.connections.command(connections.name_of(host), words, as_root=as_root)
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
@@ -53,18 +53,18 @@ class SshShell:
     def _admin(self) -> str:
         """Connect to the host of a mon in quorum, and return the name of that connection."""
         extra = {**self.connections.variables, "connect_name": "last"}
-        quick = mon_playbooks.run_on_last_host(self.station, PLAYBOOK, extra)
+        quick = mon_playbooks.run_on_last_host(self.workstation, PLAYBOOK, extra)
         if quick and (quick.ok or quick.canceled):
-            mon_playbooks.require_ok(self.station, quick)
+            mon_playbooks.require_ok(self.workstation, quick)
         else:
             extra["connect_name"] = "mon"
             text = "the mons do not answer; `orchestrator plan` says why"
-            mon_playbooks.run_after_look(self.station, PLAYBOOK, extra, without_quorum=text)
+            mon_playbooks.gather_and_run(self.workstation, PLAYBOOK, extra, without_quorum=text)
         return extra["connect_name"]
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         if daemon.host is None:
-            raise shells.NoWayError(f"{daemon.name} is {daemon.detail}")
+            raise shells.UnreachableError(f"{daemon.name} is {daemon.detail}")
         names = daemon.unit, daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
         return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))
 
@@ -73,6 +73,6 @@ class SshShell:
 
 
 @contextmanager
-def opened(station: on_hosts.Workstation) -> Iterator[SshShell]:
+def opened(workstation: on_hosts.Workstation) -> Iterator[SshShell]:
     with connections.opened() as opened_connections:
-        yield SshShell(station, opened_connections)
+        yield SshShell(workstation, opened_connections)

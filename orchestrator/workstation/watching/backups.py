@@ -10,16 +10,16 @@ from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks
 
 
-def after_run(station: on_hosts.Workstation, result: Result) -> str:
+def after_run(workstation: on_hosts.Workstation, result: Result) -> str:
     """Keep a backup if the environment asks for it. A failure is only a warning."""
-    if result.facts is None or station.interruption.event.is_set():
+    if result.facts is None or workstation.interruption.event.is_set():
         return ""
     try:
         wanted = destination.read(os.environ)
         if wanted is None:
             return ""
         extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}
-        outcome = mon_playbooks.run(station, result.facts, "backup.yml", extra)
+        outcome = mon_playbooks.run(workstation, result.facts, "backup.yml", extra)
     except (BackupError, InventoryError, StoreError, OSError) as error:
         return f"Warning: BackupFailed: {error}"
     if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum

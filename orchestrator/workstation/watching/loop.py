@@ -25,7 +25,7 @@ from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.signals import Signals
 from orchestrator.workstation.watching.systemd import Notifier
 
-LOOK_SECONDS = 1.0
+POLL_SECONDS = 1.0
 """The interval at which the watched files are polled.
 
 An editor may still be writing a file. So a change counts only when two polls in a row find
@@ -46,7 +46,7 @@ class Conclusion:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Ways:
+class Callbacks:
     """The callbacks that the watch loop gets from the command-line code.
 
     `files` lists the files of the manifest. They come and go in a folder. `back_up` follows each
@@ -55,7 +55,7 @@ class Ways:
 
     files: Callable[[], tuple[Path, ...]]
     read: Callable[[], CephCluster]
-    station: Callable[[CephCluster], Workstation]
+    workstation: Callable[[CephCluster], Workstation]
     run: Callable[[Workstation], Result]
     conclude: Callable[[Workstation, Result], Conclusion]
     tell: Callable[[str], None]
@@ -69,7 +69,7 @@ class Ways:
 class _CurrentRun:
     """The current run: its Workstation, and the CephCluster as it was when the run began."""
 
-    station: Workstation
+    workstation: Workstation
     cluster: CephCluster
 
 
@@ -83,7 +83,7 @@ class Watch:
     manifest: str
     inventories: tuple[Path, ...]
     pace: Pace
-    ways: Ways
+    ways: Callbacks
     notifier: Notifier
     signals: Signals = field(default_factory=Signals)
     _key: ClusterKey | None = None
@@ -121,10 +121,10 @@ class Watch:
         began = self.ways.clock()
         try:
             cluster = self._read_cluster()
-            station = self.ways.station(cluster)
-            with self._poll_in_background(_CurrentRun(station=station, cluster=cluster)):
-                result = self.ways.run(station)
-                warning = self.ways.back_up(station, result)
+            workstation = self.ways.workstation(cluster)
+            with self._poll_in_background(_CurrentRun(workstation=workstation, cluster=cluster)):
+                result = self.ways.run(workstation)
+                warning = self.ways.back_up(workstation, result)
         except UnusableError as error:
             self._stuck = True
             self._report_error_once(f"{error}; waiting for a change")
@@ -133,7 +133,7 @@ class Watch:
             self._report_error_once(f"Error: {error}")
         else:
             self._last_error = ""
-            self._handle_result(station, result)
+            self._handle_result(workstation, result)
             if warning:
                 self._report_status(warning)
             return failover_notices.pause_before_next_run(
@@ -162,11 +162,11 @@ class Watch:
             )
         return cluster
 
-    def _handle_result(self, station: Workstation, result: Result) -> None:
-        self.signals.ended = self.signals.ended or station.interruption.number
+    def _handle_result(self, workstation: Workstation, result: Result) -> None:
+        self.signals.ended = self.signals.ended or workstation.interruption.number
         if result.outcome and result.outcome.canceled and not self.signals.ended:
             return  # `_cancel_outdated_run` has already said so
-        end = self.ways.conclude(station, result)
+        end = self.ways.conclude(workstation, result)
         self._failures = 0 if end.converged else self._failures + 1
         self._report_status(end.text)
 
@@ -177,7 +177,7 @@ class Watch:
             if self.ways.clock() >= next_run and not self._stuck:
                 return
             self._poll_files()
-            self.ways.pause(LOOK_SECONDS)
+            self.ways.pause(POLL_SECONDS)
 
     @contextmanager
     def _poll_in_background(self, work: _CurrentRun) -> Iterator[None]:
@@ -188,7 +188,7 @@ class Watch:
         over = threading.Event()
 
         def poll() -> None:
-            while not over.wait(LOOK_SECONDS):
+            while not over.wait(POLL_SECONDS):
                 self._poll_files()
 
         self._work = work
@@ -211,7 +211,7 @@ class Watch:
             self._accepted_fingerprints = now
             self._changed = True
         if self._work and self.signals.ended:
-            self._work.station.interruption.event.set()
+            self._work.workstation.interruption.event.set()
 
     def _cancel_outdated_run(self, *, inventory: bool) -> None:
         """Cancel the current run if the inventory or the manifest's CephCluster has changed.
@@ -228,7 +228,7 @@ class Watch:
         if inventory or wanted != work.cluster:
             what = "inventory" if inventory else "manifest"
             self._report_status(f"the {what} changed; the run for what it said before is cut off")
-            work.station.interruption.event.set()
+            work.workstation.interruption.event.set()
 
     def _file_fingerprints(self) -> tuple[str, str]:
         return of_files(self.ways.files()), fingerprint(self.inventories)

@@ -18,7 +18,7 @@ from . import lasting, policies
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from .records import Records
+    from .records import BucketEntries
     from .store import Store
 
     User = Mapping[str, Any]
@@ -33,7 +33,7 @@ _NO_LIMIT = _NO_BUCKETS = -1
 class Provisioning:
     """Sets up one entry of the module option `claims`. Each step is safe to repeat."""
 
-    def __init__(self, store: Store, records: Records, entry: Mapping[str, Any]) -> None:
+    def __init__(self, store: Store, records: BucketEntries, entry: Mapping[str, Any]) -> None:
         self._store, self._records, self._entry = store, records, entry
         self._binding = dict(entry["binding"])
         self._bucket, self._user = self._binding["bucket"], self._binding["user"]

@@ -11,12 +11,12 @@ from . import policies
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from .records import Records
+    from .records import BucketEntries
     from .store import Store
 
 
 def reclaim(
-    store: Store, records: Records, binding: Mapping[str, Any], *, unlocked: bool = False
+    store: Store, records: BucketEntries, binding: Mapping[str, Any], *, unlocked: bool = False
 ) -> None:
     """Clean up the bucket and the S3 user of a deleted ObjectBucketClaim.
 
@@ -32,7 +32,7 @@ def reclaim(
 
 
 def _leave_bucket(
-    store: Store, records: Records, binding: Mapping[str, Any], *, unlocked: bool
+    store: Store, records: BucketEntries, binding: Mapping[str, Any], *, unlocked: bool
 ) -> None:
     """Delete the claim's bucket, retain it, or only revoke the claim's access to it.
 

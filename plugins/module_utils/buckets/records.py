@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 _CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
 
 
-class Records:
+class BucketEntries:
     """Writes the entries for one ObjectBucketClaim in Ceph's config-key store.
 
     One entry describes the claim. Another marks its bucket as retained, if the bucket stays after

@@ -141,13 +141,13 @@ def _clear_strays(client: CephClient) -> None:
     By itself it would check again only in half an hour.
     """
 
-    def probe() -> readiness.Look:
+    def probe() -> readiness.ProbeResult:
         codes = [
             code for code in client.command("health")["checks"] if code.startswith("CEPHADM_STRAY")
         ]
         orch(client, "ps", refresh=bool(codes))
         time.sleep(_REFRESH_SECONDS * bool(codes))
-        return readiness.Look(codes, {})
+        return readiness.ProbeResult(codes, {})
 
     name = f"{state.PREFIX}stray_daemon_check_interval"
     if probe().missing and all(option["name"] != name for option in client.command("config dump")):

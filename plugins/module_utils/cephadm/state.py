@@ -66,7 +66,7 @@ def describe(client: CephClient) -> dict[str, Any]:
             for name, host in hosts.items()
         },
         "services": {name: _service(spec) for name, spec in specs(keys).items()},
-        "obstacles": list(obstacles(keys, client.command("config dump"))),
+        "obstacles": list(takeover_blockers(keys, client.command("config dump"))),
     }
 
 
@@ -78,7 +78,9 @@ def _service(spec: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def obstacles(keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def takeover_blockers(
+    keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]
+) -> Iterator[str]:
     if document(keys, "upgrade_state"):
         yield "an upgrade is under way; let it end, or run `ceph orch upgrade stop`"
     for osd in document(keys, "osd_remove_queue"):

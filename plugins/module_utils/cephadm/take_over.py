@@ -24,7 +24,7 @@ def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     if not state.is_on(client.command("mgr dump")):
         return []
     keys, options = state.current(client), client.command("config dump")
-    if blocker := next(state.obstacles(keys, options), ""):
+    if blocker := next(state.takeover_blockers(keys, options), ""):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
     if CEPHADM_INTENT not in intents.read_all(client):
         text = json.dumps({"config-key": keys, "config": options}, indent=1)
@@ -78,13 +78,13 @@ def orch(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN4
 
 
 def wait(given: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
-    def probe() -> readiness.Look:
+    def probe() -> readiness.ProbeResult:
         try:
             with cluster.connect(given) as client:
                 why = blocker(client)
         except CephError as error:
             why = error.message
-        return readiness.Look([why] if why else [], {})
+        return readiness.ProbeResult([why] if why else [], {})
 
     if missing := readiness.wait_until_ready(probe, given["wait"])[0].missing:
         raise CephError(errno.ETIMEDOUT, f"after {given['wait']:g} s: {missing[0]}")

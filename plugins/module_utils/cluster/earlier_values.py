@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 PREFIX = f"{intents.PREFIX}{EARLIER_VALUES}"
 
 
-def noted(
+def with_changes(
     record: EarlierRecord, current: Mapping[str, object], wanted: Mapping[str, object]
 ) -> dict[str, Any]:
     """Return the record that must be stored before the settings get the `wanted` values.
@@ -80,7 +80,7 @@ def recording(
         yield
         return
     stored = read(client)
-    during = noted(stored.get(scope, {}), current, wanted)
+    during = with_changes(stored.get(scope, {}), current, wanted)
     write(client, stored, {scope: during})
     yield
     write(client, {scope: during}, {scope: without(during, released)})

@@ -61,7 +61,7 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
     client.command("auth commit-pending", entity=user)
 
 
-def tell_active_key(client: CephClient, daemon: str) -> None:
+def send_active_key(client: CephClient, daemon: str) -> None:
     """Read a daemon's active key from Ceph's auth database, and send it to the running daemon.
 
     Do nothing on releases older than Ceph 18. There, a daemon must restart to use a new key.

@@ -8,14 +8,14 @@ import os
 from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file, records
-from . import claims
+from . import lock_attempts
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
     from ..ceph.ceph_client import CephClient
-    from .claims import Claim
+    from .lock_attempts import LockAttempt
 
 FILE = records.FOLDER / "lock"
 PREFIX = "ceph-orchestrator/lock/"
@@ -41,10 +41,10 @@ class HostStore:
         finally:
             os.close(descriptor)
 
-    def claim(self) -> Claim | None:
-        return claims.parse_claim(managed_file.read(str(self._path)))
+    def claim(self) -> LockAttempt | None:
+        return lock_attempts.parse_claim(managed_file.read(str(self._path)))
 
-    def put(self, claim: Claim) -> None:
+    def put(self, claim: LockAttempt) -> None:
         managed_file.write(managed_file.ManagedFile(str(self._path), claim.text(), _FILE_MODE))
 
     def remove(self) -> None:
@@ -63,27 +63,31 @@ class CephStore:
     def __init__(self, client: CephClient) -> None:
         self._client = client
 
-    def claims(self) -> Mapping[str, Claim]:
+    def claims(self) -> Mapping[str, LockAttempt]:
         return parse_claims(self._client.command("config-key dump", key=PREFIX))
 
-    def put(self, claim: Claim) -> None:
+    def put(self, claim: LockAttempt) -> None:
         self._client.command("config-key set", key=PREFIX + claim.id, val=claim.text())
 
     def remove(self, claim_id: str) -> None:
         self._client.command("config-key rm", key=PREFIX + claim_id)
 
 
-def parse_claims(config_key_dump: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
+def parse_claims(config_key_dump: Any) -> dict[str, LockAttempt]:  # noqa: ANN401 - JSON
     """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
     texts = config_key_dump if isinstance(config_key_dump, dict) else {}
-    parsed = [claims.parse_claim(str(text)) for text in texts.values()]
+    parsed = [lock_attempts.parse_claim(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in parsed if claim}
 
 
 def describe_host_lock(now: float) -> dict[str, object] | None:
     """Describe the lock on this host. Return None if nobody holds it."""
     claim = HostStore(FILE).claim()
-    return claims.describe_claim(claim, now) if claim and claims.seconds_left(claim, now) else None
+    return (
+        lock_attempts.describe_claim(claim, now)
+        if claim and lock_attempts.seconds_left(claim, now)
+        else None
+    )
 
 
 def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
@@ -94,6 +98,6 @@ def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, o
     granted = [
         claim
         for claim in parse_claims(config_key_dump).values()
-        if claim.held and claims.seconds_left(claim, now)
+        if claim.held and lock_attempts.seconds_left(claim, now)
     ]
-    return [claims.describe_claim(claim, now) for claim in granted]
+    return [lock_attempts.describe_claim(claim, now) for claim in granted]

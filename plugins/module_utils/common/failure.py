@@ -47,7 +47,7 @@ def describe(why: Exception | str) -> str:
 
 
 @contextmanager
-def alone(name: str, failures: list[Failure]) -> Iterator[None]:
+def collect_failure(name: str, failures: list[Failure]) -> Iterator[None]:
     """Catch any error of the block, and add it to `failures` for the object `name`."""
     try:
         yield

@@ -111,7 +111,7 @@ def make_folder(path: str, owner: str, mode: int) -> None:
     Path(path).chmod(mode)
 
 
-def give_tree(folder: str | Path, owner: str) -> None:
+def chown_tree(folder: str | Path, owner: str) -> None:
     """Change the owner of a folder and its content. The folder is last, which marks completion."""
     ids = uid_and_gid(owner, folder)
     for path in Path(folder).rglob("*"):

@@ -136,14 +136,14 @@ class Addon:
         elif "ExecReload=" in self.entry["unit"]:
             systemctl.run("reload", [self.unit])
 
-        def probe() -> readiness.Look:
+        def probe() -> readiness.ProbeResult:
             active = systemctl.show([self.unit])[self.unit].active
             why = (
                 found_addons.problem(self.entry["probe"])
                 if active == "active"
                 else f"it is {active}"
             )
-            return readiness.Look([why] if why else [], {})
+            return readiness.ProbeResult([why] if why else [], {})
 
         if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
             log = self._hide(systemctl.journal_tail(self.unit, since=began))

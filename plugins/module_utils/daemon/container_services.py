@@ -60,7 +60,7 @@ def prepare_collector() -> None:
     container_setup.ensure([place])
     if container_setup.has_old_image(place):
         systemctl.run("stop", [place.unit])
-        container_setup.renew_image(place)
+        container_setup.switch_to_host_image(place)
     former = layout.UNITS.glob("*.wants/ceph-crash*.service")
     systemctl.run("disable", sorted({link.name for link in former}), "--now")
 

@@ -103,7 +103,7 @@ def has_old_image(place: Place) -> bool:
     return place.image not in (stored["image"]["digest"], *stored.get("aliases", ()))
 
 
-def renew_image(place: Place) -> None:
+def switch_to_host_image(place: Place) -> None:
     """Let a container take the host's image at its next start."""
     old, new = place.image, host_image.name()
     for name in ("run", "poststop", "image") if has_old_image(place) else ():

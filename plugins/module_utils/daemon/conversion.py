@@ -89,7 +89,7 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
         template.rename(f"{template}.ceph-ansible")
 
 
-def settle_owner(daemon: Daemon) -> None:
+def fix_folder_owner(daemon: Daemon) -> None:
     """Give the daemon's folder to the right uid: `ceph` may differ between image and packages."""
     folder = Path(daemon.data_dir)
     if (
@@ -99,4 +99,4 @@ def settle_owner(daemon: Daemon) -> None:
     ):
         return
     if folder.stat().st_uid != managed_file.uid_and_gid(daemon.owner, folder)[0]:
-        managed_file.give_tree(folder, daemon.owner)
+        managed_file.chown_tree(folder, daemon.owner)

@@ -30,7 +30,7 @@ LIMITS = {
 }
 """The Ansible argument spec for memory and CPU limits. `limits()` reads these arguments."""
 
-PATIENCE = "TimeoutStartSec=10000"
+START_TIMEOUT = "TimeoutStartSec=10000"
 """systemd's start timeout for a daemon. Ceph's own units for logical volumes use the same value.
 
 With many disks, systemd's default of 90 s is too short.
@@ -173,7 +173,7 @@ class Daemon:
         lines.append(f"ExecStop=-/usr/bin/{stop} {self.place.container}")
         if is_docker:  # a restart of Docker ends a daemon without a failure
             lines.append("Restart=always")
-        return [*lines, PATIENCE] if self.before_start else lines
+        return [*lines, START_TIMEOUT] if self.before_start else lines
 
     def _packaged_settings(self) -> list[str]:
         lines = [
@@ -191,7 +191,7 @@ class Daemon:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
             # data.
             lines += [
-                PATIENCE,
+                START_TIMEOUT,
                 "ExecStartPre=",
                 *(_exec_start_pre_line(step.argv) for step in self.before_start),
             ]

@@ -223,9 +223,9 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
     for daemon, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run(daemon, step)
-    serving_setup.kill_if_unused(changes.starting(daemons))
+    serving_setup.kill_gateways_without_ports(changes.starting(daemons))
     for place in (daemon.place for daemon in daemons if daemon.unit in changes.start):
-        container_setup.renew_image(place)
+        container_setup.switch_to_host_image(place)
     _apply_unit_changes(changes)
     # The facts report whether these daemons serve. Their state file must have the settings of this
     # start even if it fails. Otherwise the former manifest would seem to be in effect.
@@ -262,7 +262,7 @@ def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> No
     shutil.rmtree(step.staging, ignore_errors=True)
     managed_file.make_folder(step.staging, daemon.owner, _FOLDER_MODE)
     program.run(command, _INIT_SECONDS)
-    managed_file.give_tree(step.staging, daemon.owner)
+    managed_file.chown_tree(step.staging, daemon.owner)
     target = Path(step.staging).parent
     entries = sorted(Path(step.staging).iterdir(), key=lambda path: _is_step_marker(path, step))
     for entry in entries:

@@ -42,7 +42,7 @@ def restart(units: Sequence[str], seconds: float) -> None:
     """
     for place in layout.containers():
         if place.unit in units:
-            container_setup.renew_image(place)
+            container_setup.switch_to_host_image(place)
     systemctl.restart(units, wait=False)
     systemctl.wait_running(units, _STOP_SECONDS + seconds)
 
@@ -54,9 +54,11 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
     units that are in this state at the end of the wait.
     """
 
-    def probe() -> readiness.Look:
+    def probe() -> readiness.ProbeResult:
         states = systemctl.show(units)
-        return readiness.Look([unit for unit in units if states[unit].sub != "auto-restart"], {})
+        return readiness.ProbeResult(
+            [unit for unit in units if states[unit].sub != "auto-restart"], {}
+        )
 
     last_probe, __ = readiness.wait_until_ready(probe, seconds)
     return [unit for unit in units if unit not in last_probe.missing]
@@ -69,7 +71,7 @@ def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     check could mistake them for the new processes.
     """
     last_probe, __ = readiness.wait_until_ready(
-        lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds
+        lambda: readiness.ProbeResult(outdated_units(daemons), {}), _STOP_SECONDS + seconds
     )
     if last_probe.missing:
         raise HostError(

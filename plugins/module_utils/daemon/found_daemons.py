@@ -297,7 +297,7 @@ def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPo
         if isinstance(daemon, Server) and daemon.active == "active":
             folder = str(data_dir(daemon.type, daemon.id))
             process = serving.Process(daemon.type, daemon.id, folder, daemon.running_seconds)
-            result = serving.judge(process, listening)
+            result = serving.probe_serving(process, listening)
             daemon.not_serving, daemon.stuck = result.why, result.stuck
 
 

@@ -22,7 +22,7 @@ _ELECTION_SECONDS = 0.6
 _FLAGS = ("noup", "noin", "pauserd")
 
 
-class Look(NamedTuple):
+class ProbeResult(NamedTuple):
     """The result of one readiness check.
 
     The field `missing` names the daemons that are not ready. The field `found` holds data for the
@@ -33,7 +33,7 @@ class Look(NamedTuple):
     found: dict[str, Any]
 
 
-def wait_until_ready(check: Callable[[], Look], timeout: float) -> tuple[Look, float]:
+def wait_until_ready(check: Callable[[], ProbeResult], timeout: float) -> tuple[ProbeResult, float]:
     """Repeat a readiness check until all daemons are ready or the timeout expires.
 
     The pauses between checks grow. Return the last result and the elapsed time.
@@ -48,7 +48,7 @@ def wait_until_ready(check: Callable[[], Look], timeout: float) -> tuple[Look, f
         pause = min(pause * 1.5, _LAST_PAUSE)
 
 
-def check_local_quorum(names: Sequence[str], fsid: str) -> Look:
+def check_local_quorum(names: Sequence[str], fsid: str) -> ProbeResult:
     """Check whether the given mons are in the quorum, by asking the mons on this host.
 
     A mon answers this question even if there is no quorum.
@@ -56,9 +56,9 @@ def check_local_quorum(names: Sequence[str], fsid: str) -> Look:
     views = [view for view in map(_read_mon_view, mon_store.local_ids()) if view]
     of_cluster = [view for view in views if fsid in ("", view.fsid)]
     if not of_cluster:
-        return Look(["an answer of a mon on this host"], {})
+        return ProbeResult(["an answer of a mon on this host"], {})
     ready = {name for view in of_cluster for name in view.quorum_names}
-    return Look([f"mon.{name}" for name in names if name not in ready], {})
+    return ProbeResult([f"mon.{name}" for name in names if name not in ready], {})
 
 
 def _read_mon_view(mon_id: str) -> monmap.MonView | None:
@@ -67,7 +67,7 @@ def _read_mon_view(mon_id: str) -> monmap.MonView | None:
     return None
 
 
-class Hastener:
+class ElectionRestarter:
     """Restarts a stuck mon election in a new cluster.
 
     An election can get stuck because newly started mons miss vote messages. This may happen twice:
@@ -93,7 +93,7 @@ class Hastener:
         _call_election(mon_id)
 
 
-def hasten_election_once(mon_id: str) -> None:
+def restart_stuck_election_once(mon_id: str) -> None:
     """Start a new election if a restarted mon is stuck in its first election.
 
     Another mon can miss the first vote of the restarted mon. Ceph then has no quorum for 5
@@ -114,7 +114,7 @@ def _call_election(mon_id: str) -> None:
         admin_socket.send_command(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
 
 
-def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
+def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> ProbeResult:
     quorum = set(dump["quorum"])
     mons = [
         {
@@ -127,15 +127,15 @@ def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
         for mon in dump["mons"]
     ]
     ready = {mon["name"] for mon in mons if mon["in_quorum"]}
-    return Look([f"mon.{name}" for name in names if name not in ready], {"mons": mons})
+    return ProbeResult([f"mon.{name}" for name in names if name not in ready], {"mons": mons})
 
 
-def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> Look:
+def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> ProbeResult:
     known = mgr_names(mgr_dump)
     missing = [f"mgr.{name}" for name in names if name not in known]
     if not mgr_dump["available"]:
         missing = missing or ["an active mgr"]
-    return Look(missing, {})
+    return ProbeResult(missing, {})
 
 
 def mgr_names(mgr_dump: Mapping[str, Any]) -> set[str]:
@@ -146,7 +146,7 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
     return str(standby["name"] if isinstance(standby, dict) else standby)
 
 
-def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
+def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> ProbeResult:
     """Check whether the OSDs in `wanted` are ready.
 
     OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.
@@ -163,7 +163,7 @@ def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> 
             {"id": osd["id"], "uuid": osd["uuid"]} for osd in wanted if osd not in in_map
         ],
     }
-    return Look(missing, details)
+    return ProbeResult(missing, details)
 
 
 def _is_known(osd: Mapping[str, Any] | None, wanted: Mapping[str, Any]) -> bool:

@@ -33,7 +33,7 @@ _FRONTEND_FAILED = "failed initializing frontend"
 
 
 @dataclass(frozen=True)
-class Verdict:
+class ServingResult:
     """The result of a probe: why a daemon does not serve, or "" if it does.
 
     If the daemon is `stuck`, waiting does not help.
@@ -57,18 +57,18 @@ class Process:
         return f"{self.type}.{self.id}"
 
 
-def judge(process: Process, listening: Sequence[HeldPort]) -> Verdict:
+def probe_serving(process: Process, listening: Sequence[HeldPort]) -> ServingResult:
     """Probe whether a daemon serves. `listening` has all listening ports of the host."""
     if process.type in endpoints.TYPES:
         return _check_ports(process, listening)
     # A mirror daemon knows `objecter_requests` only after it has got the mons' configuration.
     answer = _ask(process, prefix="status" if process.type == "mds" else "objecter_requests")
     if not answer:
-        return Verdict(
+        return ServingResult(
             "" if _has_moved_socket(process) else "it does not answer on its admin socket"
         )
     state = answer.get("state")
-    return Verdict("" if state in (None, *_MDS_STATES) else f"its state is {state}")
+    return ServingResult("" if state in (None, *_MDS_STATES) else f"its state is {state}")
 
 
 def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
@@ -91,11 +91,11 @@ def _has_moved_socket(process: Process) -> bool:
     )
 
 
-def _check_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
+def _check_ports(process: Process, listening: Sequence[HeldPort]) -> ServingResult:
     wanted = _endpoints(process)
     own_ports = [listener for listener in listening if listener.daemon == process.name]
     if not wanted and not own_ports:
-        return Verdict("it listens on no port", stuck=_has_given_up(process, own_ports))
+        return ServingResult("it listens on no port", stuck=_has_given_up(process, own_ports))
     for endpoint in (_as_bound(endpoint, own_ports) for endpoint in wanted):
         holders = [
             listener for listener in listening if endpoint.overlaps(listener.port, listener.address)
@@ -104,10 +104,10 @@ def _check_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
         if not any(listener in own_ports or not listener.program for listener in holders):
             other = f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
             why = f"it does not listen on port {endpoint.port}{other}"
-            return Verdict(why, stuck=_has_given_up(process, own_ports))
+            return ServingResult(why, stuck=_has_given_up(process, own_ports))
         if problem := _probe(process, endpoint):
-            return Verdict(problem)
-    return Verdict()
+            return ServingResult(problem)
+    return ServingResult()
 
 
 def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:

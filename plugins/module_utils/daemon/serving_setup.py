@@ -38,7 +38,7 @@ def stuck_units(daemons: Sequence[Daemon], units: Mapping[str, systemctl.Unit]) 
     return [server.unit for server in servers if _probe(server, units[server.unit]).stuck]
 
 
-def kill_if_unused(daemons: Sequence[Daemon]) -> None:
+def kill_gateways_without_ports(daemons: Sequence[Daemon]) -> None:
     """Kill the gateways that listen nowhere. They have no client, and they ignore SIGTERM."""
     gateways = [daemon for daemon in daemons if daemon.type == "rgw"]
     listening = listeners.held_ports() if gateways else []
@@ -77,8 +77,8 @@ def _lasting_problem(daemon: Daemon, until: float) -> str:
         unit = systemctl.show([daemon.unit])[daemon.unit]
 
 
-def _probe(daemon: Daemon, unit: systemctl.Unit) -> serving.Verdict:
+def _probe(daemon: Daemon, unit: systemctl.Unit) -> serving.ServingResult:
     if not unit.running:
-        return serving.Verdict(f"{unit.name} is {unit.active}")
+        return serving.ServingResult(f"{unit.name} is {unit.active}")
     process = serving.Process(daemon.type, daemon.id, daemon.data_dir, unit.running_seconds())
-    return serving.judge(process, listeners.held_ports())
+    return serving.probe_serving(process, listeners.held_ports())

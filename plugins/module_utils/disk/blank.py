@@ -28,7 +28,7 @@ _COLUMNS = "NAME,TYPE,SIZE,RO,FSTYPE,PTTYPE,MOUNTPOINT"
 
 
 @dataclass(frozen=True)
-class Look:
+class Inspection:
     """The result of inspecting a block device. If the inspection failed, `problem` says why."""
 
     path: str  # as the caller gave it
@@ -61,7 +61,7 @@ def mapper_path(device: str) -> str:
     return device
 
 
-def inspect_device(path: str) -> Look:
+def inspect_device(path: str) -> Inspection:
     """Inspect a device without writing to it.
 
     If the device hangs or fails, the error is in the result's field `problem`.
@@ -69,28 +69,28 @@ def inspect_device(path: str) -> Look:
     return inspect_devices([path])[path]
 
 
-def inspect_devices(paths: Iterable[str]) -> dict[str, Look]:
+def inspect_devices(paths: Iterable[str]) -> dict[str, Inspection]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
     answers = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
     return {path: _inspection_result(path, answer) for path, answer in answers.items()}
 
 
-def _inspection_result(path: str, answer: Any) -> Look:  # noqa: ANN401 - what a child sent
-    if isinstance(answer, Look):
+def _inspection_result(path: str, answer: Any) -> Inspection:  # noqa: ANN401 - what a child sent
+    if isinstance(answer, Inspection):
         return answer
     why = str(answer) or type(answer).__name__
-    return Look(path, resolve(path), problem=f"it cannot be read: {why}")
+    return Inspection(path, resolve(path), problem=f"it cannot be read: {why}")
 
 
-def _inspect_device(path: str) -> Look:
+def _inspect_device(path: str) -> Inspection:
     device = resolve(path)
     try:
         if not stat.S_ISBLK(Path(device).stat().st_mode):
-            return Look(path, device, problem="it is not a block device")
+            return Inspection(path, device, problem="it is not a block device")
         _drop_cache(device)
         label = bluestore_label.read(device) or _label_of_disk(device)
         node = _lsblk(device)
-        return Look(
+        return Inspection(
             path,
             device,
             type=str(node.get("type") or ""),
@@ -105,12 +105,12 @@ def _inspect_device(path: str) -> Look:
             copies=tuple(str(copy) for copy in label_copies.find(device)),
         )
     except FileNotFoundError:
-        return Look(path, device, problem="it does not exist")
+        return Inspection(path, device, problem="it does not exist")
     except (OSError, bluestore_label.LabelError, HostError, ValueError) as error:
-        return Look(path, device, problem=f"it cannot be read: {error}")
+        return Inspection(path, device, problem=f"it cannot be read: {error}")
 
 
-def refusal_reason(inspection: Look, *, allow_loop: bool) -> str:
+def refusal_reason(inspection: Inspection, *, allow_loop: bool) -> str:
     """Return why we must not write to the inspected device, or "" if it is blank.
 
     If there are several reasons, return the most certain reason.
@@ -122,7 +122,7 @@ def refusal_reason(inspection: Look, *, allow_loop: bool) -> str:
     return next(_reasons(inspection, allow_loop=allow_loop), "")
 
 
-def unavailable_reasons(inspection: Look) -> Iterator[str]:
+def unavailable_reasons(inspection: Inspection) -> Iterator[str]:
     """Yield a message if the device is read-only, is mounted, or has partitions or holders.
 
     The device's content is not checked here.
@@ -135,7 +135,7 @@ def unavailable_reasons(inspection: Look) -> Iterator[str]:
         yield f"it has partitions or holders: {', '.join(inspection.children)}"
 
 
-def _reasons(inspection: Look, *, allow_loop: bool) -> Iterator[str]:
+def _reasons(inspection: Inspection, *, allow_loop: bool) -> Iterator[str]:
     if inspection.type not in _TYPES:
         yield f"its type is {inspection.type or 'unknown'}"
     if inspection.type == "loop" and not allow_loop:

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 @contextlib.contextmanager
-def verify_and_keep_open(inspections: Sequence[blank.Look]) -> Iterator[None]:
+def verify_and_keep_open(inspections: Sequence[blank.Inspection]) -> Iterator[None]:
     """Check that the devices have not changed, and keep them open while the caller works.
 
     `inspections` holds the results of an earlier inspection. Raise HostError if a device has
@@ -42,7 +42,7 @@ def _open_device(device: str, stack: contextlib.ExitStack) -> int:
     return descriptor
 
 
-def _verify_unchanged(inspections: Sequence[blank.Look]) -> None:
+def _verify_unchanged(inspections: Sequence[blank.Inspection]) -> None:
     current = blank.inspect_devices(inspection.path for inspection in inspections)
     for before in inspections:
         after = current[before.path]

@@ -48,7 +48,7 @@ class Owner:
 
 
 @dataclass(frozen=True)
-class Way:
+class WipeOptions:
     """The settings for wiping a device.
 
     - `method`: "quick" erases only labels and signatures. "complete" overwrites the whole device.
@@ -61,7 +61,7 @@ class Way:
 
 
 @dataclass(frozen=True)
-class Verdict:
+class WipeDecision:
     """The decision whether to wipe one device.
 
     - `clear` is true: wipe the device
@@ -75,22 +75,22 @@ class Verdict:
     refusal: str = ""
 
 
-def decide_wipe(inspection: blank.Look, owner: Owner) -> Verdict:
+def decide_wipe(inspection: blank.Inspection, owner: Owner) -> WipeDecision:
     """Decide whether the inspected device must be wiped.
 
     A device may be wiped only if its BlueStore label names an OSD of the given cluster.
     """
     if inspection.problem:
-        return Verdict(inspection.path, inspection.device, refusal=inspection.problem)
+        return WipeDecision(inspection.path, inspection.device, refusal=inspection.problem)
     if inspection.label is None:
         reason = blank.refusal_reason(inspection, allow_loop=True)
         refusal = f"it shows no OSD of the cluster {owner.fsid}: {reason}" if reason else ""
-        return Verdict(inspection.path, inspection.device, refusal=refusal)
+        return WipeDecision(inspection.path, inspection.device, refusal=refusal)
     refusal = next(_refusal_reasons(inspection, owner), "")
-    return Verdict(inspection.path, inspection.device, clear=not refusal, refusal=refusal)
+    return WipeDecision(inspection.path, inspection.device, clear=not refusal, refusal=refusal)
 
 
-def _refusal_reasons(inspection: blank.Look, owner: Owner) -> Iterator[str]:
+def _refusal_reasons(inspection: blank.Inspection, owner: Owner) -> Iterator[str]:
     if inspection.label and not owner.owns(inspection.label):
         whose = (
             f"of the cluster {inspection.label.fsid}" if inspection.label.fsid else "of no cluster"
@@ -99,7 +99,7 @@ def _refusal_reasons(inspection: blank.Look, owner: Owner) -> Iterator[str]:
     yield from blank.unavailable_reasons(inspection)
 
 
-def clear(device: str, owner: Owner, wipe_options: Way) -> None:
+def clear(device: str, owner: Owner, wipe_options: WipeOptions) -> None:
     """Overwrite the device. Raise HostError if its label has changed or if a program uses it."""
     descriptor = device_lock.open_exclusively(device)
     try:

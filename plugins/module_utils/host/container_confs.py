@@ -95,7 +95,7 @@ def link(path: Path) -> None:
     new.replace(path)
 
 
-def part() -> list[str]:
+def split_into_copies() -> list[str]:
     """Replace the links by copies, because cephadm overwrites the host's file."""
     links, text = [path for path in paths() if path.is_symlink()], layout.text_of(layout.CONF)
     for path in links:

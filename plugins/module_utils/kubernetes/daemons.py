@@ -42,7 +42,7 @@ _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 
 
 @dataclass(frozen=True)
-class Known:
+class Snapshot:
     """Everything that was read from Kubernetes and Ceph.
 
     - `members`: the mons in Ceph's monmap
@@ -102,7 +102,7 @@ class Known:
         return kubernetes_maintenance.one_deployment_per_daemon(self.deployments)
 
 
-def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
+def list_on_node(snapshot: Snapshot, node: str, *, first: bool) -> list[Object]:
     """Return the facts about each daemon on a node.
 
     With `first=True`, also include the daemons that have no node. Pass this for exactly
@@ -123,7 +123,7 @@ def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
     return sorted(reports, key=lambda report: (report["type"], len(report["id"]), report["id"]))
 
 
-def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
+def osds_outside_nodes(snapshot: Snapshot, nodes: Collection[str]) -> list[Object]:
     """Return the reports of the OSDs that run outside the given nodes.
 
     The reports of these nodes do not include such OSDs.
@@ -136,7 +136,7 @@ def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
     ]
 
 
-def data_dirs(snapshot: Known) -> list[str]:
+def data_dirs(snapshot: Snapshot) -> list[str]:
     """List the dataDirHostPath folders that the mons use, based on their Deployments."""
     folders = set()
     for deployment in snapshot.deployments:
@@ -149,7 +149,7 @@ def data_dirs(snapshot: Known) -> list[str]:
     return sorted(folders)
 
 
-def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
+def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     """Return the name of the node on which the daemon runs.
 
     Most mons and OSDs are pinned to a node. For other daemons, use the pod's current node.
@@ -204,7 +204,7 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
     return spec if isinstance(spec, dict) else {}
 
 
-def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
+def _mons_without_deployment(snapshot: Snapshot, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
     While the cluster is being deleted, report all of them, because each may have left data on
@@ -221,7 +221,7 @@ def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
             )
 
 
-def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
+def _was_ever_in_quorum(snapshot: Snapshot, mon: str) -> bool:
     """Return whether a mon was ever in quorum, or may have been.
 
     Return True in these cases:
@@ -238,11 +238,11 @@ def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
     return snapshot.formed and not snapshot.members and not snapshot.mons.formed
 
 
-def _is_member(snapshot: Known, mon: str) -> bool:
+def _is_member(snapshot: Snapshot, mon: str) -> bool:
     return any(member["name"] == mon for member in snapshot.members)
 
 
-def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
+def _max_mon_id_drift(snapshot: Snapshot, mon: str) -> list[str]:
     """Return a message if this mon is in the monmap, but its id is above maxMonId.
 
     maxMonId is a counter in the mon endpoints ConfigMap. An interrupted run can leave the
@@ -254,7 +254,7 @@ def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
     return [f"ConfigMap {MON_ENDPOINTS}: mon.{mon} is above maxMonId"]
 
 
-def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
+def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> Object:
     name = id_of(deployment)
     notes = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited_paths(deployment)
@@ -334,7 +334,7 @@ def _mark_if_outdated(report: Object, *, outdated: bool) -> Object:
     return {**report, "record": f"{report['record']}.{STALE}"} if outdated else report
 
 
-def _mon_report(report: Object, snapshot: Known) -> Object:
+def _mon_report(report: Object, snapshot: Snapshot) -> Object:
     return {
         **report,
         "fsid": snapshot.identity.fsid,
@@ -348,7 +348,7 @@ def _mon_report(report: Object, snapshot: Known) -> Object:
     }
 
 
-def _may_have_joined(snapshot: Known, mon: str) -> bool:
+def _may_have_joined(snapshot: Snapshot, mon: str) -> bool:
     """Return whether the mon may have been in quorum at some time.
 
     If the cluster once had a quorum but Ceph does not answer now, return True for every mon.
@@ -356,14 +356,14 @@ def _may_have_joined(snapshot: Known, mon: str) -> bool:
     return snapshot.formed and (not snapshot.members or _was_ever_in_quorum(snapshot, mon))
 
 
-def _mon_state(snapshot: Known, name: str, *, runs: bool) -> str:
+def _mon_state(snapshot: Snapshot, name: str, *, runs: bool) -> str:
     """Return the mon's state: "leader", "peon", "probing", or "" if it is unknown."""
     if name in snapshot.quorum:
         return "leader" if name == snapshot.quorum[0] else "peon"
     return "probing" if snapshot.quorum and runs else ""
 
 
-def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> float:
+def _running_seconds(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = (pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod))
@@ -383,13 +383,13 @@ def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) 
     return max(0.0, min(ages)) if ages else -1.0
 
 
-def _deployment_age(snapshot: Known, deployment: Mapping[str, Any]) -> float:
+def _deployment_age(snapshot: Snapshot, deployment: Mapping[str, Any]) -> float:
     """Return the age of the Deployment in seconds, or -1 if it is unknown."""
     made = kubernetes_cluster.parse_timestamp(deployment["metadata"].get("creationTimestamp"))
     return max(0.0, snapshot.now - made) if made else -1.0
 
 
-def _monmap(snapshot: Known) -> list[Object]:
+def _monmap(snapshot: Snapshot) -> list[Object]:
     """Return the mons in Ceph's monmap, or in the endpoints ConfigMap if Ceph gave no answer."""
     if snapshot.members:
         return [
@@ -412,7 +412,7 @@ def _ip_address(addrs: Sequence[str]) -> str:
 
 
 def _osd_report(
-    report: Object, snapshot: Known, deployment: Mapping[str, Any], *, stale: bool
+    report: Object, snapshot: Snapshot, deployment: Mapping[str, Any], *, stale: bool
 ) -> Object:
     """Return the daemon's report with the OSD-specific fields added.
 
@@ -433,7 +433,7 @@ def _osd_report(
     }
 
 
-def _key_digest(snapshot: Known, deployment: Mapping[str, Any]) -> str:
+def _key_digest(snapshot: Snapshot, deployment: Mapping[str, Any]) -> str:
     """Return the digest of the key with which the OSD started, or "" if it is unknown.
 
     The digest is the termination message of the init container `activate`. Pods from Rook or from
@@ -443,7 +443,7 @@ def _key_digest(snapshot: Known, deployment: Mapping[str, Any]) -> str:
     return digests.pop() if len(digests) == 1 and all(map(_DIGEST.fullmatch, digests)) else ""
 
 
-def _last_words(snapshot: Known, deployment: Mapping[str, Any], init_container: str) -> set[str]:
+def _last_words(snapshot: Snapshot, deployment: Mapping[str, Any], init_container: str) -> set[str]:
     """Return the termination messages of one init container in the pods of a Deployment."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = [pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod)]
@@ -468,7 +468,7 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
     }
 
 
-def _has_conf_map_changed(snapshot: Known, deployment: Mapping[str, Any]) -> bool:
+def _has_conf_map_changed(snapshot: Snapshot, deployment: Mapping[str, Any]) -> bool:
     """Return whether the node's ceph.conf ConfigMap was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
     node, mounted = kubernetes_cluster.pinned_node(pod), kubernetes_pod.mounted_conf_map_name(pod)
@@ -490,7 +490,7 @@ def _edit_messages(deployment: Mapping[str, Any], edited_paths: list[str]) -> li
     )
 
 
-def _lost_owner(snapshot: Known, deployment: Mapping[str, Any]) -> Iterator[str]:
+def _lost_owner(snapshot: Snapshot, deployment: Mapping[str, Any]) -> Iterator[str]:
     """Yield a message if our Deployment has no ownerReference.
 
     `kubectl rook-ceph restore-deleted` removes the owners, and the operator must set them again.
@@ -500,13 +500,13 @@ def _lost_owner(snapshot: Known, deployment: Mapping[str, Any]) -> Iterator[str]
         yield f"Deployment {metadata['name']} has no owner"
 
 
-def _lost_keyrings(snapshot: Known, kind: str, name: str) -> list[str]:
+def _lost_keyrings(snapshot: Snapshot, kind: str, name: str) -> list[str]:
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
     daemon_secret = daemon_types.by_name(kind).secret(name)
     return sorted({*shared, daemon_secret} - {""} - snapshot.keyrings)
 
 
-def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
+def _shared_object_drift(snapshot: Snapshot, kind: str, name: str) -> list[str]:
     """List the missing or edited Services, disruption budgets and ConfigMaps of a daemon."""
     wanted: list[str] = []
     noted = _max_mon_id_drift(snapshot, name) if kind == "mon" else []
@@ -546,7 +546,7 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
     return [name for kind, __, name in pairs if kind == "ConfigMap"]
 
 
-def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
+def _supporting_object_drift(snapshot: Snapshot, annotation: str) -> list[str]:
     """Check the Kubernetes objects that a daemon needs besides its Deployment.
 
     `annotation` lists these objects, for example `Service/NAME,ConfigMap/NAME`. Return a
@@ -567,7 +567,7 @@ def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
     ]
 
 
-def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
+def _lowest_daemon_id(snapshot: Snapshot, kind: str) -> str:
     """Return the lowest id among the daemons of one type, such as `a` for the mons a, b and c.
 
     Daemons marked `do-not-reconcile` are skipped.
@@ -580,7 +580,7 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
     return min(ids, key=lambda daemon_id: (len(daemon_id), daemon_id), default="")
 
 
-def _stale_endpoints(snapshot: Known) -> list[str]:
+def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     """Compare the ConfigMap from which clients take the mons' addresses with Ceph's monmap.
 
     A mon that is just being added or removed is no fault: its own step writes the ConfigMap.
@@ -604,7 +604,7 @@ def _stale_endpoints(snapshot: Known) -> list[str]:
     return [f"ConfigMap {MON_ENDPOINTS} is wrong about {names}"] if wrong else []
 
 
-def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
+def _missing_config_maps(snapshot: Snapshot, kind: str) -> list[str]:
     """Check that two ConfigMaps exist: one with the mon endpoints, and one with ceph.conf.
 
     Return a message for each missing ConfigMap. The check is done only for mons, because
@@ -615,7 +615,7 @@ def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
     return [f"ConfigMap {name}: missing" for name in lost]
 
 
-def former_mons(snapshot: Known) -> list[Object]:
+def former_mons(snapshot: Snapshot) -> list[Object]:
     """List the mons that no longer exist, so that their ids are not used again.
 
     maxMonId shows which ids were used. For example, if maxMonId stands for `d` and the current

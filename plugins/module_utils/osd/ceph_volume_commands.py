@@ -27,7 +27,7 @@ _MIB = 1 << 20
 
 
 @dataclass(frozen=True)
-class Order:
+class PrepareSettings:
     """The settings with which ceph-volume creates OSDs on one data device.
 
     - `device`: the path of the data device
@@ -63,12 +63,14 @@ def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str
     return ""
 
 
-def raw(settings: Order) -> list[str]:
+def raw(settings: PrepareSettings) -> list[str]:
     command = ["raw", "prepare", "--bluestore", "--data", settings.device]
     return command + _device_class_arguments(settings) + _id_arguments(settings, 0)
 
 
-def volume(settings: Order, number: int, uuid: str, volumes: Mapping[str, str]) -> list[str]:
+def volume(
+    settings: PrepareSettings, number: int, uuid: str, volumes: Mapping[str, str]
+) -> list[str]:
     """Return the `ceph-volume lvm prepare` arguments for one new OSD on a device.
 
     `number` is the index of this OSD among the device's new OSDs, starting at 0. `volumes`
@@ -81,11 +83,11 @@ def volume(settings: Order, number: int, uuid: str, volumes: Mapping[str, str]) 
     return command + _id_arguments(settings, number)
 
 
-def _id_arguments(settings: Order, number: int) -> list[str]:
+def _id_arguments(settings: PrepareSettings, number: int) -> list[str]:
     return ["--osd-id", str(settings.osd_ids[number])] if number < len(settings.osd_ids) else []
 
 
-def _device_class_arguments(settings: Order) -> list[str]:
+def _device_class_arguments(settings: PrepareSettings) -> list[str]:
     name = settings.device_class
     return [*arguments.option("--crush-device-class", name)] if name else []
 

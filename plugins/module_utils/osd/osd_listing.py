@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from ..common import host_image, layout, managed_file
 from ..disk import blank, devices, lvm_list
 from ..systemd.supervisor import SUPERVISOR
-from . import prepare_orders
+from . import prepare_planner
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -24,7 +24,7 @@ def collect(
     marked as `new` if its device is in `prepared_devices`.
     """
     block_devices = devices.collect(_SECONDS)
-    on_volumes = prepare_orders.list_lvm_osds() if lvm_list.may_hold_osds(block_devices) else []
+    on_volumes = prepare_planner.list_lvm_osds() if lvm_list.may_hold_osds(block_devices) else []
     listed = osds(block_devices, on_volumes, parameters["fsid"])
     new = {blank.resolve(path) for path in prepared_devices}
     wanted = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}

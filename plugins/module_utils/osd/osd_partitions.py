@@ -45,7 +45,9 @@ def is_proven(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
     return has_database_label(partition, devices, uuid)
 
 
-def refusals(links: Collection[str], devices: Sequence[Device], uuid: str) -> dict[str, str]:
+def unproven_partitions(
+    links: Collection[str], devices: Sequence[Device], uuid: str
+) -> dict[str, str]:
     """Map each of the links whose partition may hold somebody else's data to the reason."""
     return {
         link: (

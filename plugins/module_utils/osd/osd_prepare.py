@@ -27,10 +27,10 @@ from . import (
     ceph_volume_commands,
     ceph_volume_run,
     osd_volumes,
-    prepare_orders,
+    prepare_cleanup,
+    prepare_planner,
     prepare_records,
     prepare_recovery,
-    prepare_verdict,
 )
 
 if TYPE_CHECKING:
@@ -85,9 +85,9 @@ class Osds:
     def __init__(self, client: CephClient) -> None:
         self._client = client
 
-    def known(self) -> dict[str, prepare_verdict.Known]:
+    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
         return {
-            str(osd["uuid"]): prepare_verdict.Known(
+            str(osd["uuid"]): prepare_cleanup.OsdInMap(
                 int(osd["osd"]), _is_new(osd), _last_start_if_new(osd)
             )
             for osd in self._command("osd dump")["osds"]
@@ -143,7 +143,7 @@ def prepare_all(
     entries: Sequence[Mapping[str, Any]], parameters: Mapping[str, Any], osds: Osds, lock: int
 ) -> list[Attempt]:
     """Prepare the devices one after another. If one fails, continue with the next."""
-    planner = prepare_orders.Orders(parameters)
+    planner = prepare_planner.PreparePlanner(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
         return [
             Attempt(entry["path"], _check_and_prepare(entry, planner, osds, lock))
@@ -152,7 +152,7 @@ def prepare_all(
 
 
 def _check_and_prepare(
-    entry: Mapping[str, Any], planner: prepare_orders.Orders, osds: Osds, lock: int
+    entry: Mapping[str, Any], planner: prepare_planner.PreparePlanner, osds: Osds, lock: int
 ) -> str:
     """Prepare one device for OSDs. Return an error message, or "" on success.
 
@@ -182,7 +182,7 @@ def _check_and_prepare(
 
 
 def _prepare(
-    plan: prepare_orders.Plan, record: prepare_records.PrepareRecord, fsid: str, lock: int
+    plan: prepare_planner.Plan, record: prepare_records.PrepareRecord, fsid: str, lock: int
 ) -> str:
     try:
         for number in range(plan.count):
@@ -195,7 +195,7 @@ def _prepare(
 
 
 def _command(
-    plan: prepare_orders.Plan, number: int, record: prepare_records.PrepareRecord
+    plan: prepare_planner.Plan, number: int, record: prepare_records.PrepareRecord
 ) -> list[str]:
     """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
@@ -206,7 +206,7 @@ def _command(
 
 
 def _describe_missing_osds(
-    plan: prepare_orders.Plan, record: prepare_records.PrepareRecord, fsid: str
+    plan: prepare_planner.Plan, record: prepare_records.PrepareRecord, fsid: str
 ) -> str:
     """Describe the planned OSDs that ceph-volume did not create. Return "" if all exist.
 
@@ -218,7 +218,7 @@ def _describe_missing_osds(
             if _has_finished_osd(record.device, fsid)
             else "no finished OSD of this cluster on it"
         )
-    made = prepare_orders.osds_on_device(prepare_orders.list_lvm_osds(), record.device, fsid)
+    made = prepare_planner.osds_on_device(prepare_planner.list_lvm_osds(), record.device, fsid)
     count = len([osd for osd in made if osd.uuid in record.uuids()])
     return (
         ""
@@ -239,7 +239,7 @@ def is_finished_cluster_osd(label: bluestore_label.Label | None, fsid: str) -> b
     return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
 
 
-def is_unfinished(inspection: blank.Look) -> bool:
+def is_unfinished(inspection: blank.Inspection) -> bool:
     """Return whether the device holds an OSD that we began to create but did not finish."""
     label = inspection.label
     if label is None or label.finished:

@@ -23,7 +23,7 @@ from ..common import managed_file, program
 from ..common.managed_file import HostError
 from ..disk import blank, bluestore_label, device_head, device_lock, label_copies
 from ..shared import polling
-from . import ceph_volume_run, prepare_records, prepare_verdict, prepare_volumes
+from . import ceph_volume_run, prepare_cleanup, prepare_records, prepare_volumes
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -39,7 +39,7 @@ _UDEV_SECONDS = 10.0
 class Map(Protocol):
     """The operations on Ceph's OSD map that the cleanup needs."""
 
-    def known(self) -> dict[str, prepare_verdict.Known]:
+    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
         """Map the uuid of each OSD to what Ceph knows about the OSD."""
 
     def purge_new(self, osd_id: int) -> None:
@@ -52,7 +52,7 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     _wait_for_processes(uuids)
     known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()}
     if record.mode == "raw":
-        cleanup = prepare_verdict.decide(uuids, inspect_device(record), known)
+        cleanup = prepare_cleanup.decide(uuids, inspect_device(record), known)
     else:
         cleanup = prepare_volumes.destroy_unfinished(record, known)
     for osd_id in cleanup.purge:
@@ -65,7 +65,7 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     return cleanup.why
 
 
-def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_verdict.Known]:
+def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_cleanup.OsdInMap]:
     """Return all OSDs in the OSD map, by uuid.
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
@@ -77,7 +77,7 @@ def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_ver
     return osd_map.known()
 
 
-def inspect_device(record: prepare_records.PrepareRecord) -> prepare_verdict.Found:
+def inspect_device(record: prepare_records.PrepareRecord) -> prepare_cleanup.DeviceContent:
     """Inspect the device on which an earlier attempt tried to create an OSD.
 
     If the device's size has changed since the attempt, we assume that it is a different disk.
@@ -86,14 +86,16 @@ def inspect_device(record: prepare_records.PrepareRecord) -> prepare_verdict.Fou
     device = record.device_now()
     try:
         if not stat.S_ISBLK(Path(device).stat().st_mode) or _size(device) != record.size:
-            return prepare_verdict.Found(present=False)
+            return prepare_cleanup.DeviceContent(present=False)
     except FileNotFoundError:
-        return prepare_verdict.Found(present=False)
+        return prepare_cleanup.DeviceContent(present=False)
     uuid, finished = _read_label_state(device)
     if uuid:
-        return prepare_verdict.Found(uuid=uuid, finished=finished)
+        return prepare_cleanup.DeviceContent(uuid=uuid, finished=finished)
     inspection = blank.inspect_device(device)
-    return prepare_verdict.Found(blank=not blank.refusal_reason(inspection, allow_loop=True))
+    return prepare_cleanup.DeviceContent(
+        blank=not blank.refusal_reason(inspection, allow_loop=True)
+    )
 
 
 def _size(device: str) -> int:

@@ -14,7 +14,7 @@ from ..common import program
 from ..common.managed_file import HostError
 from ..disk import bluestore_label, device_head, lvm_list
 from ..systemd import systemctl
-from . import prepare_orders, prepare_verdict
+from . import prepare_cleanup, prepare_planner
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -26,16 +26,16 @@ _TAG = "ceph.osd_fsid="
 
 
 def destroy_unfinished(
-    record: prepare_records.PrepareRecord, osds_in_map: Mapping[str, prepare_verdict.Known]
-) -> prepare_verdict.Verdict:
+    record: prepare_records.PrepareRecord, osds_in_map: Mapping[str, prepare_cleanup.OsdInMap]
+) -> prepare_cleanup.CleanupDecision:
     """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
     uuids = record.uuids()
     finished = {
         osd.uuid: _is_mkfs_complete(osd)
-        for osd in prepare_orders.list_lvm_osds()
+        for osd in prepare_planner.list_lvm_osds()
         if osd.uuid in uuids
     }
-    destroy, purge = prepare_verdict.decide_volumes(uuids, finished, osds_in_map)
+    destroy, purge = prepare_cleanup.decide_volumes(uuids, finished, osds_in_map)
     kept = [uuid for uuid in uuids if uuid not in destroy]
     options = [] if record.mode == "volume" else ["--destroy"]  # older records have the mode batch
     with blanking_freed_disks(record.groups()):
@@ -47,7 +47,7 @@ def destroy_unfinished(
             program.run(argv, _SECONDS)
     complete = len(finished.keys() & kept)
     words = f"{complete} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
-    return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
+    return prepare_cleanup.CleanupDecision(purge=purge, dead=destroy, why=words)
 
 
 @contextlib.contextmanager

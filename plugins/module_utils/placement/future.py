@@ -102,7 +102,10 @@ class Future:
         """
         entry, raw = self.pools[pool], self._raw[pool]
         places = raw + [raw[_parent(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])]
-        named, swaps = upmaps.whole(self.maps.dump, pool), upmaps.pairs(self.maps.dump, pool)
+        named, swaps = (
+            upmaps.pg_upmaps(self.maps.dump, pool),
+            upmaps.pg_upmap_items(self.maps.dump, pool),
+        )
         named = {seed: osds for seed, osds in named.items() if seed not in without}
         if named or swaps:
             out = [osd for osd, weight in self.reweights.items() if not weight]

@@ -50,7 +50,7 @@ class Pacing:
     def _add(
         self, number: int, now: Future, end: Future, sent: Collection[int], refused: Collection[int]
     ) -> None:
-        pool, swaps = now.maps.pools[number], upmaps.pairs(now.maps.dump, number)
+        pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
         places = (now.places(number), now.places(number, sent), end.places(number, sent))
         for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
             self._replicas += pg.objects * pool.entry["size"]
@@ -101,7 +101,7 @@ def _count(places: Sequence[int]) -> int:
     return len(places) - places.count(HOLE)
 
 
-def holds(before: Future, after: Future) -> Iterator[PgRemap]:
+def pinning_upmaps(before: Future, after: Future) -> Iterator[PgRemap]:
     """Yield the upmaps that keep each PG in its place, unless it would gain a replica."""
     for number, pool in before.maps.pools.items():
         for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..common.managed_file import HostError
-from . import forecast, gentle_move, losses, maps
+from . import forecast, losses, maps, throttled_move
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -22,7 +22,7 @@ def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> d
     """Return `move` while one is stored, and `forecast` if there is a question."""
     facts = {}
     if is_moving:
-        facts["move"] = answer_or_error(lambda: gentle_move.Move(client, check=True).advance())
+        facts["move"] = answer_or_error(lambda: throttled_move.Move(client, check=True).advance())
     if question and "edits" in question:
         facts["forecast"] = answer_or_error(
             lambda: _forecast(client, question, is_moving=is_moving)
@@ -41,12 +41,12 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
-    move = gentle_move.Move(client, check=True) if is_moving else None
+    move = throttled_move.Move(client, check=True) if is_moving else None
     cluster_maps = move.maps if move else maps.read(client)
     cluster_maps = replace(cluster_maps, dump={**cluster_maps.dump, **question.get("ratios", {})})
     begun, sent = (move.edits, move.sent) if move else ([], {})
     answer = forecast.answer(cluster_maps, question["edits"], begun, sent)
-    return {**answer, "no_upmaps": gentle_move.upmap_refusal(cluster_maps.dump)}
+    return {**answer, "no_upmaps": throttled_move.upmap_blocker(cluster_maps.dump)}
 
 
 def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:

@@ -16,12 +16,12 @@ if TYPE_CHECKING:
     Pairs = Sequence[tuple[int, int]]
 
 
-def whole(dump: Json, pool: int) -> dict[int, list[int]]:
+def pg_upmaps(dump: Json, pool: int) -> dict[int, list[int]]:
     """Return the entries of `pg-upmap`, which name all OSDs of a PG."""
     return {seed: entry["osds"] for seed, entry in _of_pool(dump["pg_upmap"], pool).items()}
 
 
-def pairs(dump: Json, pool: int) -> dict[int, Pairs]:
+def pg_upmap_items(dump: Json, pool: int) -> dict[int, Pairs]:
     """Return the entries of `pg-upmap-items`, which swap single OSDs. The balancer writes them."""
     entries = _of_pool(dump["pg_upmap_items"], pool).items()
     return {

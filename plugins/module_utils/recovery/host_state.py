@@ -21,7 +21,7 @@ from . import osd_maps, stores, users
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-BEGUN = file_paths.RECOVERY
+STATE_FILE = file_paths.RECOVERY
 """The state file of an unfinished recovery, with its notes. It is on the host of the first mon."""
 MAPS = records.FOLDER / "osd-maps"
 _DISKS_AT_ONCE = 4
@@ -58,8 +58,8 @@ def osd_with(fsid: str, uuid: str) -> dict[str, Any]:
     raise managed_file.HostError(f"no disk of this host holds the OSD {uuid}")
 
 
-def begun(fsid: str) -> dict[str, Any]:
-    state: dict[str, Any] = json.loads(managed_file.read(str(BEGUN)) or "{}")
+def unfinished_recovery(fsid: str) -> dict[str, Any]:
+    state: dict[str, Any] = json.loads(managed_file.read(str(STATE_FILE)) or "{}")
     return state if state.get("fsid") == fsid else {}
 
 
@@ -73,7 +73,7 @@ def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[s
         return {
             "osds": list(pool.map(read, osds(fsid))),
             "mons": [_describe_store(name, scratch / name) for name in mon_store.local_ids()],
-            "users": sorted({user["entity"] for user in held_users()}),
+            "users": sorted({user["entity"] for user in keyring_users()}),
         }
 
 
@@ -86,7 +86,7 @@ def _describe_store(name: str, copy: Path) -> dict[str, Any]:
     return {"name": name, "version": version, "epoch": epoch}
 
 
-def held_users() -> Iterator[dict[str, Any]]:
+def keyring_users() -> Iterator[dict[str, Any]]:
     """Yield the users of this host's keyrings, with their keys."""
     for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
         yield from users.parse(managed_file.read(str(path)))

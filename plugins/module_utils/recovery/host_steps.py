@@ -126,16 +126,18 @@ class Steps:
             self.unserved = not _wait(are_pgs_active, self.params["wait"])
 
     def end(self) -> None:
-        self.notes.extend(host_state.begun(self.params["fsid"]).get("notes", ()))
-        host_state.BEGUN.unlink(missing_ok=True)
+        self.notes.extend(host_state.unfinished_recovery(self.params["fsid"]).get("notes", ()))
+        host_state.STATE_FILE.unlink(missing_ok=True)
 
     def _begin(self, notes: Sequence[str]) -> None:
         fsid = self.params["fsid"]
         record = {
             "fsid": fsid,
-            "notes": list(dict.fromkeys((*host_state.begun(fsid).get("notes", ()), *notes))),
+            "notes": list(
+                dict.fromkeys((*host_state.unfinished_recovery(fsid).get("notes", ()), *notes))
+            ),
         }
-        managed_file.write(ManagedFile(str(host_state.BEGUN), json.dumps(record)))
+        managed_file.write(ManagedFile(str(host_state.STATE_FILE), json.dumps(record)))
 
     def _put_aside(self, name: str) -> None:
         folder, unit = found_daemons.data_dir("mon", name), SUPERVISOR.unit("mon", name)

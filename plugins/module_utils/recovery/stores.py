@@ -116,5 +116,5 @@ def _unused_epoch() -> int:
 
 def chown_and_sync(folder: Path) -> None:
     """Give the store back to the user ceph, as the tools ran as root, and flush it to disk."""
-    managed_file.give_tree(folder, "ceph")
+    managed_file.chown_tree(folder, "ceph")
     program.run(["sync", "--file-system", f"{folder}/"], SECONDS)

@@ -95,7 +95,7 @@ class StoreEvents:
         metadata = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
         return str(metadata["data"]["owner"]) if metadata else ""
 
-    def namesakes(self, user: str, bucket: str, name: str) -> list[ET.Element]:
+    def notifications_named(self, user: str, bucket: str, name: str) -> list[ET.Element]:
         answer = self._as_user(user).bucket("GET", bucket, {"notification": ""})
         return notifications.find(client.parse_xml(answer), name)
 

@@ -16,7 +16,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client, owned
-from ..cluster import made_objects, turns
+from ..cluster import made_objects, sampling
 from ..cluster.rgw import object_users
 from ..common.failure import ANY_ERROR, Failure, report
 from ..host import bucket_files
@@ -65,7 +65,7 @@ def query(
     if zone_reader.ROOT[0] not in pools:
         return {"names": []}
     # A read from an inactive placement group hangs, and must not delay the repair of its OSDs.
-    seconds = turns.THOROUGH_SECONDS if thorough else _UNAVAILABLE_SECONDS if unavailable else 0
+    seconds = sampling.THOROUGH_SECONDS if thorough else _UNAVAILABLE_SECONDS if unavailable else 0
     try:
         return dict(client.call(partial(_read, stores, thorough=thorough), seconds))
     except ceph_client.CephError as error:
@@ -152,7 +152,7 @@ def _read_store(
 
     def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
         names = recorded.names[title]
-        to_read = turns.due(names, IN_ONE_TURN, thorough=thorough)
+        to_read = sampling.current_sample(names, IN_ONE_TURN, thorough=thorough)
         # If all are read now, skip the listing. It may have millions of other names.
         missing = names - zone.names(title) if len(to_read) < len(names) else ()
         with ThreadPoolExecutor(_AT_ONCE) as threads:

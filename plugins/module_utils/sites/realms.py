@@ -13,14 +13,14 @@ if TYPE_CHECKING:
 
     from ..s3.signing import Keys
     from .admin import Admin
-    from .records import Records
+    from .records import SiteEntries
 
 _EPOCH_OF_FIRST_MASTER = 2
 """The realm's epoch once it has its first master zone. Each change of the master raises it."""
 
 
 def ensure_realm(
-    admin: Admin, records: Records, entry: Mapping[str, Any], given: Keys | None
+    admin: Admin, records: SiteEntries, entry: Mapping[str, Any], given: Keys | None
 ) -> None:
     """Create the realm, or pull it if the manifest has `spec.pull`, and store its keys.
 
@@ -94,7 +94,7 @@ def _is_default(admin: Admin, realm: Mapping[str, Any]) -> bool:
     return bool(admin.query("realm", "list").get("default_info") == realm["id"])
 
 
-def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> None:
+def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -> None:
     """Create the zone group if it is missing. A realm's first zone group becomes its master.
 
     A zone group that we had set up and that somebody deleted is restored from the period.

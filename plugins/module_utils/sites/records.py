@@ -25,7 +25,7 @@ REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 
 
 @dataclass(frozen=True)
-class Records:
+class SiteEntries:
     """Reads and deletes our config-key entries about realms, zone groups, zones and stores.
 
     Each entry ends with the id of the pool `.rgw.root`, where RGW stores these resources. So all
@@ -67,7 +67,7 @@ class Records:
 class SiteRecorder:
     """Updates the stored record of one realm, zone group or zone while we create or change it."""
 
-    def __init__(self, records: Records, kind: str, entry: Mapping[str, Any]) -> None:
+    def __init__(self, records: SiteEntries, kind: str, entry: Mapping[str, Any]) -> None:
         name, self._entry = entry["name"], entry
         self._record = made_objects.OwnerMark(
             records.client, kind, name, records.root, check=records.check

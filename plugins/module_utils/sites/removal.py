@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
     from .admin import Admin
-    from .records import Records
+    from .records import SiteEntries
 
     Raw = Mapping[str, Any]
 
@@ -55,7 +55,7 @@ def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
     return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if has_pool else []
 
 
-def remove_zone(admin: Admin, records: Records, entry: Raw) -> None:
+def remove_zone(admin: Admin, records: SiteEntries, entry: Raw) -> None:
     """Take the zone out of the period, delete it, and then delete the given pools."""
     existing_pools = read_pools(records.client)
     refuse_if_needed(admin, existing_pools, buckets=False)
@@ -110,7 +110,7 @@ def _remove_pools(
         admin.note(command.shown)
 
 
-def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
+def remove_group(admin: Admin, records: SiteEntries, leaving: Collection[str]) -> None:
     """Delete a zone group if it has no zones.
 
     The zones in `leaving` do not count, because the same Ansible task removes them. In check
@@ -139,7 +139,7 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
         raise HostError(f"it has the zones {', '.join(names)} in this cluster. Delete them first")
 
 
-def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> None:
+def remove_realm(admin: Admin, records: SiteEntries, leaving: Collection[str]) -> None:
     """Delete a realm and its zone groups in this cluster. Other clusters keep their copies."""
     if realm := admin.find("realm", "get"):
         groups = list(realms.groups_of(admin, realm["id"]))

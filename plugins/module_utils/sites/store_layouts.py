@@ -13,11 +13,11 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
     from .admin import Admin
-    from .records import Records
+    from .records import SiteEntries
 
 
 def ensure(
-    admin: Admin, records: Records, store: Mapping[str, Any], pools: Collection[str]
+    admin: Admin, records: SiteEntries, store: Mapping[str, Any], pools: Collection[str]
 ) -> None:
     """Create or update the store's realm, zone group and zone, with the shared pools.
 

@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING, Any
 
 from ..cluster import made_objects
 from ..cluster.rgw import gateway_options, object_users
-from ..common.failure import Failure, alone
+from ..common.failure import Failure, collect_failure
 from ..shared.stored import RGW_ROOT_POOL, ZONE_STORE
 from . import removal
 from .admin import Admin
-from .records import ZONE, Records
+from .records import ZONE, SiteEntries
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -30,7 +30,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> l
     """
     failures: list[Failure] = []
     for name in () if check else parameters["forgotten"]:
-        with alone(f"object store {name}", failures):
+        with collect_failure(f"object store {name}", failures):
             gateway_options.forget(client, name)
             for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
                 made_objects.delete_record(client, kind, name)
@@ -40,9 +40,9 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> l
     pools = removal.read_pools(client) if wanted or removed else {}
     if RGW_ROOT_POOL not in pools:
         return failures
-    records = Records(client, pools[RGW_ROOT_POOL]["id"], check)
+    records = SiteEntries(client, pools[RGW_ROOT_POOL]["id"], check)
     for store in wanted:
-        with alone(f"object store {store['name']}", failures):
+        with collect_failure(f"object store {store['name']}", failures):
             if records.text(ZONE, store["zone"]):
                 record = made_objects.OwnerMark(
                     client, ZONE_STORE, store["name"], records.root, check=check
@@ -50,7 +50,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> l
                 record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
     leaving = {store["name"] for store in removed}
     for store in removed:
-        with alone(f"object store {store['name']}", failures):
+        with collect_failure(f"object store {store['name']}", failures):
             if set(records.stores_of(store["zone"])) <= leaving:
                 _refuse_if_needed(store, pools)
     return failures

@@ -17,12 +17,12 @@ if TYPE_CHECKING:
 
     from ..s3.signing import Keys
     from .admin import Admin
-    from .records import Records
+    from .records import SiteEntries
 
     Raw = Mapping[str, Any]
 
 
-def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) -> None:
+def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> None:
     group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
@@ -54,7 +54,7 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     return recorder.finish()
 
 
-def _restore(admin: Admin, records: Records, entry: Raw, given: Keys | None) -> bool:
+def _restore(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> bool:
     keys = given or realm_keys.current(records.client, admin)
     if keys is None or not restoring.zone(admin):
         return False

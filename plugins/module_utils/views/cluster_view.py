@@ -24,10 +24,10 @@ from ..ceph import (
     owned,
 )
 from ..cephadm import state as cephadm
-from ..cluster import intents, locks, made_objects, turns
+from ..cluster import intents, locks, made_objects, sampling
 from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
-from ..cluster.osds import grown_osds, osd_usage, retirement_checks, spare_osds, stoppable
+from ..cluster.osds import decommission_checks, grown_osds, osd_usage, spare_osds, stoppable
 from ..cluster.pool import pools, rados_namespaces
 from ..cluster.rgw import gateway_options, zone_peers
 from ..common.crush_rules import named_steps
@@ -163,7 +163,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     is read in turns, and the queries have more time.
     """
     answers: dict[str, Any] = {}
-    until = time.monotonic() + timeout + (turns.THOROUGH_SECONDS if thorough else 0)
+    until = time.monotonic() + timeout + (sampling.THOROUGH_SECONDS if thorough else 0)
     questions: dict[str, Callable[[], Any]] = {
         command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
         for command in _COMMANDS
@@ -176,7 +176,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     questions[SPARE] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
     )
-    questions[REQUESTS] = lambda: retirement_checks.request_states(
+    questions[REQUESTS] = lambda: decommission_checks.request_states(
         client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     questions[CEPHADM] = lambda: (

@@ -53,7 +53,7 @@ PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 
 
 @dataclass(frozen=True)
-class Asked:
+class CephAnswer:
     """The cluster state that Ceph reported. The field `cluster` is None if Ceph did not answer.
 
     `monmap_age` is the number of seconds since the monmap changed, or -1 if unknown.
@@ -230,7 +230,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         seen.pop("object_stores", None)  # its zones need not have the names of our stores
     objects = Objects(cluster, api)
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
-    known = kubernetes_daemons.Known(
+    known = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=identity,
         mons=mon_map,
@@ -278,7 +278,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 
 
 def cluster_wide_facts(
-    snapshot: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
+    snapshot: kubernetes_daemons.Snapshot, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
     """Report the mons' data folders, and the OSDs whose node is not in `nodes`.
 
@@ -295,11 +295,11 @@ def cluster_wide_facts(
 
 def _query_cluster(
     api: kubernetes_api.Api | kubernetes_client_conf.Stored, parameters: Mapping[str, Any]
-) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, Asked]:
+) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, CephAnswer]:
     identity, mon_map = kubernetes_client_conf.load_and_write_conf(api)
     has_mons = mon_map.mons or kubernetes_client_conf.deployed_mons(api).mons
     if not (identity.fsid and identity.user_key and has_mons):
-        return identity, mon_map, Asked()
+        return identity, mon_map, CephAnswer()
     if parameters.get("pod"):
         given = {
             **parameters,
@@ -307,7 +307,7 @@ def _query_cluster(
             "stored": kubernetes_client_conf.objects_for_client(api),
         }
         answer = in_pod.call(parameters["pod"], "views.kubernetes_view", given)
-        return identity, mon_map, Asked(answer["cluster"], answer["monmap_age"])
+        return identity, mon_map, CephAnswer(answer["cluster"], answer["monmap_age"])
     waiting = questions.Waiting(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
@@ -324,7 +324,7 @@ def _query_cluster(
 
 
 def node_facts(
-    snapshot: kubernetes_daemons.Known,
+    snapshot: kubernetes_daemons.Snapshot,
     name: str,
     node: Mapping[str, Any],
     config: Mapping[str, str],
@@ -359,7 +359,7 @@ def node_facts(
     }
 
 
-def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
+def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bool) -> list[Object]:
     """Report a node's services that are not Ceph daemons, such as the crash collector.
 
     For the first node, include cluster-wide services, such as the CSI config. During cluster
@@ -398,7 +398,7 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
     ]
 
 
-def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
+def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: str) -> Object:
     """Add the leftover Deployments of deleted nodes to the report about a service.
 
     The service is the crash collector or the exporter. A deleted node has no report of its own.
@@ -417,7 +417,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str)
 
 def query_ceph(
     user: str, timeout: float, waiting: questions.Waiting, hidden: Sequence[str] = ()
-) -> Asked:
+) -> CephAnswer:
     """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.
 
     The parameter `hidden` lists the digests of secret values that must not be shown. Raise
@@ -429,12 +429,12 @@ def query_ceph(
     except ceph_client.CephError as error:
         if error.errno == errno.ENOPKG:
             raise kubernetes_api.KubernetesError(error.message) from error
-        return Asked()
+        return CephAnswer()
     if not isinstance(status, dict) or not status.get("quorum"):
-        return Asked()
+        return CephAnswer()
     view = monmap.parse_status({**status, "state": "leader"})
     cluster = cluster_view.collect(view, timeout, [(user, "")], hidden, waiting)
-    return Asked(cluster=cluster, monmap_age=view.age(datetime.now(timezone.utc)))
+    return CephAnswer(cluster=cluster, monmap_age=view.age(datetime.now(timezone.utc)))
 
 
 def answer(parameters: Mapping[str, Any]) -> Object:

@@ -32,11 +32,11 @@ class _Chooser:
         self._sums = {host: sum(osds.values()) for host, osds in self._hosts.items() if osds}
         self._reweights = dict(lowered)
 
-    def choose(self, seed: int, turn: int, chosen: dict[str, int]) -> int:
+    def choose(self, seed: int, directive: int, chosen: dict[str, int]) -> int:
         """Draw an OSD and note it in `chosen`. Return HOLE if it is out, or its host is taken."""
-        if not self._sums or (host := _straw(self._sums, seed, turn)) in chosen:
+        if not self._sums or (host := _straw(self._sums, seed, directive)) in chosen:
             return HOLE
-        osd = _straw(self._hosts[host], seed, turn)
+        osd = _straw(self._hosts[host], seed, directive)
         if _draw(osd, seed) > self._reweights.get(osd, 1):
             return HOLE
         chosen[host] = osd
@@ -50,8 +50,8 @@ def firstn(tree: Tree, lowered: Reweights, size: int) -> Places:
     for seed in range(PGS):
         chosen: dict[str, int] = {}
         for replica in range(size):
-            for turn in range(replica, replica + _TRIES):
-                if chooser.choose(seed, turn, chosen) != HOLE:
+            for directive in range(replica, replica + _TRIES):
+                if chooser.choose(seed, directive, chosen) != HOLE:
                     break
         places.append(tuple(chosen.values()))
     return tuple(places)
@@ -63,8 +63,8 @@ def indep(tree: Tree, lowered: Reweights, size: int) -> Places:
     chooser, places = _Chooser(tree, lowered), []
     for seed in range(PGS, 2 * PGS):  # another pool draws other numbers
         osds, chosen = [HOLE] * size, {}
-        for turn in range(size * _TRIES_FOR_SHARDS):
-            if osds[turn % size] == HOLE:
-                osds[turn % size] = chooser.choose(seed, turn, chosen)
+        for directive in range(size * _TRIES_FOR_SHARDS):
+            if osds[directive % size] == HOLE:
+                osds[directive % size] = chooser.choose(seed, directive, chosen)
         places.append(tuple(osds))
     return tuple(places)

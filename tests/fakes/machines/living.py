@@ -19,13 +19,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     restart_checks,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    retirement_checks,
-    retirement_orders,
+    decommission_checks,
+    decommission_commands,
     stoppable,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import (
-    gentle_move,
     placement_view,
+    throttled_move,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_autoscaler
@@ -200,7 +200,9 @@ class Living(Machines):
         client, found = self.client, Machines.view(self)
         answers = {name: client.command(name) for name in _QUESTIONS}
         sections, stored = cluster_view.build_sections(answers, []), intents.dump(client)
-        states = retirement_checks.request_states(client, stored, answers["osd dump"], found["mgr"])
+        states = decommission_checks.request_states(
+            client, stored, answers["osd dump"], found["mgr"]
+        )
         waiting = self.asked.get("facts_restarting_osds", ())
         stops = stoppable.check_until_ok(client, waiting, 1, 60)
         return {
@@ -268,7 +270,7 @@ class Living(Machines):
             answers = self._play(variables)
             if extra.get("lock_release_hosts"):
                 self.lock = None
-        except (CephError, TaskError, retirement_orders.RefusedError) as error:
+        except (CephError, TaskError, decommission_commands.RefusedError) as error:
             failures = (Failure(host=needed[0], task="a task", message=str(error)),)
         return replace(self._outcome(variables.playbook, names, failures), recovery=answers or {})
 
@@ -404,13 +406,13 @@ class Living(Machines):
             raise TaskError(why)
 
     def _retire(self, variables):
-        order = partial(retirement_orders.Order, self.client, check=False)
+        order = partial(decommission_commands.DecommissionCommand, self.client, check=False)
         if any(order(x).objection() for x in variables.extra.get("retirement_checked", ())):
             return
         for name, own in variables.hosts.items():
             self.stop_osds(self.machines[name], own)
         for given in variables.extra.get("retirement_orders", ()):
-            retirement_orders.ACTIONS[given["action"]](order(given))
+            decommission_commands.ACTIONS[given["action"]](order(given))
 
     def stop_osds(self, machine, given):
         for unit in given.get("retirement_units", ()):
@@ -426,7 +428,7 @@ class Living(Machines):
         intents.remove(self.client, f"restart/{daemon}")
 
     def _move(self, extra):
-        move = gentle_move.Move(self.client, check=False)
+        move = throttled_move.Move(self.client, check=False)
         move.record.share, move.record.hours = extra["move_share"], extra["move_hours"]
         if extra["move_action"] == "hold":
             move.hold(extra["move_replaced"])

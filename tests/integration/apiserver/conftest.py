@@ -11,7 +11,7 @@ import structlog
 
 from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.controller import logs
+from orchestrator.controller.process import logs
 from orchestrator.stores.kubernetes.connection import Connection, connect
 from tests.integration.apiserver.site import Site, with_crd
 

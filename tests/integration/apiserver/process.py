@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 from orchestrator.controller import operator
-from orchestrator.controller.lease import Times
+from orchestrator.controller.process.lease import Times
 from orchestrator.stores import files
 from tests.fakes.operators import Runners, Scripted
 from tests.integration.apiserver.site import BRISK

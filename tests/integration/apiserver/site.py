@@ -9,9 +9,9 @@ from typing import Any
 import yaml
 
 from orchestrator.controller import operator
-from orchestrator.controller.lease import Lease, Times
 from orchestrator.controller.manager import Manager
-from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.process.lease import Lease, Times
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.kinds.table import KINDS
 from orchestrator.stores import files
 from orchestrator.stores.kubernetes.connection import (

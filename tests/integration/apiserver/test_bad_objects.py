@@ -9,7 +9,7 @@ from itertools import product
 import pytest
 from kubernetes.client.exceptions import ApiException
 
-from orchestrator.controller import object_passes, tenant_reads
+from orchestrator.controller.resources import object_passes, tenant_reads
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.status import condition_times

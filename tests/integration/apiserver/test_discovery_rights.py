@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 from lab.kubernetes import kubectl
-from orchestrator.controller.discovery_role import rules_for
+from orchestrator.controller.background.discovery_role import rules_for
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, NODE, ForbiddenError, connect
 from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import Site

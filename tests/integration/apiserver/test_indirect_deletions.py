@@ -31,7 +31,7 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     connect,
 )
-from orchestrator.stores.kubernetes.deletion_intent import Intent, Intents
+from orchestrator.stores.kubernetes.deletion_intent import DeletionIntent, DeletionIntents
 from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made, with_crd
 from tests.waiting import eventually
 
@@ -62,7 +62,7 @@ SPECS = {
     "CephBucketNotification": {"topic": "a"},
 }
 NUMBERS = count(1)
-AIMED, INDIRECT = (Intent.DELETE, ""), (Intent.WAIT, "IndirectDeletion")
+AIMED, INDIRECT = (DeletionIntent.DELETE, ""), (DeletionIntent.WAIT, "IndirectDeletion")
 
 
 @dataclass(frozen=True)
@@ -92,8 +92,8 @@ class Scene:
     def get(self, kind: TableKind) -> Object:
         return self.api.get(asked(kind), self.namespace, "a") or {}
 
-    def answers(self, api: Connection, cluster: str = "") -> set[tuple[Intent, str]]:
-        objects, intents = [(kind, self.get(kind)) for kind in KINDS], Intents(api)
+    def answers(self, api: Connection, cluster: str = "") -> set[tuple[DeletionIntent, str]]:
+        objects, intents = [(kind, self.get(kind)) for kind in KINDS], DeletionIntents(api)
         answers = (intents.of(kind, raw, cluster or self.namespace) for kind, raw in objects)
         return {(answer.intent, answer.code) for answer in answers}
 
@@ -139,7 +139,7 @@ def accounts(server: Scene) -> list[Connection]:
     return [server.api, server.account(("create", "events"), ("get", "configmaps"))]
 
 
-def expect(scene: Scene, accounts: list[Connection], answer: tuple[Intent, str]) -> None:
+def expect(scene: Scene, accounts: list[Connection], answer: tuple[DeletionIntent, str]) -> None:
     for api in accounts:  # admission and discovery follow with a short delay
         eventually(partial(scene.answers, api), good=lambda answers: answers == {answer})
 
@@ -181,9 +181,9 @@ def test_without_rights_nothing_is_known_until_a_person_decides(scene):
     scene.create()
     scene.delete()
     nobody = [scene.account()]
-    expect(scene, nobody, (Intent.WAIT, "DeletionCauseUnknown"))
+    expect(scene, nobody, (DeletionIntent.WAIT, "DeletionCauseUnknown"))
 
-    for value, answer in (("keep-data", (Intent.KEEP, "")), ("delete-data", AIMED)):
+    for value, answer in (("keep-data", (DeletionIntent.KEEP, "")), ("delete-data", AIMED)):
         note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": value}}}
         for kind in KINDS:
             scene.api.patch(asked(kind), scene.namespace, "a", note)
@@ -300,7 +300,7 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     scene.api.delete(CRD, "", table.pools.BLOCK_POOL.crd)
     force_away_and_apply(scene, table.pools.BLOCK_POOL.crd)
     pool = eventually(lambda: scene.get(table.pools.BLOCK_POOL))
-    answer = Intents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
+    answer = DeletionIntents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
     assert (answer.intent, answer.code) == INDIRECT
 
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from orchestrator.controller.lease import NAME, Lease, Times
+from orchestrator.controller.process.lease import NAME, Lease, Times
 from orchestrator.stores.kubernetes.connection import LEASE
 from tests.integration.apiserver.site import BRISK, Site
 from tests.waiting import eventually

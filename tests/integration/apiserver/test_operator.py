@@ -12,7 +12,7 @@ import pytest
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller import operator
 from orchestrator.model import ownership
-from orchestrator.model.consent import DESPITE
+from orchestrator.model.confirmations import DESPITE
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,

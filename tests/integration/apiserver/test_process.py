@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.controller.lease import NAME
+from orchestrator.controller.process.lease import NAME
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, LEASE
 from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import Site

@@ -13,8 +13,8 @@ from click.testing import CliRunner
 
 from lab.kubernetes.plane import ControlPlane
 from orchestrator import cli
-from orchestrator.controller import lease
 from orchestrator.controller import operator as composition
+from orchestrator.controller.process import lease
 from orchestrator.stores.kubernetes.connection import LEASE, Kind
 from tests.integration.apiserver.site import SPEC, Site
 from tests.waiting import eventually

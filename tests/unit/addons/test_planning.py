@@ -9,7 +9,7 @@ from orchestrator.addons import planning, virtual_addresses
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests
-from orchestrator.model.daemons.packages import Offers, Order, Packages
+from orchestrator.model.daemons.packages import Offers, PackageRequest, Packages
 from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -277,7 +277,7 @@ def test_only_hosts_with_dnf_are_asked_for_the_packages_of_monitoring():
         return plan(MONITORED, seen).package_queries
 
     others = ("alertmanager", "ceph-prometheus-alerts", "node-exporter", "prometheus")
-    assert queries(facts.healthy(), "dnf")["store-a"] == Order(
+    assert queries(facts.healthy(), "dnf")["store-a"] == PackageRequest(
         names=(), others=others, release="20.2.4"
     )
     assert queries(facts.healthy(), "apt") == queries(converged(MONITORED), "dnf") == {}

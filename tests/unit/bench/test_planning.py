@@ -26,7 +26,7 @@ def test_each_disk_is_judged_once(monkeypatch):
 
 
 def test_the_osds_of_a_host_share_the_work_for_their_hash(monkeypatch):
-    assert calls(monkeypatch, 20)["osd_record"] == 20 * 2  # for the running OSDs, and the new one
+    assert calls(monkeypatch, 20)["osd_config_hash"] == 20 * 2  # for running and new OSDs
 
 
 def test_ten_times_the_hosts_are_at_most_ten_times_the_work(monkeypatch):

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from orchestrator.cli import watch
-from orchestrator.cli.common import consent, stations
+from orchestrator.cli.common import confirmation, workstations
 from tests.fakes.commands import MANIFEST
 
 POOL = """\
@@ -146,8 +146,8 @@ def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator
 def test_at_a_terminal_one_copy_needs_a_yes(
     orchestrator, filled, monkeypatch, *, typed, options, ending
 ):
-    monkeypatch.setattr(consent, "has_terminal", lambda _target: True)
-    monkeypatch.setattr(consent, "_read_answer", lambda: typed)
+    monkeypatch.setattr(confirmation, "has_terminal", lambda _target: True)
+    monkeypatch.setattr(confirmation, "_read_answer", lambda: typed)
     done = orchestrator(*RUN, *options)
     assert (done.exit_code, filled["size"]) == ending
     assert WARNING in done.output
@@ -155,9 +155,9 @@ def test_at_a_terminal_one_copy_needs_a_yes(
 
 def test_a_watch_at_a_terminal_neither_asks_nor_applies_it(orchestrator, filled, monkeypatch):
     def watch_once(target, view, run, **_options):
-        sys.exit(run(stations.build_workstation(target, view)).plan.blocked[0].code)
+        sys.exit(run(workstations.build_workstation(target, view)).plan.blocked[0].code)
 
-    monkeypatch.setattr(consent, "has_terminal", lambda _target: True)
+    monkeypatch.setattr(confirmation, "has_terminal", lambda _target: True)
     monkeypatch.setattr(watch, "watch", watch_once)
     assert orchestrator(*RUN, "--watch").output.endswith("OneCopyNotConfirmed\n")
     assert filled["size"] == 3

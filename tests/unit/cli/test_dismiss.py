@@ -15,7 +15,7 @@ STORED = {
 
 def removed(name, **state):
     facts = in_ceph(cluster(), **state)
-    return dismissal.records(facts, facts.cluster, name)
+    return dismissal.store_keys(facts, facts.cluster, name)
 
 
 def test_notes_and_unreadable_requests_go():

@@ -8,7 +8,7 @@ import pytest
 from orchestrator.cli.common import reading
 from orchestrator.cli.common.sources import Sources
 from orchestrator.planning.users import csi_users
-from orchestrator.workstation.init import checks, survey
+from orchestrator.workstation.init import checks, discovery
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -35,7 +35,7 @@ def with_first(**values):
 
 @pytest.mark.parametrize("name", ["{{ 7*7 }}", "a[1:3]", "a:22", "-a", "a\nb"])
 def test_a_host_whose_name_is_syntax_in_an_inventory_fails(name):
-    (check,) = checks.hopeless(list(with_first(hostname=name).hosts.values()))
+    (check,) = checks.fatal_checks(list(with_first(hostname=name).hosts.values()))
     assert (check.verdict, check.topic) == ("FAILED", "names")
 
 
@@ -62,7 +62,7 @@ def test_a_firewall_that_we_do_not_know_fails_too(said):
 def test_the_first_application_gets_a_key_that_old_clients_can_use(tmp_path, capsys):
     disks = {name: [(facts.disk("sdb"), "")] for name in HOSTS}
     (tmp_path / "manifests").mkdir()
-    for path, text in survey._texts("ceph", {name: {} for name in HOSTS}, {}, disks).items():
+    for path, text in discovery._texts("ceph", {name: {} for name in HOSTS}, {}, disks).items():
         (tmp_path / path).write_text(text)
 
     found = reading.manifest(Sources((tmp_path / "manifests",)), "", warn=True)
@@ -90,14 +90,14 @@ def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
             "the first run"
         )
     ]
-    texts = survey._texts("ceph", {}, {}, {}, checks.shared_networks(hosts))
+    texts = discovery._texts("ceph", {}, {}, {}, checks.shared_networks(hosts))
     assert "  #     public: [198.51.100.0/24]  # clients" in texts["manifests/cluster.yaml"]
 
 
 def test_each_manifest_points_editors_to_the_schema(orchestrator, monkeypatch, tmp_path):
     disks = {name: [(facts.disk("sdb"), "")] for name in HOSTS}
-    texts = survey._texts("ceph", {name: {} for name in HOSTS}, {}, disks)
-    monkeypatch.setattr(survey, "examine", lambda *_: (texts, []))
+    texts = discovery._texts("ceph", {name: {} for name in HOSTS}, {}, disks)
+    monkeypatch.setattr(discovery, "examine", lambda *_: (texts, []))
 
     assert orchestrator("init", *HOSTS, "-o", str(tmp_path / "site")).exit_code == 0
 

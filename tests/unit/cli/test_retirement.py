@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.cli.maintenance import retirement
+from orchestrator.cli.maintenance import decommissioning
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
 from orchestrator.reconcile import one_round
 from orchestrator.stores import BusyError
@@ -30,8 +30,8 @@ class Script:
         self.states, self.stored, self.now = [cluster()], [], 0.0
         self.failure, self.busy, self.in_status = "", False, []
 
-    def plan(self, station):
-        station.world.cache.facts[KEY] = self.states[0]
+    def plan(self, workstation):
+        workstation.world.cache.facts[KEY] = self.states[0]
         return replace(plan(self.states[0]), steps=()), None
 
     def request(self, _station, step, *, check):
@@ -44,11 +44,11 @@ class Script:
             self.stored += [one["action"] for one in step.roles["retirement"]["retirement_orders"]]
         return Outcome(ok=True, run="1", playbook="retirement.yml")
 
-    def run(self, station, **_limits):
+    def run(self, workstation, **_limits):
         self.states = self.states[1:] or self.states
         if self.busy:
             raise BusyError("another run is at work")
-        return one_round.Result(plan=self.plan(station)[0], facts=self.states[0])
+        return one_round.Result(plan=self.plan(workstation)[0], facts=self.states[0])
 
     def refresh(self, _station, **_limits):
         self.in_status = list(self.stored)
@@ -66,7 +66,7 @@ def script(monkeypatch):
     for name in ("plan", "request", "run", "refresh"):
         method = getattr(found, name)
         monkeypatch.setattr(on_hosts.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
-    monkeypatch.setattr(retirement, "time", found)
+    monkeypatch.setattr(decommissioning, "time", found)
     return found
 
 
@@ -99,9 +99,11 @@ def test_nothing_is_stored(ask, script, command, code, text):
 
 @pytest.mark.parametrize(("answer", "expected"), [("yes", (0, ["store", "out"])), ("y", (1, []))])
 def test_only_the_word_yes_confirms(ask, script, monkeypatch, answer, expected):
-    terminal = SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True), exit=retirement.sys.exit)
-    monkeypatch.setattr(retirement, "sys", terminal)
-    monkeypatch.setattr(retirement.click, "prompt", lambda *_, **__: answer)
+    terminal = SimpleNamespace(
+        stdin=SimpleNamespace(isatty=lambda: True), exit=decommissioning.sys.exit
+    )
+    monkeypatch.setattr(decommissioning, "sys", terminal)
+    monkeypatch.setattr(decommissioning.click, "prompt", lambda *_, **__: answer)
     assert (ask("osd remove 2", MOVING).exit_code, script.stored) == expected
 
 
@@ -172,10 +174,10 @@ def test_with_json_standard_output_has_nothing_else(ask):
 def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
     run, stores = on_hosts.Workstation.run, []
 
-    def run_twice(station, **limits):
+    def run_twice(workstation, **limits):
         for _ in range(2):
-            result = run(station, **limits)
-            stores.append(station.world.statuses)
+            result = run(workstation, **limits)
+            stores.append(workstation.world.statuses)
         return result
 
     monkeypatch.setattr(on_hosts.Workstation, "run", run_twice)

@@ -146,14 +146,16 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
     ]
     runs = []
 
-    def run(station, **_limits):
-        runs.append(" ".join(one.key.name for one in station.world.children(station.cluster)))
+    def run(workstation, **_limits):
+        runs.append(
+            " ".join(one.key.name for one in workstation.world.children(workstation.cluster))
+        )
         edits.pop(0)()
         return loop.Result(plan=on_hosts.Plan())
 
     write("extra.yaml", pool("b"))
     monkeypatch.setattr(on_hosts.Workstation, "run", run)
-    monkeypatch.setattr(loop, "LOOK_SECONDS", 0.01)
+    monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
     monkeypatch.setattr(loop.Pace, "delay", lambda *_: 3600)  # only a change starts a run
     built("run", "--watch", "-f", "extra.yaml", "-Rf", "ceph", "-i", "I")
 

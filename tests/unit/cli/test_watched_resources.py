@@ -13,7 +13,7 @@ def test_a_run_in_progress_sees_a_pool_that_was_added_to_the_file(tmp_path, monk
     path.write_text((ROOT / "examples/cluster.yaml").read_text())
     reader = Manifest(target=SimpleNamespace(manifest=Sources((path,)), name=None, inventories=()))
     cluster = reader.read()
-    world = reader.station(cluster, Mock(), NONE).world
+    world = reader.workstation(cluster, Mock(), NONE).world
     assert world.children(cluster) == ()
 
     path.write_text((ROOT / "examples/demo.yaml").read_text())

@@ -9,7 +9,7 @@ from rich.console import Console
 from orchestrator import status
 from orchestrator.console.statuses import status_table
 from orchestrator.model.daemons import overview
-from orchestrator.model.disks.retirement import with_requests
+from orchestrator.model.disks.decommissioning import with_requests
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.plan import Plan, Reason
@@ -27,7 +27,7 @@ def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
     condition = status.end_of_pass_condition(Plan(blocked=blocked), None)
     wanted = overview.wanted_by_cluster(CLUSTER.spec, seen, ()) | {DaemonType.RGW: gateways}
     built = status.build_status(CLUSTER, seen, condition, dict(before), now)
-    return overview.after_look(built, seen, wanted, timestamp(now))
+    return overview.after_gathering_facts(built, seen, wanted, timestamp(now))
 
 
 def shown(stored):

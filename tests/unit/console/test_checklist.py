@@ -5,9 +5,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.ansible.results.events import Fold
+from orchestrator.ansible.results.events import EventCollector
 from orchestrator.console.checklist import Checklist
-from orchestrator.kinds.daemon_sets import order
+from orchestrator.kinds.daemon_sets import rollout
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import DaemonType, Restarts
 from orchestrator.model.names import ObjectKey
@@ -68,7 +68,9 @@ def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
     lines = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
     mons = [{"name": "a", "in_quorum": True}, {"name": "b", "in_quorum": False}]
     task = {"task_action": "ceph_orchestrator.ceph.ceph_ready_info", "res": {"mons": mons}}
-    progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
+    progress = EventCollector(run="1", playbook="").feed(
+        {"event": "runner_on_ok", "event_data": task}
+    )
 
     assert list(lines.after_task(progress)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
 
@@ -78,7 +80,9 @@ def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
         change(Action.CREATE, DaemonType.RGW, "a"), change(Action.RESTART, DaemonType.RGW, "b")
     )
     task = {"task_action": "ceph_systemd_daemon", "res": {"serving": ["rgw.a", "rgw.b"]}}
-    progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
+    progress = EventCollector(run="1", playbook="").feed(
+        {"event": "runner_on_ok", "event_data": task}
+    )
 
     assert list(lines.after_task(progress)) == ["[1/2] rgw.a: serves, 4 s"]
 
@@ -101,7 +105,7 @@ def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     host = facts.host("store-d", daemons=(mds,))
     lines, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
 
-    assert look(lines, seen, blocked=(order.outage(host, mds, "not listed", "ceph"),)) == []
+    assert look(lines, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)) == []
     assert look(lines, seen) == ["[1/1] mds.files-a: serves, 4 s"]
 
 

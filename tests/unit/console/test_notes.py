@@ -2,7 +2,7 @@
 
 from orchestrator.console import plans, wrapping
 from orchestrator.model.plan import Reason
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 
 
 def test_equal_notes_are_one_with_a_list_of_hosts():
@@ -29,6 +29,8 @@ def test_a_command_stays_whole_on_a_narrow_terminal():
 
 
 def test_a_removed_probe_is_named_without_its_program():
-    was = records.as_texts({"probes": {"livenessProbe": {"exec": {"command": ["python3", "x"]}}}})
+    was = config_hashes.as_texts(
+        {"probes": {"livenessProbe": {"exec": {"command": ["python3", "x"]}}}}
+    )
 
-    assert list(map(str, records.between({}, was))) == ["livenessProbe unset, was on"]
+    assert list(map(str, config_hashes.between({}, was))) == ["livenessProbe unset, was on"]

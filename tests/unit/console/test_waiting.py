@@ -1,7 +1,7 @@
 """If collecting facts takes long, the output names the slow hosts."""
 
 from orchestrator.ansible.results.events import Progress
-from orchestrator.console.waiting import PATIENCE_SECONDS, Waiting
+from orchestrator.console.waiting import SLOW_HOST_SECONDS, Waiting
 
 
 def progress(kind, host=""):
@@ -17,7 +17,7 @@ def test_hosts_that_do_not_answer_are_named_after_a_while():
     one.on_progress(progress("ok", "store-2"))
 
     ((seconds, call),) = timers
-    assert (seconds, said) == (PATIENCE_SECONDS, [])
+    assert (seconds, said) == (SLOW_HOST_SECONDS, [])
     call()
     assert said == ["waiting for an answer from store-1, store-3"]
 

@@ -1,6 +1,6 @@
 import pytest
 
-from orchestrator.controller import affected_claims
+from orchestrator.controller.resources import affected_claims
 from orchestrator.kinds.table import CHILDREN
 
 

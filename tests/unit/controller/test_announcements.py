@@ -6,7 +6,7 @@ from unittest.mock import Mock
 from orchestrator import status
 from orchestrator.controller.announcements import announce_plan
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.stores.kubernetes.events import RENEWAL, Events
+from orchestrator.stores.kubernetes.events import REPEAT_INTERVAL, Events
 
 RAW = {"metadata": {"namespace": "ns", "name": "c1", "uid": "1"}}
 
@@ -42,7 +42,7 @@ def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
     writer = Events(server, now)
     for text in ("60 s", "60 s", "30 s", "30 s"):
         writer.tell(RAW, "Warning", "MonFailoverPending", text, "0")
-    now.return_value += RENEWAL
+    now.return_value += REPEAT_INTERVAL
     writer.tell(RAW, "Warning", "MonFailoverPending", "30 s", "0")
 
     writes = [call.args[2:] for call in server.patch.call_args_list]

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.budget_loop import BudgetLoop
+from orchestrator.controller.background.budget_loop import BudgetLoop
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey

@@ -3,7 +3,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from orchestrator.controller.csi_drivers import DriverWatch
+from orchestrator.controller.background.csi_drivers import DriverWatch
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.drivers import CEPH_CONNECTION, CLIENT_PROFILE, Drivers
 

@@ -5,7 +5,7 @@ The environment has priority, then the spec, then Rook's defaults.
 
 import pytest
 
-from orchestrator.controller.health_intervals import Intervals, intervals
+from orchestrator.controller.background.health_intervals import Intervals, intervals
 from tests.fakes.clusters import cluster
 
 

@@ -5,10 +5,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.leadership import Leadership
-from orchestrator.controller.lease import Times
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.signals import Signals
+from orchestrator.controller.process.leadership import Leadership
+from orchestrator.controller.process.lease import Times
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.controller.process.signals import Signals
 from tests.waiting import eventually
 
 

@@ -6,7 +6,7 @@ import pytest
 from kubernetes import client
 from kubernetes.client.exceptions import ApiException
 
-from orchestrator.controller.lease import Lease, Times
+from orchestrator.controller.process.lease import Lease, Times
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ import logging
 import pytest
 import structlog
 
-from orchestrator.controller import logs
+from orchestrator.controller.process import logs
 
 
 @pytest.fixture(autouse=True)

@@ -7,8 +7,8 @@ import pytest
 
 from orchestrator.controller import next_pass
 from orchestrator.controller.manager import NODE_SECONDS, Manager, ManagerInputs
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.object_changes import News
+from orchestrator.controller.object_changes import ChangeType
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.queue import NUDGE_SECONDS
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.table import CHILDREN
@@ -113,7 +113,7 @@ def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
     assert others == {clusters} - {""}
 
 
-@pytest.mark.parametrize("news", [News.ADDED, News.CHANGED, News.DELETED])
+@pytest.mark.parametrize("news", [ChangeType.ADDED, ChangeType.CHANGED, ChangeType.DELETED])
 def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_deleted(manager, news):
     managed, woken = manager.managed_clusters[KEY], []
     manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
@@ -139,7 +139,7 @@ def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, c
     assert woken == expected
 
 
-@pytest.mark.parametrize("news", [News.CHANGED, News.DELETED])
+@pytest.mark.parametrize("news", [ChangeType.CHANGED, ChangeType.DELETED])
 def test_a_changed_object_starts_a_pass_of_its_cluster(manager, news):
     manager._on_owned(news, owned())
 
@@ -149,9 +149,9 @@ def test_a_changed_object_starts_a_pass_of_its_cluster(manager, news):
 @pytest.mark.parametrize(
     ("news", "raw"),
     [
-        (News.ADDED, owned()),
-        (News.DELETED, owned(owner="another")),
-        (News.DELETED, {"metadata": {"namespace": "ns", "name": "x"}}),
+        (ChangeType.ADDED, owned()),
+        (ChangeType.DELETED, owned(owner="another")),
+        (ChangeType.DELETED, {"metadata": {"namespace": "ns", "name": "x"}}),
     ],
 )
 def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
@@ -169,22 +169,22 @@ def failed(manager):
 
 def test_a_new_node_ends_the_pause_after_a_failure(manager):
     failed(manager)
-    manager._on_node(News.ADDED, {"metadata": {"name": "n1"}})
+    manager._on_node(ChangeType.ADDED, {"metadata": {"name": "n1"}})
 
     assert due(manager, NODE_SECONDS) == KEY
 
 
 def test_a_changed_object_does_not_end_the_pause_after_a_failure(manager):
     failed(manager)
-    manager._on_discovery(News.CHANGED, {"metadata": {"name": "local-device-n1"}})
-    manager._on_owned(News.CHANGED, owned())
+    manager._on_discovery(ChangeType.CHANGED, {"metadata": {"name": "local-device-n1"}})
+    manager._on_owned(ChangeType.CHANGED, owned())
 
     assert due(manager, 299) is None
     assert due(manager, 1) == KEY
 
 
 def test_changed_disks_start_a_pass(manager):
-    manager._on_discovery(News.CHANGED, {"metadata": {"name": "local-device-n1"}})
+    manager._on_discovery(ChangeType.CHANGED, {"metadata": {"name": "local-device-n1"}})
 
     assert due(manager, NODE_SECONDS) == KEY
 
@@ -202,7 +202,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     made.managed_clusters[KEY] = SimpleNamespace()
     made.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
-    made._on_child_anywhere(CLAIM, News.CHANGED, raw)
+    made._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert (woken, released) == ([KEY], expected)
 
 
@@ -212,5 +212,5 @@ def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
     made = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     with pytest.raises(ZeroDivisionError):
-        made._on_child_anywhere(CLAIM, News.CHANGED, raw)
+        made._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert sorted(asked) == ["a", "b", "c"]

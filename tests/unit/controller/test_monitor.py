@@ -5,11 +5,11 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.controller.background.health_intervals import Intervals
+from orchestrator.controller.background.monitor import Monitor
 from orchestrator.controller.guard import ChildRunner
-from orchestrator.controller.health_intervals import Intervals
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.monitor import Monitor
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError

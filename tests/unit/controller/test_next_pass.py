@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.controller import next_pass
-from orchestrator.controller.next_pass import Ending, Verdict
+from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile.one_round import Result
@@ -24,14 +24,14 @@ def judged(result):
 def test_a_converged_cluster_is_looked_at_again_at_the_resync():
     found = judged(Result(plan=Plan(), outcome=outcome()))
 
-    assert found == Verdict(ending=Ending.CONVERGED, again=600.0)
+    assert found == PassResult(ending=Ending.CONVERGED, again=600.0)
 
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
 def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
     found = judged(Result(plan=Plan(again=planned), outcome=outcome()))
 
-    assert found == Verdict(ending=Ending.CONVERGED, again=again)
+    assert found == PassResult(ending=Ending.CONVERGED, again=again)
 
 
 def test_a_failed_run_backs_off_and_says_why():
@@ -39,13 +39,13 @@ def test_a_failed_run_backs_off_and_says_why():
 
     found = judged(Result(plan=Plan(), outcome=outcome(ok=False, failures=(failure,))))
 
-    assert found == Verdict(ending=Ending.FAILED, backoff=True, text="n1: broken")
+    assert found == PassResult(ending=Ending.FAILED, backoff=True, text="n1: broken")
 
 
 def test_a_cancelled_run_is_no_failure():
     found = judged(Result(plan=Plan(), outcome=outcome(ok=False, canceled=True)))
 
-    assert found == Verdict(ending=Ending.CANCELED)
+    assert found == PassResult(ending=Ending.CANCELED)
 
 
 def test_a_transient_block_is_checked_soon_and_not_reported():
@@ -53,7 +53,7 @@ def test_a_transient_block_is_checked_soon_and_not_reported():
 
     found = judged(Result(plan=Plan(blocked=(reason,))))
 
-    assert found == Verdict(ending=Ending.BLOCKED, again=5.0)
+    assert found == PassResult(ending=Ending.BLOCKED, again=5.0)
 
 
 def test_a_lasting_block_is_reported_and_checked_less_often():
@@ -62,4 +62,4 @@ def test_a_lasting_block_is_reported_and_checked_less_often():
 
     found = judged(Result(plan=Plan(blocked=(passing, lasting))))
 
-    assert found == Verdict(ending=Ending.BLOCKED, again=60.0, text="electing; no disk")
+    assert found == PassResult(ending=Ending.BLOCKED, again=60.0, text="electing; no disk")

@@ -3,7 +3,7 @@
 import pytest
 
 from orchestrator.controller.object_changes import (
-    News,
+    ChangeType,
     SeenObjects,
     cluster_view,
     identity_text,
@@ -30,8 +30,8 @@ def seen():
 
 
 def test_an_object_is_added_once(seen):
-    assert seen.seen(cluster()) is News.ADDED
-    assert seen.seen(cluster()) is News.NONE
+    assert seen.seen(cluster()) is ChangeType.ADDED
+    assert seen.seen(cluster()) is ChangeType.NONE
 
 
 def test_our_own_status_is_no_change(seen):
@@ -39,13 +39,13 @@ def test_our_own_status_is_no_change(seen):
     written = cluster(resourceVersion="91", managedFields=[{"manager": "us"}])
     written["status"] = {"phase": "Progressing"}
 
-    assert seen.seen(written) is News.NONE
+    assert seen.seen(written) is ChangeType.NONE
 
 
 def test_a_finalizer_is_no_change(seen):
     seen.seen(cluster())
 
-    assert seen.seen(cluster(finalizers=["cephcluster.ceph.rook.io"])) is News.NONE
+    assert seen.seen(cluster(finalizers=["cephcluster.ceph.rook.io"])) is ChangeType.NONE
 
 
 @pytest.mark.parametrize(
@@ -60,23 +60,23 @@ def test_a_finalizer_is_no_change(seen):
 def test_edits_of_people_are_changes(seen, change):
     seen.seen(cluster())
 
-    assert seen.seen(cluster(**change)) is News.CHANGED
+    assert seen.seen(cluster(**change)) is ChangeType.CHANGED
 
 
 def test_a_new_object_under_an_old_name_is_another_one(seen):
     seen.seen(cluster(uid="u1"))
 
     assert identity_text(cluster(uid="u1")) != identity_text(cluster(uid="u9"))
-    assert seen.gone(cluster(uid="u1")) is News.DELETED
-    assert seen.seen(cluster(uid="u9")) is News.ADDED
+    assert seen.gone(cluster(uid="u1")) is ChangeType.DELETED
+    assert seen.seen(cluster(uid="u9")) is ChangeType.ADDED
 
 
 def test_a_deletion_is_reported_once(seen):
-    assert seen.gone(cluster()) is News.NONE
+    assert seen.gone(cluster()) is ChangeType.NONE
     seen.seen(cluster())
 
-    assert seen.gone(cluster()) is News.DELETED
-    assert seen.gone(cluster()) is News.NONE
+    assert seen.gone(cluster()) is ChangeType.DELETED
+    assert seen.gone(cluster()) is ChangeType.NONE
 
 
 @pytest.mark.parametrize("metadata", [None, {}, {"name": None, "labels": None, "uid": None}])

@@ -3,8 +3,8 @@
 from datetime import UTC, datetime
 from types import SimpleNamespace
 
-from orchestrator.controller.object_reports import Reporter
-from orchestrator.controller.object_work import make_plan
+from orchestrator.controller.resources.object_reports import Reporter
+from orchestrator.controller.resources.object_work import make_plan
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import USUAL_QUERY
 from orchestrator.model.manifest import parse_manifest

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.object_lane import LONGEST_PAUSE, ObjectLane
+from orchestrator.controller.resources.resource_thread import LONGEST_PAUSE, ResourceThread
 from orchestrator.controller.tokens import CanceledError
 from orchestrator.stores import StoreError
 from tests.waiting import eventually
@@ -13,7 +13,7 @@ from tests.waiting import eventually
 
 def lane(make_pass):
     managed = SimpleNamespace(key="ns/c1", stopped=threading.Event())
-    return ObjectLane(managed=managed, make_pass=make_pass)
+    return ResourceThread(managed=managed, make_pass=make_pass)
 
 
 @pytest.mark.parametrize(

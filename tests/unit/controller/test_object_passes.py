@@ -4,12 +4,17 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller import ceph_health, external_objects, object_passes, object_writer
-from orchestrator.controller.object_writer import ObjectWriter
+from orchestrator.controller.resources import (
+    ceph_health,
+    external_objects,
+    object_passes,
+    object_writer,
+)
+from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
-from orchestrator.stores.kubernetes.objects import Found
+from orchestrator.stores.kubernetes.objects import ChildResource
 from tests.fakes.bucket_claims import bound_by_rook
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.test_states import child
@@ -60,7 +65,7 @@ def test_each_new_state_has_its_event(state, expected):
     told, changed = [], [True, False]
     store = SimpleNamespace(put=lambda _found, _state: changed.pop(0))
     writer = ObjectWriter(objects=store, tell=lambda _raw, *event: told.append(event))
-    found = Found(kind=BLOCK_POOL, raw=RAW, child=child("images"))
+    found = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("images"))
     writer.write_status(found, state)
     writer.write_status(found, state)  # the status is the same as before
     assert told == expected

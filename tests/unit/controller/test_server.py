@@ -5,8 +5,8 @@ import urllib.request
 
 import pytest
 
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.server import Pages, serve_in_background
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.controller.process.server import Pages, serve_in_background
 from orchestrator.model.names import ClusterKey
 
 KEY = ClusterKey("ns", "c")

@@ -5,8 +5,8 @@ from itertools import count
 
 import pytest
 
-from orchestrator.controller import tenant_reads
-from orchestrator.controller.tenant_reads import LateError, TenantReads
+from orchestrator.controller.resources import tenant_reads
+from orchestrator.controller.resources.tenant_reads import LateError, TenantReads
 from orchestrator.stores import StoreError
 from tests.waiting import eventually
 

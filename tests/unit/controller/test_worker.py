@@ -8,11 +8,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.next_pass import Ending, Verdict
+from orchestrator.controller.next_pass import Ending, PassResult
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.queue import Backoff, WorkQueue
 from orchestrator.controller.tokens import CanceledError, Cancellation
-from orchestrator.controller.worker import Turns, Worker
+from orchestrator.controller.worker import PassLocks, Worker
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 from tests.waiting import eventually
@@ -60,7 +60,7 @@ def test_a_pass_that_hangs_holds_up_no_other():
 
     def make(managed, token):
         (other.set if managed.key == B else lambda: go_on.wait(SECONDS))()
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     worker = at_work(make, A, B)
 
@@ -85,7 +85,7 @@ def test_whatever_a_pass_raises_the_worker_goes_on(error, ending):
         if managed.key == A and not second.is_set():
             raise error
         second.set()
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     worker = at_work(make, A, B)
 
@@ -104,9 +104,9 @@ def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
         if managed.key == B:
             raise CanceledError("edited")
         if len([key for key in seen if key == A]) < 3:
-            return Verdict(ending=Ending.FAILED, backoff=True)
+            return PassResult(ending=Ending.FAILED, backoff=True)
         done.set()
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     worker = at_work(make, B, A)
 
@@ -116,18 +116,18 @@ def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
 
 
 def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
-    turns = Turns()
+    turns = PassLocks()
     began, go_on, passes = threading.Event(), threading.Event(), []
 
     def old(managed, token):
         began.set()
         go_on.wait(SECONDS)
         passes.append("old")
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     def new(managed, token):
         passes.append("new")
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     first, second = a_worker(old, turns=turns), a_worker(new, turns=turns)
     first.start()
@@ -182,7 +182,7 @@ def test_a_stop_that_comes_too_early_for_a_pass_says_so():
     def make(managed, token):
         began.set()
         go_on.wait(SECONDS)
-        return Verdict(ending=Ending.CONVERGED)
+        return PassResult(ending=Ending.CONVERGED)
 
     worker = at_work(make, A)
     assert began.wait(SECONDS)

@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds import leaving
-from orchestrator.kinds.object_stores import users
-from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.object_stores.s3_users import users
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.names import ObjectKey

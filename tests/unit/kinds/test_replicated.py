@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from rich.console import Console
 
 from orchestrator.console import statuses
-from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.process.metrics import Metrics
 from orchestrator.kinds import replicated, states
 from orchestrator.model.applications.replication import Health, Replication
 from orchestrator.model.names import ClusterKey, ObjectKey

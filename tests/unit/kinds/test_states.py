@@ -31,7 +31,7 @@ def failed(*causes, message="the text of the whole run"):
 def judged(name, found, failures=()):
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
     left = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
-    told = states.told_to_owners(failures, left.values())
+    told = states.without_private_messages(failures, left.values())
     return states.compute_after_run(BLOCK_POOL, child(name), left[child(name).key], found, told)
 
 

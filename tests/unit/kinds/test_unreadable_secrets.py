@@ -145,5 +145,5 @@ def test_the_secret_of_a_tenant_is_judged_by_the_same_rule():
             return {"data": {"k": base64.b64encode(b"ENC[AES256_GCM,data:aA==]").decode()}}
 
     seen = given_secrets.read({"metadata": {"namespace": "app"}}, OPTIONAL, Around())
-    reason = given_secrets.refusal("mine", seen, "user u", pods())
+    reason = given_secrets.unusable_reason("mine", seen, "user u", pods())
     assert (reason.code, "still encrypted with SOPS" in reason.message) == ("SecretEncrypted", True)

@@ -7,7 +7,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model import addon_requests, certificates, consent
+from orchestrator.model import addon_requests, certificates, confirmations
 from orchestrator.model.facts import DaemonType, Dashboard
 from orchestrator.reconcile import planner
 from orchestrator.shared.certificates import first_in
@@ -71,7 +71,7 @@ def test_which_names_are_lost(old, new, lost):
     assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
         [f'"{lost}"`'] if lost else []
     )
-    confirmed = consent.names_to_lose({consent.LOSE_NAMES: f"other, {lost}"})
+    confirmed = confirmations.names_to_lose({confirmations.LOSE_NAMES: f"other, {lost}"})
     assert not list(certificates.lost_names("web", "it", served, confirmed, seen))
 
 
@@ -129,14 +129,14 @@ def of_pods(annotations):
 
 @pytest.mark.parametrize("plan_with", [of_dashboard, of_gateways, of_proxies, of_pods])
 def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_with):
-    for annotations in ({}, {consent.LOSE_NAMES: "another.example.test"}):
+    for annotations in ({}, {confirmations.LOSE_NAMES: "another.example.test"}):
         waiting = plan_with(annotations)
         (reason,) = (reason for reason in waiting.blocked if reason.code == "CertificateNameLost")
         assert (f"clients of {S3} " in reason.message, ABOUT in reason.message) == (True, True)
         servers = ("rgw.", "haproxy", "dashboard")
         assert not [change for change in waiting.changes if change.subject.startswith(servers)]
 
-    confirmed = plan_with({consent.LOSE_NAMES: S3})
+    confirmed = plan_with({confirmations.LOSE_NAMES: S3})
     assert "CertificateNameLost" not in [reason.code for reason in confirmed.blocked]
     assert any(ABOUT in change.reason for change in confirmed.changes)
 

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import DaemonType, StopAnswer, Taint
 from orchestrator.model.objects import Objects
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Plan
 from orchestrator.planning import requested_restarts
+from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.gate import Gate, admit
-from orchestrator.planning.retirement import host_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
 from tests.fakes.plans import inputs_for, plan_for
@@ -45,7 +45,7 @@ def with_mons(found, members, quorum):
 
 
 def code(found, name, **given):
-    objection = Gate(spec=given.pop("spec", facts.spec()), view=found, **given).objection(name)
+    objection = Gate(spec=given.pop("spec", facts.spec()), view=found, **given).blocker(name)
     return objection and objection.code
 
 
@@ -121,8 +121,8 @@ def test_a_reboot_is_not_held_up_by_its_own_maintenance():
 
 def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
     gate = Gate(spec=facts.spec(), view=in_maintenance(cluster()))
-    assert gate.objection_to_monmap((), ["a"]).code == "HostInMaintenance"
-    assert gate.objection_to_monmap(["d"], ["a"]) is None
+    assert gate.blocker_of_monmap((), ["a"]).code == "HostInMaintenance"
+    assert gate.blocker_of_monmap(["d"], ["a"]) is None
 
 
 @pytest.mark.parametrize("mode", [None, planner.Restarts()])
@@ -137,7 +137,7 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
 )
 def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     queue = requested_restarts.in_order({name}, found)
-    assert requested_restarts.refusal(Gate(spec=facts.spec(), view=found), queue)
+    assert requested_restarts.why_blocked(Gate(spec=facts.spec(), view=found), queue)
     seen = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
     wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
     planned = planner.plan(wanted, seen, planner.Memory(mode=mode))
@@ -154,14 +154,14 @@ def drained(found):
 
 def test_no_osd_restarts_until_a_drain_has_ended():
     gate = Gate(spec=facts.spec(), view=drained(cluster()))
-    assert gate.objection("osd.0").code == "NodeCordoned"
-    assert gate.objection_to_all(["osd.0", "osd.2"]).host == "store-c"
+    assert gate.blocker("osd.0").code == "NodeCordoned"
+    assert gate.blocker_of_all(["osd.0", "osd.2"]).host == "store-c"
 
 
 def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
     gate = Gate(spec=facts.spec(), view=with_osd(in_maintenance(cluster(), "store-b"), up=False))
-    assert gate.objection_to_all(["osd.0"]).code == "HostInMaintenance"
-    assert gate.objection_to_all(["osd.0", "osd.2"]) is None
+    assert gate.blocker_of_all(["osd.0"]).code == "HostInMaintenance"
+    assert gate.blocker_of_all(["osd.0", "osd.2"]) is None
 
 
 @pytest.mark.parametrize("active", ["active", "inactive"])
@@ -190,7 +190,9 @@ def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_des
 
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
-    assert code(replace(cluster(), turns={("store-a", "mgr.a"): Turn(held=True)}), "mgr.a")
+    assert code(
+        replace(cluster(), directives={("store-a", "mgr.a"): Directive(held=True)}), "mgr.a"
+    )
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import DaemonType, Mgr, Outage, RequestState, VolumeClaim
 from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import OsdGoal
-from orchestrator.planning.retirement import osd_requests
+from orchestrator.planning.decommissioning import osd_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters
 from tests.fakes.gate_cases import (
@@ -82,7 +82,7 @@ def forced_removal(seen):
 def emptied(seen):
     """Let osd.1 be removed too, without force. Its data has left it."""
     seen = ceph(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
-    seen = osd_requests.retire(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
+    seen = osd_requests.decommission(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
     return ceph(
         osds=tuple(replace(osd, in_=osd.id == 0) for osd in seen.cluster.osds),
         crush_weights={0: 0.01, 1: 0, 2: 0},

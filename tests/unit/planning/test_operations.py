@@ -4,7 +4,7 @@ import pytest
 
 from orchestrator.model.disks.forecast import Move
 from orchestrator.planning import operations
-from orchestrator.planning.retirement import host_requests
+from orchestrator.planning.decommissioning import host_requests
 from orchestrator.shared.stored import MOVE_REQUEST
 from tests.fakes import facts
 from tests.fakes.retirement import asked, cluster, in_ceph, out, purged, with_host

@@ -4,7 +4,7 @@ import pytest
 
 from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.planning.recovery.choice import RefusedError
-from orchestrator.planning.recovery.on_nodes import Seen, plan
+from orchestrator.planning.recovery.on_nodes import NodeFacts, plan
 
 HOMES = {mon: f"node-{mon}" for mon in "abc"}
 
@@ -41,27 +41,32 @@ A, B, C = map(store, "abc")
     ],
 )
 def test_the_newest_stores_are_kept(stores, lost, expected):
-    recovery = plan(Seen(stores=stores, fsid="ours"), RecoveryInputs(lost=[*lost]))
+    recovery = plan(NodeFacts(stores=stores, fsid="ours"), RecoveryInputs(lost=[*lost]))
     kept = "".join(store.mon for store in recovery.kept)
     assert (kept, "".join(recovery.others), recovery.forced) == expected
 
 
 def test_a_store_that_is_seen_to_be_gone_needs_no_word():
-    assert plan(Seen(stores=[A], **nodes()), RecoveryInputs()).forced
+    assert plan(NodeFacts(stores=[A], **nodes()), RecoveryInputs()).forced
 
 
 def test_a_node_stands_for_its_mon():
-    assert plan(Seen(stores=[A], **nodes(answering="ab")), RecoveryInputs(lost=["node-c"])).forced
+    assert plan(
+        NodeFacts(stores=[A], **nodes(answering="ab")), RecoveryInputs(lost=["node-c"])
+    ).forced
 
 
 @pytest.mark.parametrize(
     ("seen", "expected"),
     [
-        (Seen(stores=[B], **nodes(21)), ("b", "node-b", True)),
-        (Seen(stores=[A, store("b", commits=101)], **nodes(22)), ("b", "node-b", True)),
-        (Seen(stores=[store("c", osd_epoch=1, answers=True)], **nodes()), ("a", "node-a", False)),
-        (Seen(stores=[], **nodes()), ("a", "node-a", False)),
-        (Seen(stores=[store("x", "xyz")], **nodes()), ("a", "node-a", False)),
+        (NodeFacts(stores=[B], **nodes(21)), ("b", "node-b", True)),
+        (NodeFacts(stores=[A, store("b", commits=101)], **nodes(22)), ("b", "node-b", True)),
+        (
+            NodeFacts(stores=[store("c", osd_epoch=1, answers=True)], **nodes()),
+            ("a", "node-a", False),
+        ),
+        (NodeFacts(stores=[], **nodes()), ("a", "node-a", False)),
+        (NodeFacts(stores=[store("x", "xyz")], **nodes()), ("a", "node-a", False)),
     ],
 )
 def test_without_a_current_store_the_osds_give_one(seen, expected):
@@ -70,29 +75,29 @@ def test_without_a_current_store_the_osds_give_one(seen, expected):
 
 
 def test_a_majority_may_lack_the_last_map():
-    assert plan(Seen(stores=[A, B], **nodes(21)), RecoveryInputs()).kept == (A, B)
+    assert plan(NodeFacts(stores=[A, B], **nodes(21)), RecoveryInputs()).kept == (A, B)
 
 
 @pytest.mark.parametrize(
     ("seen", "lost", "words"),
     [
-        (Seen(stores=[A, store("b", answers=True)]), "bc", "have a quorum"),
-        (Seen(stores=[A, B], is_whole=True), "c", "The operator starts them"),
-        (Seen(stores=[A]), "b", ": --lost mon.c$"),
-        (Seen(stores=[A], damaged="b", **nodes(answering="ab")), "", "mon.b --lost mon.c$"),
-        (Seen(stores=[A]), "bx", "--lost x: no mon"),
-        (Seen(stores=[A], is_stretched=True), "bc", "stretch"),
-        (Seen(stores=[], is_stretched=True, **nodes()), "", "stretch"),
-        (Seen(stores=[]), "", "still on the OSDs"),
-        (Seen(stores=[B, C], listed="ade"), "", "still on the OSDs"),
-        (Seen(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
-        (Seen(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
-        (Seen(stores=[], **nodes(on_claim=True)), "", "PVCs must be read by hand"),
-        (Seen(stores=[], unconfirmed_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
-        (Seen(stores=[A, B], fsid="theirs"), "", "another cluster"),
-        (Seen(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),
-        (Seen(stores=[A, store("a", node="other")]), "", "the same mon"),
-        (Seen(stores=[A, B], unreachable=["node-c"]), "", "mon.c may come back"),
+        (NodeFacts(stores=[A, store("b", answers=True)]), "bc", "have a quorum"),
+        (NodeFacts(stores=[A, B], is_whole=True), "c", "The operator starts them"),
+        (NodeFacts(stores=[A]), "b", ": --lost mon.c$"),
+        (NodeFacts(stores=[A], damaged="b", **nodes(answering="ab")), "", "mon.b --lost mon.c$"),
+        (NodeFacts(stores=[A]), "bx", "--lost x: no mon"),
+        (NodeFacts(stores=[A], is_stretched=True), "bc", "stretch"),
+        (NodeFacts(stores=[], is_stretched=True, **nodes()), "", "stretch"),
+        (NodeFacts(stores=[]), "", "still on the OSDs"),
+        (NodeFacts(stores=[B, C], listed="ade"), "", "still on the OSDs"),
+        (NodeFacts(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
+        (NodeFacts(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
+        (NodeFacts(stores=[], **nodes(on_claim=True)), "", "PVCs must be read by hand"),
+        (NodeFacts(stores=[], unconfirmed_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
+        (NodeFacts(stores=[A, B], fsid="theirs"), "", "another cluster"),
+        (NodeFacts(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),
+        (NodeFacts(stores=[A, store("a", node="other")]), "", "the same mon"),
+        (NodeFacts(stores=[A, B], unreachable=["node-c"]), "", "mon.c may come back"),
     ],
 )
 def test_a_refusal_says_why(seen, lost, words):
@@ -103,4 +108,4 @@ def test_a_refusal_says_why(seen, lost, words):
 @pytest.mark.parametrize("epochs", [(4, 20), (3, 21)])
 def test_stores_that_are_older_than_the_backup_are_refused(epochs):
     with pytest.raises(RefusedError, match="older than the backup"):
-        plan(Seen(stores=[A, B]), RecoveryInputs(backup_epochs=epochs))
+        plan(NodeFacts(stores=[A, B]), RecoveryInputs(backup_epochs=epochs))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import DaemonType
 from orchestrator.reconcile import planner
 from tests.fakes import facts
@@ -33,7 +33,7 @@ def test_only_the_mon_that_is_out_of_quorum_may_restart():
 
 
 def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
-    held = replace(HEALTHY, turns={("store-a", "osd.0"): Turn(held=True)})
+    held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(held=True)})
     for seen in (held, facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True)):
         planned = plan(seen, "osd.0")
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")

@@ -3,8 +3,8 @@
 import pytest
 
 from orchestrator.model.facts import StopAnswer
-from orchestrator.planning import stop_consent
-from orchestrator.planning.stop_consent import Batch, Consent
+from orchestrator.planning import ok_to_stop
+from orchestrator.planning.ok_to_stop import Batch, RestartPolicy
 from tests.fakes import facts
 
 
@@ -42,14 +42,14 @@ PG_STATES = [
 
 @pytest.mark.parametrize(("found", "expected"), PG_STATES)
 def test_some_states_of_placement_groups_count_as_clean(found, expected):
-    assert stop_consent.are_pgs_healthy(found) is expected
+    assert ok_to_stop.are_pgs_healthy(found) is expected
 
 
 def test_a_pattern_in_the_manifest_replaces_the_default():
     found = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
 
-    assert stop_consent.are_pgs_healthy(found, "^active")
-    assert not stop_consent.are_pgs_healthy(pgmap(1, **{"active+clean": 1}), "^active$")
+    assert ok_to_stop.are_pgs_healthy(found, "^active")
+    assert not ok_to_stop.are_pgs_healthy(pgmap(1, **{"active+clean": 1}), "^active$")
 
 
 @pytest.mark.parametrize(
@@ -77,24 +77,24 @@ def test_a_pattern_in_the_manifest_replaces_the_default():
     ],
 )
 def test_the_manifest_decides_whether_restarts_wait_for_placement_groups(settings, waits):
-    assert bool(stop_consent.pg_wait_message(facts.spec(**settings), DIRTY)) is waits
-    assert stop_consent.pg_wait_message(facts.spec(**settings), CLEAN) == ""
+    assert bool(ok_to_stop.pg_wait_message(facts.spec(**settings), DIRTY)) is waits
+    assert ok_to_stop.pg_wait_message(facts.spec(**settings), CLEAN) == ""
 
 
 def test_the_reason_names_the_states():
     spec = facts.spec(upgradeOSDRequiresHealthyPGs=True)
 
-    assert stop_consent.pg_wait_message(spec, DIRTY) == (
+    assert ok_to_stop.pg_wait_message(spec, DIRTY) == (
         "placement groups are not clean (640 active+clean, "
         "1 active+recovering+undersized+degraded+remapped, of 641)"
     )
-    assert stop_consent.pg_wait_message(spec, {}) == (
+    assert ok_to_stop.pg_wait_message(spec, {}) == (
         "placement groups are not clean (Ceph did not tell their states)"
     )
 
 
 WHY = "pg 11.3 would become inactive"
-ASK = Consent(most=20)
+ASK = RestartPolicy(most=20)
 
 
 def no(osd):
@@ -107,70 +107,70 @@ def yes(osd, *others):
 
 def test_ceph_is_asked_before_any_osd_stops():
     for answers in (None, (), (yes(99),)):
-        assert stop_consent.next_batch((26, 27), answers, ASK) == Batch(asks=True)
+        assert ok_to_stop.next_batch((26, 27), answers, ASK) == Batch(asks=True)
 
 
 def test_an_osd_that_may_not_stop_does_not_delay_others():
-    found = stop_consent.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
+    found = ok_to_stop.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
 
     assert found == Batch(osds=(26,), consented=True, refused={27: WHY})
 
 
 def test_osds_that_were_refused_are_asked_about_last():
-    assert stop_consent.sort_for_ok_to_stop((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
-    assert stop_consent.sort_for_ok_to_stop((26, 27), None) == [26, 27]
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27), None) == [26, 27]
 
 
 def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
-    assert stop_consent.sort_for_ok_to_stop((26, 27, 28), (no(27),), (27, 28, 26)) == [28, 26, 27]
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (no(27),), (27, 28, 26)) == [28, 26, 27]
 
 
 def test_if_no_osd_may_stop_none_is_stopped():
-    found = stop_consent.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
+    found = ok_to_stop.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
 
     assert (found.osds, found.asks) == ((), False)
     assert found.refused == dict.fromkeys((26, 27, 28), WHY)
 
 
 def test_a_restart_without_consent_takes_one_osd_and_says_so():
-    regardless = Consent(patience=600, most=20)
+    regardless = RestartPolicy(patience=600, most=20)
 
-    assert stop_consent.next_batch((27, 26), (no(27), no(26)), regardless, 600) == Batch(
+    assert ok_to_stop.next_batch((27, 26), (no(27), no(26)), regardless, 600) == Batch(
         osds=(27,), consented=False, refused={27: WHY, 26: WHY}
     )
-    assert stop_consent.next_batch((27, 26), (no(27), yes(26)), regardless, 600).osds == (26,)
+    assert ok_to_stop.next_batch((27, 26), (no(27), yes(26)), regardless, 600).osds == (26,)
 
 
 def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
     answers = (no(27), no(26))
 
-    assert stop_consent.next_batch((27, 26), answers, Consent(patience=600), 599).osds == ()
-    assert stop_consent.next_batch((27, 26), answers, Consent(patience=None), 1e9).osds == ()
+    assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=600), 599).osds == ()
+    assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=None), 1e9).osds == ()
 
 
 def test_never_more_osds_than_asked_about_and_never_others_may_stop():
     answers = (yes(1, 3, 4, 9),)
 
-    assert stop_consent.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
-    assert stop_consent.next_batch((1, 2, 3, 4), answers, Consent(most=2)).osds == (1, 3)
+    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
+    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, RestartPolicy(most=2)).osds == (1, 3)
 
 
 def test_without_checks_osds_restart_one_at_a_time_without_a_question():
-    assert stop_consent.next_batch((1, 2), None, Consent(asked=False)) == Batch(osds=(1,))
-    assert stop_consent.next_batch((), None, ASK) == Batch()
+    assert ok_to_stop.next_batch((1, 2), None, RestartPolicy(asked=False)) == Batch(osds=(1,))
+    assert ok_to_stop.next_batch((), None, ASK) == Batch()
 
 
 @pytest.mark.parametrize(
     ("settings", "osds", "expected"),
     [
-        ({}, 3, Consent(most=20)),
-        ({}, 2, Consent(asked=False, most=20)),
-        ({}, None, Consent(most=20)),
-        ({"skipUpgradeChecks": True}, 9, Consent(asked=False, most=20)),
+        ({}, 3, RestartPolicy(most=20)),
+        ({}, 2, RestartPolicy(asked=False, most=20)),
+        ({}, None, RestartPolicy(most=20)),
+        ({"skipUpgradeChecks": True}, 9, RestartPolicy(asked=False, most=20)),
         (
             {"continueUpgradeAfterChecksEvenIfNotHealthy": True},
             9,
-            Consent(patience=600, most=20),
+            RestartPolicy(patience=600, most=20),
         ),
         (
             {
@@ -178,11 +178,15 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
                 "waitTimeoutForHealthyOSDInMinutes": 2,
             },
             9,
-            Consent(patience=120, most=20),
+            RestartPolicy(patience=120, most=20),
         ),
-        ({"waitTimeoutForHealthyOSDInMinutes": 2}, 9, Consent(most=20)),
-        ({"storage": {"useAllNodes": True, "osdMaxUpdatesInParallel": 3}}, 9, Consent(most=3)),
+        ({"waitTimeoutForHealthyOSDInMinutes": 2}, 9, RestartPolicy(most=20)),
+        (
+            {"storage": {"useAllNodes": True, "osdMaxUpdatesInParallel": 3}},
+            9,
+            RestartPolicy(most=3),
+        ),
     ],
 )
 def test_the_manifest_decides_whether_ceph_is_asked(settings, osds, expected):
-    assert stop_consent.restart_policy(facts.spec(**settings), osds) == expected
+    assert ok_to_stop.restart_policy(facts.spec(**settings), osds) == expected

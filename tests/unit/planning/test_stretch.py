@@ -88,7 +88,7 @@ def ready(osd_zones="yyzz", **view):
     view = facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
     seen = replace(labelled("yxz", facts.healthy()), cluster=view)
     for mon, zone in zip(facts.MONS, "yxz", strict=True):
-        record = mons.mon_record(replace(mon, zone=zone, location=f"zone={zone}"))
+        record = mons.mon_config_hash(replace(mon, zone=zone, location=f"zone={zone}"))
         seen = facts.with_daemon(seen, mon.host, DaemonType.MON, record=record)
     return seen
 
@@ -100,9 +100,9 @@ def planned(found):
 def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
     (step,) = planned(ready()).steps
     assert step.roles["stretch"]["stretch_tiebreaker"] == "b"
-    assert stretch.holds_resources(stretched(), ready())
+    assert stretch.blocks_resources(stretched(), ready())
     assert planned(ready(tiebreaker="b")).steps == ()
-    assert not stretch.holds_resources(stretched(), ready(tiebreaker="b"))
+    assert not stretch.blocks_resources(stretched(), ready(tiebreaker="b"))
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.planning import unbuilt
+from orchestrator.planning import unsupported_fields
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -41,12 +41,12 @@ def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, f
 
 @pytest.mark.parametrize(("asked", "_field"), ASKED)
 def test_on_bare_hosts_such_a_field_only_causes_a_warning(asked, _field):
-    assert list(unbuilt.blocking_reasons(facts.spec(**asked), facts.healthy())) == []
+    assert list(unsupported_fields.blocking_reasons(facts.spec(**asked), facts.healthy())) == []
 
 
 def test_supported_fields_are_not_refused():
     spec = facts.spec(mon={"count": 3}, network={"provider": "host"})
-    assert list(unbuilt.blocking_reasons(spec, in_pods())) == []
+    assert list(unsupported_fields.blocking_reasons(spec, in_pods())) == []
 
 
 def test_a_deletion_is_not_refused():

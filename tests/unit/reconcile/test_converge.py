@@ -9,7 +9,7 @@ from orchestrator.model.facts import Lock
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Cause, Failure, Outcome
 from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk, daemons
@@ -24,7 +24,7 @@ class Naps:
     def __init__(self, seconds=10.0, after=None):
         self.taken = []
         self.after = after
-        self.patience = Patience(seconds=seconds, sleep=self._sleep)
+        self.patience = WaitLimit(seconds=seconds, sleep=self._sleep)
 
     def _sleep(self, seconds):
         self.taken.append(seconds)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.stores import SilentError, StoreError
+from orchestrator.stores import StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.connection import Kind
 from tests.fakes.clusters import cluster
@@ -60,8 +60,8 @@ def test_an_object_that_is_being_deleted_is_wanted_no_more():
 
 
 def test_a_server_that_is_silent_is_never_taken_for_one_without_objects():
-    with pytest.raises(SilentError):
-        names(Server([], SilentError("no answer")))
+    with pytest.raises(StoreUnavailableError):
+        names(Server([], StoreUnavailableError("no answer")))
 
 
 def test_the_key_generation_in_the_status_reaches_the_plan():

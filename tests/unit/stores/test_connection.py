@@ -18,7 +18,7 @@ from kubernetes import client
 from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import MaxRetryError, ReadTimeoutError
 
-from orchestrator.stores import AccessError, SilentError, StoreError
+from orchestrator.stores import AccessError, StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import connection as connection_module
 from orchestrator.stores.kubernetes.connection import (
     NODE,
@@ -83,7 +83,7 @@ def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
     path = tmp_path / "config"
     path.write_text(CONFIG)
 
-    with pytest.raises(SilentError) as caught:
+    with pytest.raises(StoreUnavailableError) as caught:
         connect(path).list(SECRET, "rook-ceph")
 
     assert str(caught.value) == (
@@ -94,11 +94,14 @@ def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
 @pytest.mark.parametrize(
     ("error", "expected"),
     [
-        (ApiException(status=503, reason="Service Unavailable"), SilentError),
-        (ApiException(status=500, reason="etcd has no leader"), SilentError),
-        (ApiException(status=0, reason="SSLError: certificate verify failed"), SilentError),
-        (TimeoutError("timed out"), SilentError),
-        (ReadTimeoutError(None, "/", "timed out"), SilentError),
+        (ApiException(status=503, reason="Service Unavailable"), StoreUnavailableError),
+        (ApiException(status=500, reason="etcd has no leader"), StoreUnavailableError),
+        (
+            ApiException(status=0, reason="SSLError: certificate verify failed"),
+            StoreUnavailableError,
+        ),
+        (TimeoutError("timed out"), StoreUnavailableError),
+        (ReadTimeoutError(None, "/", "timed out"), StoreUnavailableError),
         (ApiException(status=403, reason="Forbidden"), ForbiddenError),
         (ApiException(status=422, reason="Invalid"), StoreError),
         (ApiException(status=409, reason="Conflict"), ConflictError),
@@ -127,7 +130,7 @@ def test_an_answer_that_never_comes_is_not_waited_for(silent, monkeypatch):
     monkeypatch.setattr(connection_module, "ANSWER_SECONDS", 0.1)
     connection = connect(silent)
     began = time.monotonic()
-    with pytest.raises(SilentError, match="no answer from"):
+    with pytest.raises(StoreUnavailableError, match="no answer from"):
         connection.list(NODE)
     with pytest.raises(MaxRetryError):
         client.CoordinationV1Api(connection.api).read_namespaced_lease("x", "ns")

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.states import Phase, State
-from orchestrator.stores.kubernetes.objects import Found, Objects
+from orchestrator.stores.kubernetes.objects import ChildResource, Objects
 from tests.fakes.bucket_claims import Server, bound_by_rook, new_claim, storage_class
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, child
@@ -23,28 +23,31 @@ def ready_claim():
 def test_a_ready_claim_is_read_only_if_it_or_a_part_has_changed_and_then_without_lists():
     given, store, found = ready_claim()
     key, bucket = found.child.key, given["ObjectBucket"]["metadata"]["name"]
-    assert store.found_with_claims(cluster(), ()) == ()
-    assert store.found_with_claims(cluster(), {f"{key.namespace}/{key.name}"}) == (found,)
-    assert store.found_with_claims(cluster(), {f"/{bucket}"}) == (found,)
-    assert store.found_with_claims(cluster(), {"elsewhere/gone"}) == ()
+    assert store.list_with_changed_claims(cluster(), ()) == ()
+    assert store.list_with_changed_claims(cluster(), {f"{key.namespace}/{key.name}"}) == (found,)
+    assert store.list_with_changed_claims(cluster(), {f"/{bucket}"}) == (found,)
+    assert store.list_with_changed_claims(cluster(), {"elsewhere/gone"}) == ()
 
 
 def test_a_claim_that_is_not_ready_is_read_at_each_change_of_another_object():
     store = store_of({"ObjectBucketClaim": new_claim(), "StorageClass": storage_class()})
     found = store.found(cluster())
     assert len(found) == 1
-    assert store.found_with_claims(cluster(), ()) == found
+    assert store.list_with_changed_claims(cluster(), ()) == found
 
 
 def test_all_claims_are_needed_at_first_for_strangers_for_many_and_for_a_deletion():
     given, store, found = ready_claim()
-    assert store_of(given).found_with_claims(cluster(), ()) is None
-    assert store.found_with_claims(replace(cluster(), generation=2), ()) is None
-    assert store.found_with_claims(cluster(), {"/obc-of-a-stranger"}) is None
-    assert store.found_with_claims(cluster(), {f"shop/{number}" for number in range(11)}) is None
+    assert store_of(given).list_with_changed_claims(cluster(), ()) is None
+    assert store.list_with_changed_claims(replace(cluster(), generation=2), ()) is None
+    assert store.list_with_changed_claims(cluster(), {"/obc-of-a-stranger"}) is None
+    assert (
+        store.list_with_changed_claims(cluster(), {f"shop/{number}" for number in range(11)})
+        is None
+    )
     given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     key = found.child.key
-    assert store.found_with_claims(cluster(), {f"{key.namespace}/{key.name}"}) is None
+    assert store.list_with_changed_claims(cluster(), {f"{key.namespace}/{key.name}"}) is None
 
 
 def store_of(given, forbidden=(), warn=print):
@@ -73,7 +76,7 @@ def test_secrets_are_read_one_by_one_if_they_may_not_be_listed_everywhere():
 def test_a_store_waits_for_the_claims_of_all_namespaces():
     store = store_of(bound_by_rook())
     raw = {"metadata": {"namespace": "rook-ceph", "name": "objects"}}
-    leaving = Found(kind=OBJECT_STORE, raw=raw, child=child("objects", SMALLEST))
+    leaving = ChildResource(kind=OBJECT_STORE, raw=raw, child=child("objects", SMALLEST))
     found = store.dependents(leaving, store.found(cluster()))
     assert found == {"ObjectBucketClaims": ("shop/photos",)}
 

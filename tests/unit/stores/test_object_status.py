@@ -9,7 +9,7 @@ from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.connection import Kind
-from orchestrator.stores.kubernetes.objects import Found, Objects
+from orchestrator.stores.kubernetes.objects import ChildResource, Objects
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.test_field_effects import VALID
 from tests.unit.kinds.test_invalid_specs import document
@@ -81,7 +81,7 @@ def test_an_edited_namespace_still_needs_its_pool():
     put(store)
     raw["spec"]["blockPoolName"] = "edited"
     pool = {"metadata": {"namespace": "rook-ceph", "name": "a"}}
-    needing = store.dependents(Found(kind=BLOCK_POOL, raw=pool, child=child("a")))
+    needing = store.dependents(ChildResource(kind=BLOCK_POOL, raw=pool, child=child("a")))
     assert needing == {"CephBlockPoolRadosNamespaces": ("x",)}
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.stores.kubernetes.connection import Kind
-from orchestrator.stores.kubernetes.objects import Found, Objects
+from orchestrator.stores.kubernetes.objects import ChildResource, Objects
 from tests.unit.kinds.test_states import child
 
 RAW = {"metadata": {"namespace": "rook-ceph", "name": "shared"}}
@@ -43,5 +43,5 @@ def test_objects_that_store_data_in_a_pool_need_it(kind, spec, expected):
         served=lambda _version: (Kind(version, kind),), list=lambda _kind, _namespace: [other]
     )
     store = Objects(connection=connection, now=None, profiles=None)
-    found = Found(kind=BLOCK_POOL, raw=RAW, child=child("shared"))
+    found = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("shared"))
     assert store.dependents(found) == ({f"{kind}s": ("user",)} if expected else {})

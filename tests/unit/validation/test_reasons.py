@@ -72,7 +72,7 @@ class Case:
 
     def judge(self, *, with_inventory=True):
         given = self.inventory if with_inventory and not self.pods else None
-        return reasons.judge(self.objects, self.platform, given)
+        return reasons.validate(self.objects, self.platform, given)
 
     def plan(self):
         """Plan on hosts with disks, addresses and packages."""
@@ -423,7 +423,7 @@ def test_what_the_manifests_decide_needs_no_inventory(case):
     ids=lambda case: case.code,
 )
 def test_what_some_inventory_allows_is_valid_without_one(case):
-    assert case.judge(with_inventory=False) == reasons.Verdict()
+    assert case.judge(with_inventory=False) == reasons.ValidationResult()
 
 
 def test_each_code_has_a_case():
@@ -475,7 +475,7 @@ VAULT = {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\n6134"}
     ],
 )
 def test_what_is_right_on_some_hosts_raises_no_alarm(documents, secrets):
-    assert Case("", "", documents, secrets=secrets).judge() == reasons.Verdict()
+    assert Case("", "", documents, secrets=secrets).judge() == reasons.ValidationResult()
 
 
 def test_a_variable_that_holds_a_secret_is_followed():
@@ -493,7 +493,7 @@ def test_the_address_of_a_host_is_no_virtual_one():
 
 def test_the_workstation_in_an_inventory_is_no_mistake():
     hosts = {"localhost": {"ansible_connection": "local"}, **{name: {} for name in NAMES}}
-    assert Case("", "", [pool()], hosts=hosts).judge() == reasons.Verdict()
+    assert Case("", "", [pool()], hosts=hosts).judge() == reasons.ValidationResult()
 
 
 def test_a_refused_cluster_hides_no_mistake_of_a_resource():

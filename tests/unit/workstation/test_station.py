@@ -7,7 +7,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.spec.base import Section
 from orchestrator.workstation import on_nodes
-from orchestrator.workstation.on_nodes import Station
+from orchestrator.workstation.on_nodes import KubernetesWorkstation
 from tests.fakes.clusters import cluster
 
 
@@ -29,5 +29,5 @@ def test_a_run_repeats_its_pass_until_the_daemons_of_a_resource_serve():
         [Mock(phase=phase, ready=phase == "Ready")] for phase in phases
     ]
 
-    assert Station._reconcile_children(run, 600) == ()
+    assert KubernetesWorkstation._reconcile_children(run, 600) == ()
     assert run.object_passes.run.call_count == 3

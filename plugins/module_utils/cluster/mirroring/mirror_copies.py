@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     Entry = Mapping[str, Any]
     Probe = Callable[[], Entry]
 
-SILENT, UNMARKED = "silent", "unmarked"
+NO_ANSWER, UNMARKED = "silent", "unmarked"
 _SECONDS, _CONNECT_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
 _STATES = (
     "unknown",
@@ -50,7 +50,7 @@ def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
             process.stop()
         except (TimeoutError, child.ChildGoneError):  # noqa: PERF203 - each has its own answer
             text = f"the peer, or this cluster, did not answer in {_SECONDS:g} s"
-            answers[key] = {"problem": SILENT, "message": text}
+            answers[key] = {"problem": NO_ANSWER, "message": text}
             process.channel.close()
     return answers
 
@@ -67,7 +67,7 @@ def _or_problem(probe: Probe) -> Entry:
     except mirror_access.PeerError as error:
         return {"problem": error.code, "message": str(error)}
     except Exception as error:  # noqa: BLE001 - each binding has errors of its own
-        return {"problem": SILENT, "message": redact.redact(str(error))}
+        return {"problem": NO_ANSWER, "message": redact.redact(str(error))}
 
 
 def pools_at_peer(access: Entry, pools: Sequence[str]) -> Entry:

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     Entry = Mapping[str, Any]
 
 _AT_ONCE = 4
-_NO_KEY = {"problem": mirror_copies.SILENT, "message": "Ceph has stored no key of the peer"}
+_NO_KEY = {"problem": mirror_copies.NO_ANSWER, "message": "Ceph has stored no key of the peer"}
 _MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
 

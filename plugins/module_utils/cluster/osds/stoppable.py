@@ -92,7 +92,7 @@ def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
     try:
         check = _Check(client)
         away = [osd for osd in _in_maintenance(client) if osd not in osds and check.is_up(osd)]
-        answer = check.both_opinions([*osds, *away])
+        answer = check.check_copies_and_ask_ceph([*osds, *away])
     except _NO_ANSWER as error:
         return _unanswered(osds[0], error)
     if away and not answer.ok:
@@ -125,7 +125,7 @@ class _Check:
     def is_up(self, osd: int) -> bool:
         return osd in self._copies.up_since
 
-    def both_opinions(self, osds: Sequence[int]) -> Answer:
+    def check_copies_and_ask_ceph(self, osds: Sequence[int]) -> Answer:
         dangers: dict[str, Danger] = {}
         for osd in osds:
             self._read(osd)

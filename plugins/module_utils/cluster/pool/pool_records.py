@@ -31,7 +31,7 @@ def before_changes(
     records = dict(stored)
     for pool in wanted:
         present = existing.get(pool["name"])
-        records[_scope(pool["name"])] = earlier_values.noted(
+        records[_scope(pool["name"])] = earlier_values.with_changes(
             _valid_record(stored, present) if present else {},
             {**_settings(present), "crush_rule": present["rule"]} if present else {},
             _settings(pool),

@@ -24,13 +24,13 @@ _APPLICATION = "rgw"
 _SECONDS = 60.0
 
 
-def observe(name: str, pools: Pools) -> object_stores.Found:
+def observe(name: str, pools: Pools) -> object_stores.ExistingSites:
     """List the realms, zone groups and zones. There are none if the pool `.rgw.root` is missing."""
-    return object_stores.observe(name) if RGW_ROOT_POOL in pools else object_stores.Found()
+    return object_stores.observe(name) if RGW_ROOT_POOL in pools else object_stores.ExistingSites()
 
 
 def describe_buckets(
-    name: str, pools: Pools, existing: object_stores.Found, shared_pool: str = ""
+    name: str, pools: Pools, existing: object_stores.ExistingSites, shared_pool: str = ""
 ) -> str:
     """Return the first few bucket names of an object store, or "" if it has no buckets.
 
@@ -58,7 +58,7 @@ def buckets_from_rados(pool: str, namespace: str) -> list[str]:
     return [name for name in listed if not name.startswith(".bucket.meta.")]
 
 
-def realm_commands(name: str, existing: object_stores.Found) -> Iterator[tuple[str, ...]]:
+def realm_commands(name: str, existing: object_stores.ExistingSites) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that remove the store's zone, zone group and realm."""
     existing_names = {
         "zone": existing.zones,
@@ -70,7 +70,7 @@ def realm_commands(name: str, existing: object_stores.Found) -> Iterator[tuple[s
             yield (noun, "rm" if noun == "realm" else "delete")
 
 
-def is_last_store(name: str, existing: object_stores.Found) -> bool:
+def is_last_store(name: str, existing: object_stores.ExistingSites) -> bool:
     """Return whether this is the last object store: no other realm, zone group or zone exists."""
     return existing.realms | existing.groups | existing.zones <= {name}
 

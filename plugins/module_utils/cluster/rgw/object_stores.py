@@ -21,14 +21,14 @@ if TYPE_CHECKING:
 
 SECONDS = 120.0
 RESTORE_GROUP = ("zonegroup", "set")
-"""This command needs `Found.committed` as its document."""
+"""This command needs `ExistingSites.committed` as its document."""
 COMMIT = ("period", "update", "--commit")
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
 
 @dataclass(frozen=True)
-class Found:
+class ExistingSites:
     """The names of the RGW realms, zone groups and zones that exist in Ceph.
 
     `committed` is the store's zone group in the realm's current period, if it has the store's zone.
@@ -46,7 +46,7 @@ def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) ->
     return [pool for pool in wanted["pools"] if pool not in existing_pools]
 
 
-def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, ...]]:
+def commands(wanted: Mapping[str, Any], existing: ExistingSites) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
 
     A zone or zone group that somebody removed gets its former id from the period: buckets name
@@ -69,7 +69,7 @@ def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, 
 
 
 def _restoration(
-    name: str, existing: Found, group: Mapping[str, Any], default: Sequence[str]
+    name: str, existing: ExistingSites, group: Mapping[str, Any], default: Sequence[str]
 ) -> Iterator[tuple[str, ...]]:
     if name not in existing.groups:
         yield RESTORE_GROUP
@@ -80,12 +80,12 @@ def _restoration(
         yield COMMIT
 
 
-def observe(name: str) -> Found:
+def observe(name: str) -> ExistingSites:
     realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
     committed = _committed_group(name) if name in realms else None
     parts = () if committed else (("zonegroup", groups), ("zone", zones))
     orphans = (noun for noun, names in parts if name in names and _is_orphan(name, noun, realms))
-    return Found(realms, groups, zones, committed, frozenset(orphans))
+    return ExistingSites(realms, groups, zones, committed, frozenset(orphans))
 
 
 def _is_orphan(name: str, noun: str, realms: Collection[str]) -> bool:

@@ -40,7 +40,7 @@ def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Obj
     )
 
 
-def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]:
+def report(api: Api, snapshot: kubernetes_daemons.Snapshot) -> list[dict[str, Any]]:
     mons = {
         kubernetes_daemons.claim_of(deployment): kubernetes_daemons.id_of(deployment)
         for deployment in snapshot.daemons
@@ -152,7 +152,7 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
     }
 
 
-def _job(job: Object, snapshot: kubernetes_daemons.Known, roles: Mapping[str, str]) -> Object:
+def _job(job: Object, snapshot: kubernetes_daemons.Snapshot, roles: Mapping[str, str]) -> Object:
     uid = job["metadata"]["uid"]
     pods = (pod for pod in snapshot.pods if _is_owned_by(pod, uid))
     pod: Object = next(pods, {})

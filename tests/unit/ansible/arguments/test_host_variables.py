@@ -10,12 +10,12 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     AbsentStep,
+    DataPolicy,
     MgrStep,
     OsdClass,
     OsdHost,
     OsdStep,
     PlacedDaemon,
-    Remains,
     RemovedDaemon,
 )
 from tests.fakes import facts
@@ -61,10 +61,10 @@ def test_device_options_are_plain_values_for_yaml():
 @pytest.mark.parametrize(
     ("name", "data", "expected"),
     [
-        ("c", Remains.ASIDE, True),
-        ("c", Remains.DELETE, True),
-        ("c", Remains.KEEP, False),
-        ("x", Remains.ASIDE, False),
+        ("c", DataPolicy.ASIDE, True),
+        ("c", DataPolicy.DELETE, True),
+        ("c", DataPolicy.KEEP, False),
+        ("x", DataPolicy.ASIDE, False),
     ],
 )
 def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expected):
@@ -105,7 +105,7 @@ def test_osds_are_limited_by_their_class():
 
 def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(monkeypatch):
     monkeypatch.setattr(host_variables, "REMOVING", frozenset({DaemonType.MON}))
-    gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=Remains.DELETE)
+    gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=DataPolicy.DELETE)
 
     found = host_variables.variables_by_host(
         AbsentStep(phase=Phase.MONS, daemons=(gone,), **BASE), facts.healthy()

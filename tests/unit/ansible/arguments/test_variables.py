@@ -12,6 +12,7 @@ from orchestrator.model.plan import (
     ConfigSetting,
     ConfigStep,
     CreationStep,
+    DataPolicy,
     HostServices,
     HostStep,
     MgrStep,
@@ -22,7 +23,6 @@ from orchestrator.model.plan import (
     OsdStep,
     PlacedDaemon,
     PlacedMon,
-    Remains,
     RemovedDaemon,
     WantedService,
 )
@@ -237,7 +237,7 @@ def test_no_variable_is_a_key():
     assert not [name for name in extra if "key" in name or "secret" in name]
 
 
-def removed(kind, name, host, data=Remains.KEEP):
+def removed(kind, name, host, data=DataPolicy.KEEP):
     return RemovedDaemon(type=kind, id=name, host=HostName(host), data=data)
 
 
@@ -245,9 +245,9 @@ def test_an_absent_step_groups_by_host_and_kind():
     step = AbsentStep(
         phase=Phase.MONS,
         daemons=(
-            removed(DaemonType.MGR, "b", "store-b", Remains.DELETE),
+            removed(DaemonType.MGR, "b", "store-b", DataPolicy.DELETE),
             removed(DaemonType.OSD, "1", "store-b"),
-            removed(DaemonType.MGR, "c", "store-c", Remains.DELETE),
+            removed(DaemonType.MGR, "c", "store-c", DataPolicy.DELETE),
         ),
         users=("mgr.b", "mgr.c"),
         **BASE,

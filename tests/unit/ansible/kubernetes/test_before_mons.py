@@ -36,14 +36,12 @@ class Cluster:
         self.looks = []
         self.searching = threading.Event()
         self.secret = None
-        self.runner._disks = SimpleNamespace(
-            looked_into=self.looked_into, mons=lambda _pods: self.mons
-        )
+        self.runner._disks = SimpleNamespace(scan_pods=self.scan_pods, mons=lambda _pods: self.mons)
         api = SimpleNamespace(secret=lambda _name: self.secret)
         monkeypatch.setattr(ClusterRunner, "_api", api)
 
     @contextmanager
-    def looked_into(self, names, purpose):
+    def scan_pods(self, names, purpose):
         self.looks.append((names, purpose))
         self.searching.set()
         yield {}
@@ -69,7 +67,7 @@ def test_one_look_tells_of_all_nodes_that_get_a_mon(cluster):
     found = others(cluster.seen())
     theirs = {"id": "a", "fsid": facts.OTHER, "path": "/data/mon-a"}
     assert found == {"a": [theirs], "b": [], "c": [], "d": None}
-    assert cluster.looks == [(("a", "b", "c"), jobs.BEGIN)]
+    assert cluster.looks == [(("a", "b", "c"), jobs.MON_SEARCH)]
 
 
 def test_what_an_interrupted_creation_left_is_not_anothers(cluster):

@@ -16,7 +16,7 @@ from orchestrator.model.outcome import Outcome
 from tests.fakes.runners import cluster_runner
 
 NODE = HostName("node-1")
-MONS = Variables(playbook=runner.FORM, targets=(), hosts={}, extra={})
+MONS = Variables(playbook=runner.MON_PLAYBOOK, targets=(), hosts={}, extra={})
 PATIENCE_SECONDS = 60.0
 
 
@@ -27,7 +27,10 @@ class Machine:
     """
 
     def __init__(self, tmp_path, monkeypatch):
-        self.began = {runner.FORM: threading.Event(), runner.LOOK: threading.Event()}
+        self.began = {
+            runner.MON_PLAYBOOK: threading.Event(),
+            runner.FACTS_PLAYBOOK: threading.Event(),
+        }
         self.heard = []
         self.refused = ""
         self.runner = cluster_runner(tmp_path, lambda: {"metadata": {}})
@@ -35,7 +38,7 @@ class Machine:
         self.mon_pods = ["a pod"]
         api = SimpleNamespace(pods=lambda _selector: self.mon_pods)
         monkeypatch.setattr(runner.ClusterRunner, "_api", api)
-        self.runner._disks = SimpleNamespace(reached=self.reached, looked_into=self.looked_into)
+        self.runner._disks = SimpleNamespace(reached=self.reached, scan_pods=self.scan_pods)
         for name, value in {
             "_run_playbook": self.ran,
             "_node_states": lambda _found: {},
@@ -50,15 +53,15 @@ class Machine:
         yield {}
 
     @contextmanager
-    def looked_into(self, names, _purpose):
+    def scan_pods(self, names, _purpose):
         if self.refused:
-            self.began[runner.LOOK].set()
+            self.began[runner.FACTS_PLAYBOOK].set()
             raise OSError(self.refused)
         yield {name: f"pod-of-{name}" for name in names}
 
     def ran(self, variables, _pods, callbacks=None, *, check=False):
         self.began[variables.playbook].set()
-        assert (callbacks is None) is (variables.playbook != runner.LOOK)
+        assert (callbacks is None) is (variables.playbook != runner.FACTS_PLAYBOOK)
         if not check:
             assert all(one.wait(PATIENCE_SECONDS) for one in self.began.values())
         return Outcome(ok=True, run="", playbook=variables.playbook)
@@ -71,7 +74,7 @@ def machine(tmp_path, monkeypatch):
 
 def test_the_look_is_stored_and_only_the_step_reports_progress(machine):
     assert machine.runner.apply(MONS).ok
-    assert machine.heard == [runner.LOOK]
+    assert machine.heard == [runner.FACTS_PLAYBOOK]
 
 
 def test_a_failed_look_does_not_fail_the_mons(machine):
@@ -81,7 +84,7 @@ def test_a_failed_look_does_not_fail_the_mons(machine):
 
 
 def test_disks_are_not_scanned_if_no_mon_gets_a_pod(machine):
-    machine.mon_pods, machine.began = [], {runner.FORM: threading.Event()}
+    machine.mon_pods, machine.began = [], {runner.MON_PLAYBOOK: threading.Event()}
     assert machine.runner.apply(MONS).ok
     assert machine.heard == []
 
@@ -96,4 +99,4 @@ def test_disks_are_looked_at_only_while_mons_are_made(machine, playbook):
 
 def test_a_rehearsal_makes_no_pod(machine):
     assert machine.runner.apply(MONS, check=True).ok
-    assert not machine.began[runner.LOOK].is_set()
+    assert not machine.began[runner.FACTS_PLAYBOOK].is_set()

@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.ansible.kubernetes import discovery
 from orchestrator.ansible.kubernetes import runner as runner_module
-from orchestrator.ansible.kubernetes.disk_notes import Basis
+from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.model.names import HostName
 from tests.fakes.runners import cluster_runner
@@ -64,14 +64,14 @@ def test_a_stored_text_is_read_back():
 @pytest.mark.parametrize(
     ("now", "stale"),
     [
-        (Basis(signature="s", discovered=rook(sda=True)), False),
-        (Basis(signature="s", discovered=rook(sda=False)), False),
-        (Basis(signature="s", discovered=rook(sda=True, sdb=True)), True),
-        (Basis(signature="t", discovered=rook(sda=True)), True),
+        (NodeState(signature="s", discovered=rook(sda=True)), False),
+        (NodeState(signature="s", discovered=rook(sda=False)), False),
+        (NodeState(signature="s", discovered=rook(sda=True, sdb=True)), True),
+        (NodeState(signature="t", discovered=rook(sda=True)), True),
     ],
 )
 def test_a_look_is_valid_until_its_basis_changes(now, stale):
-    assert Basis(signature="s", discovered=rook(sda=True)).stale(now) is stale
+    assert NodeState(signature="s", discovered=rook(sda=True)).stale(now) is stale
 
 
 class Server:
@@ -91,7 +91,7 @@ class Server:
 def test_a_note_is_read_back_with_its_basis():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    basis = Basis(signature="s", discovered=rook(sda=True))
+    basis = NodeState(signature="s", discovered=rook(sda=True))
     disks.note(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
     (found,) = disks.notes().values()
     assert found.basis == basis
@@ -101,7 +101,7 @@ def test_a_note_is_read_back_with_its_basis():
 def test_a_list_of_disks_cannot_pose_as_a_note():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    disks.note(HostName("node-1"), Basis(), {"devices": ["forged"]})
+    disks.note(HostName("node-1"), NodeState(), {"devices": ["forged"]})
     server.maps[0]["metadata"]["name"] = "local-device-node-2"
     assert disks.notes() == {}
 
@@ -112,11 +112,11 @@ def test_a_list_of_disks_that_is_too_deep_counts_as_an_empty_one():
 
 @pytest.mark.parametrize("between", [rook(sda=False), rook()], ids=["filled", "pulled"])
 def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
-    server, node, empty = Server(), HostName("node-1"), Basis(discovered=rook(sda=True))
+    server, node, empty = Server(), HostName("node-1"), NodeState(discovered=rook(sda=True))
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     disks.note(node, empty, {"devices": ["d"]})
 
-    for basis in (Basis(discovered=between), Basis(discovered=between), empty):
+    for basis in (NodeState(discovered=between), NodeState(discovered=between), empty):
         disks.follow_discovery({node: basis})
 
     assert disks.notes()[node].basis.stale(empty)

@@ -3,7 +3,7 @@
 import pytest
 
 from orchestrator.ansible.kubernetes import disk_notes, nodes
-from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
+from orchestrator.ansible.kubernetes.disk_notes import CachedScan, NodeState
 from orchestrator.model.outcome import Outcome
 from tests.fakes import facts
 
@@ -48,10 +48,10 @@ def test_disks_are_searched_once_ceph_can_be_asked_or_where_they_are_to_be_clear
 
 def test_only_outdated_nodes_are_looked_at_again():
     hosts = [facts.host("a"), facts.host("b"), facts.host("c"), facts.silent("d")]
-    now = {host.name: Basis(signature="now") for host in hosts}
+    now = {host.name: NodeState(signature="now") for host in hosts}
     notes = {
-        hosts[0].name: Note(basis=Basis(signature="now"), report={}),
-        hosts[1].name: Note(basis=Basis(signature="before"), report={}),
+        hosts[0].name: CachedScan(basis=NodeState(signature="now"), report={}),
+        hosts[1].name: CachedScan(basis=NodeState(signature="before"), report={}),
     }
 
     assert disk_notes.hosts_to_rescan(hosts, now, notes) == ["b", "c"]

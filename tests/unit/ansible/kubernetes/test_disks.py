@@ -118,7 +118,7 @@ def step(*names):
 def test_a_node_without_a_pod_fails_by_its_own_name(tmp_path):
     outcome = made(tmp_path, {ONE: "pod-node-1"}).apply(step(ONE, TWO))
     assert (outcome.ok, outcome.canceled) == (False, False)
-    assert outcome.failures == (Failure(host=TWO, task=reports.REACHING, message=NO_POD),)
+    assert outcome.failures == (Failure(host=TWO, task=reports.DISK_ACCESS_TASK, message=NO_POD),)
 
 
 def test_pods_that_a_canceled_run_did_not_wait_for_are_no_failure_of_their_nodes(tmp_path):
@@ -136,19 +136,19 @@ def found(server):
     return disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
 
 
-def looked_into(found, *names):
-    with found.looked_into(names) as pods:
+def scan_pods(found, *names):
+    with found.scan_pods(names) as pods:
         return dict(pods)
 
 
 def test_the_pods_of_a_look_are_gone_after_it(server, found):
-    assert looked_into(found, ONE) == {ONE: "pod-node-1"}
+    assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
     assert server.jobs_ == {}
 
 
 def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, found):
     with found.staying():
-        looked_into(found, ONE, TWO)
+        scan_pods(found, ONE, TWO)
         begun = dict(server.jobs_)
         with found.reached([ONE]) as pods:
             assert (pods, server.jobs_) == ({ONE: "pod-node-1"}, begun)
@@ -159,7 +159,7 @@ def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server
 def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
     def cut_off():
         with found.staying():
-            looked_into(found, ONE)
+            scan_pods(found, ONE)
             assert server.jobs_
             raise RuntimeError
 
@@ -171,7 +171,7 @@ def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
 @pytest.mark.parametrize("purpose", [disks.jobs.PREPARE, disks.jobs.CLEANUP])
 def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpose):
     with found.staying():
-        looked_into(found, ONE)
+        scan_pods(found, ONE)
         if purpose is disks.jobs.PREPARE:
             server.going = True
         with found.reached([ONE], purpose):
@@ -190,12 +190,12 @@ def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
 
 def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
     with found.staying():
-        with found.looked_into([ONE], disks.jobs.BEGIN) as pods:
+        with found.scan_pods([ONE], disks.jobs.BEGIN) as pods:
             assert pods == {ONE: "pod-node-1"}
-        assert looked_into(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
+        assert scan_pods(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
         assert server.made == 2
         server.going = True
-        assert looked_into(found, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
         assert server.made == 3
     assert server.jobs_ == {}
 
@@ -203,7 +203,7 @@ def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
 def test_every_look_for_mons_is_a_new_one(server, found):
     with found.staying():
         for made in (1, 2):
-            with found.looked_into([ONE], disks.jobs.BEGIN):
+            with found.scan_pods([ONE], disks.jobs.BEGIN):
                 assert server.made == made
 
 
@@ -223,14 +223,14 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
     monkeypatch.setattr(disks.time, "sleep", lambda _seconds: clock.__setitem__(0, clock[0] + 10))
     server = Server({"node-1": "True"}, ("node-1",), state={"waiting": {"reason": reason}})
     found = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with found.looked_into([ONE], purpose) as pods:
+    with found.scan_pods([ONE], purpose) as pods:
         assert (pods, clock[0]) == ({}, waited)
 
 
 def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
     word = {"terminated": {"message": "done"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": word}]
-    with found.looked_into([ONE, TWO], disks.jobs.BEGIN) as pods:
+    with found.scan_pods([ONE, TWO], disks.jobs.BEGIN) as pods:
         assert found.mons(pods) == {ONE: (), TWO: ()}
         server.steps = []
         assert found.mons(pods) == {}
@@ -252,8 +252,8 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     server.state = {"waiting": {"reason": "PodInitializing"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
     with found.staying():
-        with found.looked_into([ONE], disks.jobs.BEGIN) as pods:
+        with found.scan_pods([ONE], disks.jobs.BEGIN) as pods:
             assert (found.mons(pods), clock[0]) == ({ONE: ()}, 0)
         server.steps = []
-        assert looked_into(found, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
         assert (clock[0], server.made) == (starts_after, jobs_made)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from orchestrator.ansible.kubernetes import ClusterRunner
-from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError
 from tests.fakes.runners import cluster_runner
 
 SECRET = {"data": {"fsid": "eA==", "ceph-secret": "eA=="}}
@@ -78,7 +78,7 @@ def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endp
 
 
 def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tmp_path):
-    with pytest.raises(LookError, match="no mon in quorum answered"):
+    with pytest.raises(FactsError, match="no mon in quorum answered"):
         runner(monkeypatch, tmp_path, SECRET, FORMED).health()
 
 

@@ -24,7 +24,7 @@ def test_only_a_pod_that_overwrites_whole_disks_lives_for_days(purpose, method, 
 
 
 @pytest.mark.parametrize(
-    ("purpose", "keys"), [(jobs.BEGIN, ["a"]), (jobs.CLEANUP, ["a"]), (jobs.PREPARE, [])]
+    ("purpose", "keys"), [(jobs.MON_SEARCH, ["a"]), (jobs.CLEANUP, ["a"]), (jobs.PREPARE, [])]
 )
 def test_jobs_for_the_data_of_mons_may_run_on_the_node_of_the_tiebreaker(purpose, keys):
     cluster = {

@@ -7,8 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from orchestrator.ansible.kubernetes import ClusterRunner, looking
-from orchestrator.ansible.kubernetes.looking import Looker, LookError
+from orchestrator.ansible.kubernetes import ClusterRunner, fact_gathering
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError, Looker
 from orchestrator.ansible.processes import find_process
 from tests.fakes.runners import cluster_runner
 
@@ -24,8 +24,8 @@ def looker(monkeypatch, tmp_path):
 
     def made(text):
         (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {text}")
-        monkeypatch.setattr(looking, "PAUSE_SECONDS", 0.02)
-        return Looker({}, looking.LookServer(tmp_path, "a_look"))
+        monkeypatch.setattr(fact_gathering, "PAUSE_SECONDS", 0.02)
+        return Looker({}, fact_gathering.FactsServer(tmp_path, "a_look"))
 
     return made
 
@@ -49,7 +49,7 @@ def test_an_answer_of_any_size_is_taken(looker):
     ],
 )
 def test_the_reason_for_a_missing_answer_is_reported(looker, text, words):
-    with pytest.raises(LookError, match=words):
+    with pytest.raises(FactsError, match=words):
         looker(text).look({})
 
 
@@ -96,15 +96,15 @@ def test_the_collection_answers_without_ansible(tmp_path):
 def test_a_cancel_ends_it_at_once(looker):
     asked = []
     began = time.monotonic()
-    with pytest.raises(LookError, match="cancelled"):
+    with pytest.raises(FactsError, match="cancelled"):
         looker(SILENT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
 
     assert time.monotonic() - began < 30
 
 
 def test_it_is_waited_for_no_longer_than_its_limits_say(looker, monkeypatch):
-    monkeypatch.setattr(looking, "GRACE_SECONDS", 0.1)
-    with pytest.raises(LookError, match="did not answer within"):
+    monkeypatch.setattr(fact_gathering, "GRACE_SECONDS", 0.1)
+    with pytest.raises(FactsError, match="did not answer within"):
         looker(SILENT).look({"timeout": 0.01})
 
 
@@ -117,7 +117,7 @@ def test_a_pass_whose_look_was_cut_off_was_cancelled_and_has_not_failed(
     monkeypatch.setattr(one, "_canceled", lambda: canceled)
 
     def cut_off(_self, _restarts):
-        raise LookError("the look was cancelled")
+        raise FactsError("the look was cancelled")
 
     monkeypatch.setattr(ClusterRunner, "_read_full_state", cut_off)
     outcome = one.observe()

@@ -159,7 +159,7 @@ def test_the_pod_that_prepares_has_rooks_variables_for_osds():
 def test_the_look_for_mons_goes_where_mons_may_and_can_change_nothing():
     placement = {"mon": {"tolerations": [{"key": "mons"}]}}
     cluster = {**CLUSTER, "spec": {**CLUSTER["spec"], "placement": placement}}
-    pod = jobs.job(cluster, "node-1", jobs.BEGIN)["spec"]["template"]["spec"]
+    pod = jobs.job(cluster, "node-1", jobs.MON_SEARCH)["spec"]["template"]["spec"]
     (step,) = pod["initContainers"]
     assert step["volumeMounts"] == [
         {"name": "rook-data", "mountPath": "/rook-data", "readOnly": True}

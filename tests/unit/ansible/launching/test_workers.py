@@ -24,7 +24,7 @@ def starts(durations, load=0.5, **limits):
     def sleep(_running):
         time[0] += 1
 
-    places = workers.Places(clock=lambda: time[0], sleep=sleep, load=lambda: load, **limits)
+    places = workers.WorkerSlots(clock=lambda: time[0], sleep=sleep, load=lambda: load, **limits)
     listed, found = [None] * limits["forks"], []
     for seconds in durations:
         places.wait_for_one(listed)

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from orchestrator.ansible.results.events import LONGEST_MESSAGE, Fold, failure_message
+from orchestrator.ansible.results.events import LONGEST_MESSAGE, EventCollector, failure_message
 from orchestrator.ansible.results.facts import Member, build_facts
 
 HOST = {"hostname": "store-a", "conf": {}, "daemons": [], "devices": []}
@@ -27,7 +27,7 @@ def stats(**data):
 
 
 def folded(*events, rc=0, canceled=False, output=""):
-    fold = Fold(run="1", playbook="mon.yml")
+    fold = EventCollector(run="1", playbook="mon.yml")
     for one in events:
         fold.feed(one)
     return fold.outcome(rc=rc, canceled=canceled, seconds=1.5, output=output)
@@ -73,7 +73,7 @@ def test_an_action_plugin_of_that_name_is_known_without_its_collection():
     ],
 )
 def test_changes_of_keys_are_only_counted(check, expected):
-    fold = Fold(run="1", playbook="mgr.yml", check=check)
+    fold = EventCollector(run="1", playbook="mgr.yml", check=check)
     shown = event("runner_on_ok", "store-b", res={"changed": True})
     for one in (shown, event("runner_on_ok", "store-b", res=CENSORED), event("runner_on_ok")):
         fold.feed(one)
@@ -177,7 +177,7 @@ def test_an_empty_list_of_devices_is_an_answer():
 
 
 def test_ten_thousand_events_leave_nothing_behind():
-    fold = Fold(run="1", playbook="osd.yml")
+    fold = EventCollector(run="1", playbook="osd.yml")
     big = {"changed": True, "stdout": "x" * 10_000}
 
     for number in range(10_000):
@@ -243,7 +243,7 @@ def test_a_canceled_run_is_no_success():
     ],
 )
 def test_progress_has_what_a_view_needs(one, expected):
-    found = Fold(run="1", playbook="mon.yml").feed(one)
+    found = EventCollector(run="1", playbook="mon.yml").feed(one)
 
     assert (found.run, found.playbook) == ("1", "mon.yml")
     assert (
@@ -268,7 +268,7 @@ def test_progress_has_what_a_view_needs(one, expected):
     ],
 )
 def test_nothing_else_is_shown(one):
-    assert Fold(run="1", playbook="mon.yml").feed(one) is None
+    assert EventCollector(run="1", playbook="mon.yml").feed(one) is None
 
 
 def test_a_wrong_argument_is_shown():
@@ -276,7 +276,7 @@ def test_a_wrong_argument_is_shown():
         "runner_on_failed", task="Validating arguments against arg spec main", res={"msg": "x"}
     )
 
-    assert Fold(run="1", playbook="mon.yml").feed(one).message == "x"
+    assert EventCollector(run="1", playbook="mon.yml").feed(one).message == "x"
 
 
 @pytest.mark.parametrize(
@@ -309,7 +309,7 @@ def test_the_most_useful_message_is_chosen(result, expected):
 
 
 def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
-    fold = Fold(run="7", playbook="mon.yml")
+    fold = EventCollector(run="7", playbook="mon.yml")
     holder = {"owner": "root@there", "id": "theirs", "seconds_left": 290.5}
     data = {"host": "store-a", "task_action": "ceph_orchestrator.ceph.ceph_lock"}
 

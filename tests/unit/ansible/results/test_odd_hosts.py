@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.ansible.results.events import Fold
+from orchestrator.ansible.results.events import EventCollector
 from orchestrator.ansible.results.facts import Member, build_facts
 from tests.properties.test_odd_answers import REPORT, SEEN
 
@@ -25,7 +25,7 @@ UNKNOWN = {
 
 
 def look(kind, result):
-    fold = Fold(run="1", playbook="facts.yml")
+    fold = EventCollector(run="1", playbook="facts.yml")
     answers = {"odd": (kind, result), "store-a": ("ok", {"host": REPORT, "cluster": SEEN})}
     for host, (event, answer) in answers.items():
         data = {"host": host, "task": "look", "task_action": MODULE, "res": answer}

@@ -22,7 +22,7 @@ def test_all_progress_is_reported_in_order_before_the_end():
 
 
 def test_a_slow_listener_holds_nothing_up(monkeypatch):
-    monkeypatch.setattr(progress_queue, "LAST_WORDS_SECONDS", 0.1)
+    monkeypatch.setattr(progress_queue, "FLUSH_SECONDS", 0.1)
     gate = threading.Event()
     begun = time.monotonic()
 
@@ -36,7 +36,7 @@ def test_a_slow_listener_holds_nothing_up(monkeypatch):
 
 def test_the_queue_is_bounded(monkeypatch):
     monkeypatch.setattr(progress_queue, "MOST_WAITING", 10)
-    monkeypatch.setattr(progress_queue, "LAST_WORDS_SECONDS", 0.1)
+    monkeypatch.setattr(progress_queue, "FLUSH_SECONDS", 0.1)
     gate, told = threading.Event(), []
 
     def listen(one):

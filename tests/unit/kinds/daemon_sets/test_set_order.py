@@ -9,8 +9,8 @@ from orchestrator import status
 from orchestrator.console import documents, plans
 from orchestrator.kinds import all_resources
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.daemons.turn import Turn
-from orchestrator.model.disks import retirement
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -61,9 +61,9 @@ def running(kind, *states, pods=False):
         seen.hosts.values(), entries(planned(kind, seen)), states, strict=False
     ):
         values = {"record": entry["record"], "running_seconds": 9.0, **state}
-        turn = Turn(upgrade_to=values.pop("upgrade_to", ""))
+        directive = Directive(upgrade_to=values.pop("upgrade_to", ""))
         daemon = facts.daemon(DaemonType(kind), entry["id"], **values)
-        seen = replace(seen, turns={**seen.turns, (host.name, daemon.name): turn})
+        seen = replace(seen, directives={**seen.directives, (host.name, daemon.name): directive})
         seen = with_host(seen, host.name, daemons=(*host.daemons, daemon))
     return seen
 
@@ -73,7 +73,7 @@ def entries(plan):
     return [entry for variables in hosts for listed in variables.values() for entry in listed]
 
 
-def turns(plan):
+def directives(plan):
     """Return the letters of the daemons that a role gets now, and of those that follow."""
     now = "".join(entry["id"][-1] for entry in entries(plan))
     return now, "".join(change.subject[-1] for change in plan.later)
@@ -86,23 +86,26 @@ def codes(plan):
 @PAIRS
 @pytest.mark.parametrize("due", [OLD, {"version": "20.2.3", "upgrade_to": "20.2.4"}])
 def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pods, due):
-    assert turns(planned(kind, running(kind, due, due, pods=pods))) == ("a", "b")
+    assert directives(planned(kind, running(kind, due, due, pods=pods))) == ("a", "b")
     waiting = planned(kind, running(kind, SILENT, due, pods=pods))
-    assert (turns(waiting), codes(waiting)) == (("", "b"), ["NotServing", "RestartWaits"])
-    assert turns(planned(kind, running(kind, {}, due, pods=pods))) == ("b", "")
+    assert (directives(waiting), codes(waiting)) == (("", "b"), ["NotServing", "RestartWaits"])
+    assert directives(planned(kind, running(kind, {}, due, pods=pods))) == ("b", "")
 
 
 @PAIRS
 def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
-    assert turns(planned(kind, running(kind, OLD, OLD | SILENT, pods=pods))) == ("b", "a")
-    assert turns(planned(kind, running(kind, OLD | SILENT, OLD | SILENT, pods=pods))) == ("a", "b")
+    assert directives(planned(kind, running(kind, OLD, OLD | SILENT, pods=pods))) == ("b", "a")
+    assert directives(planned(kind, running(kind, OLD | SILENT, OLD | SILENT, pods=pods))) == (
+        "a",
+        "b",
+    )
 
 
 @PAIRS
 def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, pods):
     away = {"left_alone": True, "active": "inactive", "running_seconds": -1.0}
     plan = planned(kind, running(kind, away, OLD, pods=pods))
-    assert (turns(plan), codes(plan)) == (("", "b"), ["RestartWaits"])
+    assert (directives(plan), codes(plan)) == (("", "b"), ["RestartWaits"])
 
 
 @pytest.mark.parametrize("pods", [False, True])
@@ -126,7 +129,7 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
 @WITH_PORTS
 @pytest.mark.parametrize("state", [STUCK, STUCK | OLD])
 def test_stuck_daemons_are_repaired_together(kind, state):
-    assert turns(planned(kind, running(kind, state, state))) == ("ab", "")
+    assert directives(planned(kind, running(kind, state, state))) == ("ab", "")
 
 
 @WITH_PORTS
@@ -139,7 +142,7 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
         seen = with_view(with_host(seen, "store-a", reachable=False, daemons=()), auth=(user,))
     else:
         request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
-        seen = retirement.with_requests(seen, [request])
+        seen = decommissioning.with_requests(seen, [request])
     plan = planned(kind, seen)
     reasons = plan.blocked if off else plan.notices  # a run without service has not converged
     notes = [note for note in reasons if note.code == "NoDaemonLeft"]
@@ -155,15 +158,15 @@ def test_gateways_that_would_serve_no_objects_get_a_note(apis, warns):
 
 def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
     fewer = {"gateway": {"port": 80, "instances": 1}}
-    assert turns(planned("rgw", running("rgw", STUCK, {}), **fewer)) == ("a", "")
-    assert turns(planned("rgw", running("rgw", SILENT, {}), **fewer)) == ("", "b")
+    assert directives(planned("rgw", running("rgw", STUCK, {}), **fewer)) == ("a", "")
+    assert directives(planned("rgw", running("rgw", SILENT, {}), **fewer)) == ("", "b")
 
 
 def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
     request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
-    seen = retirement.with_requests(running("rgw", {}, {}), [request])
+    seen = decommissioning.with_requests(running("rgw", {}, {}), [request])
     plan = planned("rgw", seen, gateway={"port": 80, "instances": 1})
-    assert (turns(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])
+    assert (directives(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])
 
 
 @pytest.mark.parametrize(
@@ -209,7 +212,7 @@ RIVALS = pytest.mark.parametrize(
 @RIVALS
 def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
     plan = planned(kind, with_host(running(kind, OLD, OLD), "store-b", held_ports=(rival,)))
-    assert (turns(plan), codes(plan)) == (("", ""), ["PortInUse"])
+    assert (directives(plan), codes(plan)) == (("", ""), ["PortInUse"])
 
 
 @WITH_PORTS

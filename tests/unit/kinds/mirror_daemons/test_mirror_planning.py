@@ -9,7 +9,7 @@ from orchestrator.kinds.mirror_daemons import FILESYSTEM_MIRROR, RBD_MIRROR
 from orchestrator.model.facts import AuthEntity, DaemonType
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 from tests.fakes import clusters, facts
 
 OTHER_HOSTS = {"key": "kubernetes.io/hostname", "operator": "NotIn", "values": ("store-a",)}

@@ -186,7 +186,7 @@ def test_a_wrong_filter_is_refused(documents, filters, words):
     [(True, "team", False), (True, "rook-ceph", True), (False, "team", True)],
 )
 def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allowed):
-    annotations = {takeover.ANNOTATION: takeover.CONSENT}
+    annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
     documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
     found = facts({})
     hosts = {name: replace(host, pods=pods) for name, host in found.hosts.items()}

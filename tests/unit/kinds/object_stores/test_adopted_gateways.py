@@ -6,7 +6,8 @@ import pytest
 
 from orchestrator import adoption
 from orchestrator.adoption.documents import Document, as_yaml
-from orchestrator.kinds.object_stores import access, planning, user_removal, users
+from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores.s3_users import access, user_removal, users
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.manifest import parse_manifest

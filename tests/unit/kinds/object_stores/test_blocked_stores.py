@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import planning
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.planning.upgrades import target
@@ -28,13 +28,13 @@ from tests.unit.kinds.object_stores.test_pod_gateways import (
 from tests.unit.planning.upgrades import test_turns
 
 SERVED = pods(*POOLS, daemons=[served()], config=OPTIONS)
-IN_ITS_TURN = {("store-a", f"rgw.{ID}"): Turn(upgrade_to="20.2.4")}
+IN_ITS_TURN = {("store-a", f"rgw.{ID}"): Directive(upgrade_to="20.2.4")}
 LOGGING = with_gateway(opsLogSidecar={})
 
 
 def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
     rooks = pods(*(replace(pool, owner="", size=2) for pool in POOLS), daemons=[served()])
-    plan = planned(replace(rooks, turns=IN_ITS_TURN))
+    plan = planned(replace(rooks, directives=IN_ITS_TURN))
     assert set(codes(plan.blocked)) == {"TakeoverRefused"}
     assert [(change.action, change.subject) for change in plan.changes] == [
         ("upgrade", f"rgw.{ID}")
@@ -74,9 +74,9 @@ def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
 
 
 def test_such_a_field_comes_with_an_upgrade_or_with_consent():
-    eager = replace(child(LOGGING), annotations={takeover.ANNOTATION: takeover.CONSENT})
+    eager = replace(child(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
     for plan in (
-        planned(replace(SERVED, turns=IN_ITS_TURN), LOGGING),
+        planned(replace(SERVED, directives=IN_ITS_TURN), LOGGING),
         planning.plan(Objects(cluster=cluster(), children=(eager,)), SERVED),
     ):
         (gateway,) = plan.hosts["store-a"]["rgw_daemons"]

@@ -7,7 +7,8 @@ import pytest
 
 from orchestrator.kinds.buckets import additional_config
 from orchestrator.kinds.buckets import planning as claims
-from orchestrator.kinds.object_stores import contents, planning, secrets, users
+from orchestrator.kinds.object_stores import contents, planning
+from orchestrator.kinds.object_stores.s3_users import secrets, users
 from orchestrator.model.applications.store_contents import Bucket, Contents, ObjectStores, User
 from orchestrator.model.facts import UserSecret
 from orchestrator.model.objects import Objects

@@ -3,7 +3,7 @@
 import json
 from dataclasses import replace
 
-from orchestrator.kinds.object_stores.gateways import Gateways
+from orchestrator.kinds.object_stores.rgw.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import DaemonType
 from tests.fakes import facts

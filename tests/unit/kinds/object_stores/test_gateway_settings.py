@@ -4,7 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds.object_stores import options, rules
+from orchestrator.kinds.object_stores import rules
+from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import Pool
 from orchestrator.model.manifest.checks import rule

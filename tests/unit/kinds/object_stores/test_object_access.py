@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.console import credentials
-from orchestrator.kinds.object_stores import access, users
+from orchestrator.kinds.object_stores.s3_users import access, users
 from orchestrator.model.applications.access import Credentials
 from orchestrator.model.objects import Objects
 from tests.fakes.clusters import cluster

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds.object_stores import planning, zone_pools
-from orchestrator.kinds.object_stores.gateways import Gateways
+from orchestrator.kinds.object_stores.rgw.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Osd, Pool
 from orchestrator.model.manifest.text import texts

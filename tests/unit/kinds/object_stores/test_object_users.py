@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds.object_stores import users
 from orchestrator.kinds.object_stores.contents import NOT_APPLIED
+from orchestrator.kinds.object_stores.s3_users import users
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from tests.fakes.clusters import cluster

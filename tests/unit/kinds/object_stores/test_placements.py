@@ -11,8 +11,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
     user_commands,
 )
 
-from orchestrator.kinds.object_stores import contents, placements, users
-from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.object_stores import contents, placements
+from orchestrator.kinds.object_stores.s3_users import users
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.model.applications.store_contents import ObjectStores, User
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ObjectKey
@@ -65,7 +66,7 @@ def test_the_zone_must_have_the_placement(asked, layouts, expected):
     store = child("objects", {**SMALLEST, "sharedPools": {"poolPlacements": (fast,)}})
     seen = room(*POOLS)
     seen = replace(seen, cluster=replace(seen.cluster, object_stores=ObjectStores(layouts=layouts)))
-    assert list(placements.obstacles(*asked, store, seen)) == [
+    assert list(placements.blockers(*asked, store, seen)) == [
         (f"object store objects has no {text}", is_coming) for text, is_coming in expected
     ]
 

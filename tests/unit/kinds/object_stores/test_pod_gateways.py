@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds.object_stores import OBJECT_STORE, planning, removal, zone_pools
-from orchestrator.kinds.object_stores.pod_gateways import PodGateways, daemon_id
+from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways, daemon_id
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Pool, Setting
 from orchestrator.model.names import ObjectKey

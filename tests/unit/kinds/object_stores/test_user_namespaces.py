@@ -5,8 +5,9 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import OBJECT_STORE_USER, user_namespaces, users
-from orchestrator.kinds.object_stores.user_context import Context
+from orchestrator.kinds.object_stores import OBJECT_STORE_USER
+from orchestrator.kinds.object_stores.s3_users import user_namespaces, users
+from orchestrator.kinds.object_stores.s3_users.user_context import Context
 from orchestrator.model.objects import Objects
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, child
@@ -27,7 +28,7 @@ def planned(*wanted, made=(), store=STORE):
 
 
 def test_a_tenant_gets_keys_only_for_a_recorded_user_and_cannot_consent_to_a_takeover():
-    eager = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONSENT})
+    eager = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
     ((entry,),) = planned(eager).roles["object_users"].values()
     assert (entry["tenant"], entry["proof"], entry.get("take_over")) == ("shop", NAME, None)
     (secret,) = planned(eager, made=OF_SHOP).roles["object_users"]["object_users_secrets"]

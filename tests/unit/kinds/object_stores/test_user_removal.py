@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from orchestrator.kinds.object_stores import user_removal
+from orchestrator.kinds.object_stores.s3_users import user_removal
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room
 from tests.unit.kinds.object_stores.test_object_users import META, alice
 

@@ -3,7 +3,8 @@
 import hashlib
 from dataclasses import replace
 
-from orchestrator.kinds.object_stores import OBJECT_STORE_USER, users
+from orchestrator.kinds.object_stores import OBJECT_STORE_USER
+from orchestrator.kinds.object_stores.s3_users import users
 from orchestrator.model.facts import UserSecret
 from orchestrator.model.objects import Objects
 from tests.fakes import facts

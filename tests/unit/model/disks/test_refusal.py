@@ -4,25 +4,30 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator.model.disks import refusal
+from orchestrator.model.disks import refused_restarts
 
 SINCE = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
 BEFORE = {"phase": "Progressing", "storage": {"deviceClasses": [{"name": "ssd"}]}}
 
 
 def test_the_note_can_be_read_back():
-    status = refusal.with_refused_since(BEFORE, SINCE)
+    status = refused_restarts.with_refused_since(BEFORE, SINCE)
     assert status["storage"]["restartsRefusedSince"] == "2030-01-02T03:04:05Z"
-    assert refusal.read_refused_since(status) == SINCE
+    assert refused_restarts.read_refused_since(status) == SINCE
 
 
 def test_removing_the_note_changes_nothing_else():
-    assert refusal.with_refused_since(refusal.with_refused_since(BEFORE, SINCE), None) == BEFORE
-    assert refusal.with_refused_since({"phase": "Ready"}, None) == {"phase": "Ready"}
+    assert (
+        refused_restarts.with_refused_since(
+            refused_restarts.with_refused_since(BEFORE, SINCE), None
+        )
+        == BEFORE
+    )
+    assert refused_restarts.with_refused_since({"phase": "Ready"}, None) == {"phase": "Ready"}
 
 
 @pytest.mark.parametrize("text", [None, 7, "yesterday", "2030-01-02T03:04:05"])
 def test_an_unreadable_note_is_ignored(text):
-    assert refusal.read_refused_since({"storage": {"restartsRefusedSince": text}}) is None
-    assert refusal.read_refused_since({"storage": text}) is None
-    assert refusal.read_refused_since({}) is None
+    assert refused_restarts.read_refused_since({"storage": {"restartsRefusedSince": text}}) is None
+    assert refused_restarts.read_refused_since({"storage": text}) is None
+    assert refused_restarts.read_refused_since({}) is None

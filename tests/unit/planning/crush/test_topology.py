@@ -97,7 +97,7 @@ def test_a_host_in_conflict_gets_no_osd():
     seen = facts.changed(facts.healthy(), given)
     storage = {"useAllNodes": True, "useAllDevices": True}
 
-    survey = facts.context(seen, storage=storage).survey
+    survey = facts.context(seen, storage=storage).disk_inventory
 
     why = "its labels call a rack default, and that is the name of a root already"
     assert survey.exclusion(given) == why

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.daemons.turn import USUAL, Rest, Turn
+from orchestrator.model.daemons.directive import USUAL, Directive, Suspension
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.plan import Action, Change
@@ -21,9 +21,9 @@ FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 
-def need(daemon, conf=CONF, others=(), turn=USUAL):
+def need(daemon, conf=CONF, others=(), directive=USUAL):
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
-    return needed_repair(host, daemon, turn, record="r", fsid=facts.OURS, mons=facts.MONS)
+    return needed_repair(host, daemon, directive, record="r", fsid=facts.OURS, mons=facts.MONS)
 
 
 def test_an_unchanged_daemon_needs_nothing():
@@ -33,7 +33,7 @@ def test_an_unchanged_daemon_needs_nothing():
 @pytest.mark.parametrize("active", ["active", "inactive"])
 def test_a_daemon_that_rests_is_in_no_step_even_if_ceph_conf_is_outdated(active):
     daemon = facts.mon("a", record="old", drifted=("/x: missing",), active=active)
-    assert need(daemon, conf=Conf(), turn=Turn(rest=Rest.MAINTENANCE)) is None
+    assert need(daemon, conf=Conf(), directive=Directive(rest=Suspension.MAINTENANCE)) is None
 
 
 def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
@@ -190,7 +190,7 @@ def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(foun
     host = facts.host("store-a", conf=conf, daemons=(facts.mon("a", record="r"), daemon))
 
     need = needed_repair(
-        host, daemon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
+        host, daemon, Directive(), record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
     )
 
     assert (need and need.change.reason) == reason
@@ -227,7 +227,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
     mons = tuple(replace(mon, ports=Ports(v1=0)) for mon in facts.MONS)
     host = facts.host("store-a", conf=CONF, daemons=(daemon,))
 
-    need = needed_repair(host, daemon, Turn(), record="r", fsid=facts.OURS, mons=mons)
+    need = needed_repair(host, daemon, Directive(), record="r", fsid=facts.OURS, mons=mons)
 
     assert need is not None
     assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")
@@ -236,7 +236,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
 def test_pods_lose_secrets_and_not_files():
     mon = facts.mon("a", record="r")
     node = facts.host("store-a", conf=Conf(), daemons=(mon,), pods=True)
-    repair = needed_repair(node, mon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS)
+    repair = needed_repair(node, mon, Directive(), record="r", fsid=facts.OURS, mons=facts.MONS)
     assert repair.change.subject == "Secret rook-ceph-config"
 
     node = replace(node, daemons=(replace(mon, fsid="", lost_secrets=("rook-ceph-mon",)),))

@@ -6,7 +6,7 @@ The run waits for these daemons, but other work continues.
 from dataclasses import replace
 
 from orchestrator.model.names import ClusterKey
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
@@ -35,7 +35,7 @@ def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
     machines = room(2, 1)
     the_world = world(cluster(mon={"count": 1}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, Patience(seconds=0, sleep=lambda _seconds: None))
+    converge(key, the_world, WaitLimit(seconds=0, sleep=lambda _seconds: None))
     machines.osds[1]["up"] = False
     the_world.cache.facts.clear()
     return machines, the_world, key
@@ -59,7 +59,7 @@ def test_a_run_ends_when_the_osd_is_up() -> None:
     def boot(_seconds: float) -> None:
         machines.osds[1]["up"] = True
 
-    result = converge(key, the_world, Patience(seconds=10, sleep=boot))
+    result = converge(key, the_world, WaitLimit(seconds=10, sleep=boot))
     assert result.plan.converged
 
 

@@ -17,7 +17,7 @@ from orchestrator.model.facts import (
     StoredIdentity,
 )
 from orchestrator.model.names import OsdId
-from orchestrator.model.plan import AbsentStep, CleanupStep, Remains, Sanitizing
+from orchestrator.model.plan import AbsentStep, CleanupStep, DataPolicy, Sanitizing
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -132,7 +132,7 @@ def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
     found = plan(healthy())
 
     absent = [step for step in found.steps if isinstance(step, AbsentStep)]
-    assert {one.data for step in absent for one in step.daemons} == {Remains.KEEP}
+    assert {one.data for step in absent for one in step.daemons} == {DataPolicy.KEEP}
     assert [(step.unmapped, step.users) for step in absent] == [((), ()), ((), ())]
     last = found.steps[-1]
     assert last.destroy is None

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.facts import LvmOsd
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk
 from tests.fakes.plans import plan_for
@@ -113,7 +113,7 @@ def test_a_disk_that_two_hosts_reach_gets_no_databases(config):
     devices = (HDDS[0], replace(FIRST, wwn="0x5"))
     hosts = (facts.host(name, devices=devices) for name in ("store-a", "store-b"))
     seen = facts.changed(facts.empty(), *hosts)
-    survey = Survey(spec=facts.spec(storage=storage(**config)), facts=seen, fsid=None)
+    survey = DiskInventory(spec=facts.spec(storage=storage(**config)), facts=seen, fsid=None)
     assert {(one.code, one.wanted) for one in survey.devices} == {("SharedDisk", None)}
 
 

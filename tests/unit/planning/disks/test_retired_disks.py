@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from orchestrator.model.facts import OsdLabel, Unfinished
-from orchestrator.planning.retirement import osd_requests
+from orchestrator.planning.decommissioning import osd_requests
 from tests.fakes import facts
 from tests.fakes.retirement import (
     KEY,
@@ -60,5 +60,5 @@ def test_a_new_database_gets_the_size_of_the_old_one():
     found = noted(destroyed(found), wiped=True)
     found = with_host(found, devices=(facts.disk("sdc"), facts.disk("fast")))
     storage = {"useAllNodes": True, "useAllDevices": True, "config": {"metadataDevice": "fast"}}
-    wanted = facts.context(found, storage=storage).survey.decisions["store-c"][0].wanted
+    wanted = facts.context(found, storage=storage).disk_inventory.decisions["store-c"][0].wanted
     assert (wanted.osd_ids, wanted.database_size_mb) == ((2,), 3072)

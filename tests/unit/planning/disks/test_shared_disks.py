@@ -9,7 +9,7 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator.model.facts import Facts
-from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.disk_inventory import DiskInventory
 from tests.fakes import facts
 from tests.fakes.facts import disk, osd_disk
 
@@ -21,7 +21,7 @@ SAME = replace(LUN, name="sdx", path="/dev/sdx")
 def survey(storage, **devices):
     hosts = [facts.host(name.replace("_", "-"), devices=found) for name, found in devices.items()]
     found = Facts(hosts=MappingProxyType({one.name: one for one in hosts}))
-    return Survey(spec=facts.spec(storage=storage), facts=found, fsid=facts.OURS)
+    return DiskInventory(spec=facts.spec(storage=storage), facts=found, fsid=facts.OURS)
 
 
 def codes(storage, **devices):

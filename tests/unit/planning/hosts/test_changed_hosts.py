@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from orchestrator.model.facts import AuthEntity, DaemonType
+from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.mgrs import mgrs
 from orchestrator.planning.osds import osds
-from orchestrator.planning.retirement import host_requests
 from orchestrator.planning.users import leftover_keys
 from tests.fakes import facts
 from tests.fakes.osds import lines
@@ -40,7 +40,7 @@ def test_a_mgr_that_is_off_for_maintenance_needs_no_new_host():
 
 def test_a_renamed_host_keeps_its_bucket_and_the_plan_says_so():
     seen = facts.healthy()
-    record = osds.osd_record(facts.spec(), facts.host("old"))
+    record = osds.osd_config_hash(facts.spec(), facts.host("old"))
     first, *others = seen.cluster.osds
     seen = in_ceph(seen, osds=(replace(first, host="old"), *others))
     seen = facts.with_daemon(seen, "store-a", DaemonType.OSD, record=record)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.adoption import refusals
+from orchestrator.adoption import blockers
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.planning.hosts import shared_conf
@@ -30,14 +30,14 @@ def test_neither_a_run_nor_an_adoption_begins(found, begins):
     plan = planner.plan(Objects(cluster=cluster(), children=()), found, planner.Memory())
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.message.startswith(begins)) == ((), "SharedConf", True)
-    assert reason in refusals.find_refusals(found, take_options=False)
+    assert reason in blockers.find_blockers(found, take_options=False)
 
 
 @pytest.mark.parametrize(
     "found", [marked("", ""), marked("nfs4:7", "nfs4:8"), marked("b:1:2", "b:1:2", hostname="one")]
 )
 def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
-    assert list(shared_conf.refusals(found)) == []
+    assert list(shared_conf.blocking_reasons(found)) == []
 
 
 def test_an_adoption_can_still_be_undone():

@@ -142,7 +142,7 @@ def test_the_named_secret_gives_the_certificate():
 
 def test_only_a_named_secret_is_missed():
     context = facts.context(seen(DONE), dashboard={**SSL, "sslCertificateRef": "web"})
-    (reason,) = dashboard.certificate_refusals(context)
+    (reason,) = dashboard.certificate_blockers(context)
 
     assert (reason.code, reason.message) == (
         "SecretMissing",
@@ -152,7 +152,7 @@ def test_only_a_named_secret_is_missed():
         ),
     )
     assert lines(seen(DONE), sslCertificateRef="web") == []
-    assert not list(dashboard.certificate_refusals(facts.context(seen(DONE), dashboard=SSL)))
+    assert not list(dashboard.certificate_blockers(facts.context(seen(DONE), dashboard=SSL)))
 
 
 def test_the_named_secret_is_read_and_its_end_is_shown():

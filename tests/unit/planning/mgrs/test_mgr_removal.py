@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.facts import AuthEntity, DaemonType, Mgr, Taint
-from orchestrator.model.plan import Remains
+from orchestrator.model.plan import DataPolicy
 from orchestrator.planning.mgrs import mgr_removal
 from tests.fakes import facts
 
@@ -30,7 +30,7 @@ def test_a_standby_is_removed_with_its_key_and_its_user():
     ]
     assert step.users == ("mgr.b",)
     assert step.unmapped == ()
-    assert [(one.id, one.data) for one in step.daemons] == [("b", Remains.DELETE)]
+    assert [(one.id, one.data) for one in step.daemons] == [("b", DataPolicy.DELETE)]
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ NOW = datetime(2030, 1, 2, tzinfo=UTC)
 def faults(seen, **values):
     spec = facts.spec(**values)
     evicted = Places(spec=spec, facts=seen).evicted
-    judge = failover_rules.Judge(spec=spec, view=seen, evicted=evicted)
+    judge = failover_rules.FailoverEvaluator(spec=spec, view=seen, evicted=evicted)
     return judge.faults(mon_members.members(seen))
 
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from orchestrator.ansible.arguments.variables import _common_variables
 from orchestrator.model.facts import DaemonType, MonmapEntry, Outage
-from orchestrator.model.plan import AbsentStep, MonStep, Remains
+from orchestrator.model.plan import AbsentStep, DataPolicy, MonStep
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -41,7 +41,7 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
     assert first.changes[0].reason == "3 mons exist, 2 wanted"
     assert first.unmapped == ("c",)
     assert [(one.id, one.host, one.data) for one in first.daemons] == [
-        ("c", "store-c", Remains.ASIDE)
+        ("c", "store-c", DataPolicy.ASIDE)
     ]
     assert first.admin_host == "store-a"
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.facts import Conf, DaemonType, Store
-from orchestrator.model.plan import AbsentStep, MonStep, Remains
+from orchestrator.model.plan import AbsentStep, DataPolicy, MonStep
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -59,7 +59,7 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
     assert aside.changes[0].reason == (
         "its data is put aside: its store cannot be opened: Corruption: CURRENT file corrupted"
     )
-    assert [(one.id, one.data) for one in aside.daemons] == [("c", Remains.ASIDE)]
+    assert [(one.id, one.data) for one in aside.daemons] == [("c", DataPolicy.ASIDE)]
     assert aside.unmapped == ()
     assert isinstance(made, MonStep)
     assert not made.new_cluster

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
-from orchestrator.planning.mons.monmap_order import Add, Remove, Seats, transitions
+from orchestrator.planning.mons.monmap_order import Add, Monmap, Remove, transitions
 
 
 def mon(name, host=None):
@@ -14,7 +14,7 @@ def mon(name, host=None):
 
 
 def moves(names, quorum, count, faults="", spare="xyz"):
-    seats = Seats(
+    seats = Monmap(
         members=tuple(mon(name) for name in names),
         quorum=frozenset(quorum),
         faults=dict.fromkeys(faults, "its host is gone"),
@@ -99,7 +99,7 @@ def test_a_single_mon_is_never_replaced_and_the_remedy_is_named():
 
 def test_mons_that_share_a_host_are_removed_first():
     members = (mon("a"), mon("b", "store-a"), mon("c"), mon("d"))
-    seats = Seats(members=members, quorum=frozenset("abcd"), faults={})
+    seats = Monmap(members=members, quorum=frozenset("abcd"), faults={})
 
     first = next(transitions(seats, 3, lambda _seats: None))
 

@@ -23,7 +23,7 @@ MUTING = mutes.plan_mutes(
 def steps(found, identity=None, count=3):
     identity = identity or Known(fsid=facts.OURS)
     places = locate(facts.spec(mon={"count": count}), found, identity)
-    beginning = mons.Beginning(settings=(SETTING,), muting=MUTING)
+    beginning = mons.InitialSettings(settings=(SETTING,), muting=MUTING)
     return list(mons.steps(found, identity.fsid, places, beginning))
 
 
@@ -150,8 +150,8 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     seen = replace(seen, cluster=replace(view, mons=(*view.mons, *more)))
     places = Mons(placed=facts.MONS)
 
-    assert not Gate(spec=facts.spec(), view=seen).objection("mon.b")
-    found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.Beginning())]
+    assert not Gate(spec=facts.spec(), view=seen).blocker("mon.b")
+    found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.InitialSettings())]
     assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
     assert [one.code for one in mons.postponed_restart_reasons(seen, facts.OURS, places)] == [
         "MonOutOfQuorum"
@@ -183,9 +183,9 @@ def test_commands_run_on_a_host_whose_files_lead_to_the_cluster(damage):
 def test_the_record_of_a_mon_only_has_its_name_and_address():
     mon = facts.MONS[0]
 
-    assert mons.mon_record(mon) == mons.mon_record(replace(mon, host="store-z"))
-    assert mons.mon_record(mon) != mons.mon_record(replace(mon, address="192.0.2.9"))
-    assert mons.mon_record(mon) != mons.mon_record(replace(mon, name="b"))
+    assert mons.mon_config_hash(mon) == mons.mon_config_hash(replace(mon, host="store-z"))
+    assert mons.mon_config_hash(mon) != mons.mon_config_hash(replace(mon, address="192.0.2.9"))
+    assert mons.mon_config_hash(mon) != mons.mon_config_hash(replace(mon, name="b"))
 
 
 def test_a_missing_ceph_conf_is_repaired_even_if_nothing_else_is_wrong():

@@ -10,8 +10,8 @@ from orchestrator.model.disks.forecast import Forecast, Move, OsdFill, PoolForec
 from orchestrator.model.facts import Setting
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import MoveStep
+from orchestrator.planning.decommissioning import osd_requests
 from orchestrator.planning.moves import consequences
-from orchestrator.planning.retirement import osd_requests
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
@@ -77,8 +77,8 @@ def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
 def test_only_what_may_do_harm_is_held_back(answer, left, blocked):
     planned = plan(asked("drain", with_disk(filled())), **answer)
     assert (lines(planned), codes(planned.blocked)) == (left, blocked)
-    proposal = osd_requests.retire(filled(), [2], osd_requests.OsdGoal.DRAIN)
-    assert bool(proposal.objection(planned)) == (OUT not in left)
+    proposal = osd_requests.decommission(filled(), [2], osd_requests.OsdGoal.DRAIN)
+    assert bool(proposal.blocker(planned)) == (OUT not in left)
 
 
 def test_force_only_warns():
@@ -151,7 +151,7 @@ def test_a_drained_osd_returns_gently():
 def test_the_question_has_the_ratios_of_the_plan():
     found = in_ceph(filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95})
     wanted = Objects(cluster=clusters.cluster(storage={"backfillFullRatio": 0.92}))
-    question = consequences.question(planner.plan(wanted, found, planner.Memory()))
+    question = consequences.forecast_request(planner.plan(wanted, found, planner.Memory()))
     assert question["ratios"]["backfillfull_ratio"] == 0.92
 
 

@@ -9,7 +9,7 @@ from orchestrator.model.daemons.containers import Containers, OtherContainer
 from orchestrator.model.disks.forecast import Damage, Forecast, Healing
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
 from orchestrator.planning.moves import survived
-from orchestrator.planning.moves.what_if import Judge, UnknownPartError
+from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 from tests.fakes import facts
 from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
 
@@ -22,12 +22,12 @@ def racked(racks="112"):
 
 
 def verdict(found, name, **damage):
-    judge = Judge(found, found.cluster)
+    judge = LossEvaluator(found, found.cluster)
     return judge.verdict([judge.find(name)], Damage(**damage))
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = Judge(racked(), racked().cluster).each("rack", Forecast(), None)[0]
+    worst = LossEvaluator(racked(), racked().cluster).each("rack", Forecast(), None)[0]
     assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
     assert verdict(racked(), "rack/r2").survives
 
@@ -42,7 +42,9 @@ def test_a_wrong_name_gets_examples():
 
 
 def test_a_move_gets_no_root_that_ceph_would_not_give_it():
-    assert Judge(racked(), racked().cluster).move("store-a\track=r9")["location"] == {"rack": "r9"}
+    assert LossEvaluator(racked(), racked().cluster).move("store-a\track=r9")["location"] == {
+        "rack": "r9"
+    }
 
 
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
@@ -143,7 +145,7 @@ def test_the_nfs_server_of_cephadm_counts():
 
 def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
     found = replace(racked(), hosts={"store-a": racked().hosts["store-a"]})
-    judge = Judge(found, found.cluster)
+    judge = LossEvaluator(found, found.cluster)
     told = judge.verdict([judge.find("store-b"), judge.find("store-c")], Damage())
     assert what_if_answers.headline(told).endswith("CANNOT TELL")
     assert "where the mons b, c are" in told.unknown
@@ -184,7 +186,7 @@ def judge_of(status, **pool):
     osds = tuple(replace(osd, in_=osd.id != 12) for osd in seen.cluster.osds)
     pools = (replace(seen.cluster.pools[0], **pool),)
     seen = in_ceph(seen, status=status, osds=osds, pools=pools)
-    return Judge(seen, seen.cluster)
+    return LossEvaluator(seen, seen.cluster)
 
 
 @pytest.mark.parametrize("lost", ["osd.0", "osd.12"])

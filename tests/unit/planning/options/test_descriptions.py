@@ -11,17 +11,17 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import deltas
-from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.daemons.daemon_repair import needed_repair
-from orchestrator.planning.options import records
+from orchestrator.planning.options import config_hashes
 from tests.fakes import facts
 
 
 def reason(record, **seen):
     daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
     host = facts.healthy().hosts["store-a"]
-    return needed_repair(host, daemon, Turn(), record=record, fsid=None, mons=()).change.reason
+    return needed_repair(host, daemon, Directive(), record=record, fsid=None, mons=()).change.reason
 
 
 @pytest.mark.parametrize(
@@ -39,19 +39,19 @@ def reason(record, **seen):
     ],
 )
 def test_each_value_is_named_with_its_earlier_one(old, new, text):
-    stored = records.describe(id="a", **old).settings
+    stored = config_hashes.describe(id="a", **old).settings
     assert "old" not in stored.values()
-    assert reason(records.describe(id="a", **new), described=stored) == text
+    assert reason(config_hashes.describe(id="a", **new), described=stored) == text
 
 
 def test_a_daemon_of_an_earlier_release_has_the_same_hash_and_no_earlier_values():
-    record = records.describe(id="a", port=80)
-    assert record == records.config_hash(id="a", port=80)
+    record = config_hashes.describe(id="a", port=80)
+    assert record == config_hashes.config_hash(id="a", port=80)
     assert reason(record) == "port 80 (earlier settings unknown)"
 
 
 def test_a_pod_names_the_settings_of_the_cluster_that_differ():
-    record, both = records.describe(id="a"), ({"priority": "high"}, {"priority": "low"})
+    record, both = config_hashes.describe(id="a"), ({"priority": "high"}, {"priority": "low"})
     assert reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
     assert reason(record, stale="it is old") == "it is old"
 
@@ -59,7 +59,7 @@ def test_a_pod_names_the_settings_of_the_cluster_that_differ():
 def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
     tmp_path, monkeypatch
 ):
-    record, on_host = records.describe(port=80), found_daemons.records
+    record, on_host = config_hashes.describe(port=80), found_daemons.records
     variables = deltas.descriptions({"hosts": {"a": {"daemons": [{"record": record}]}}})
     given = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
     monkeypatch.setattr(on_host, "FOLDER", tmp_path)
@@ -76,4 +76,4 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
 
 def test_programs_get_the_stored_name_of_a_setting():
     name = "environment.GIVEN_SECRETS"
-    assert [delta.name for delta in records.between({name: "2"}, {name: "1"})] == [name]
+    assert [delta.name for delta in config_hashes.between({name: "2"}, {name: "1"})] == [name]

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.earlier_values import (
-    noted,
+    with_changes,
 )
 
 from orchestrator.model.facts import OsdUsage
@@ -12,7 +12,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 USUAL = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-RAISED = noted({}, USUAL, {"full": 0.98})
+RAISED = with_changes({}, USUAL, {"full": 0.98})
 BACK = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer sets it"
 STAYS = "the manifest no longer sets it, and it stays as it is"
 
@@ -31,9 +31,11 @@ def lines(plan):
     ("record", "present", "expected"),
     [
         pytest.param(RAISED, 0.98, [BACK], id="ours"),
-        pytest.param(noted(RAISED, {"full": 0.98}, {"full": 0.99}), 0.98, [BACK], id="failed edit"),
+        pytest.param(
+            with_changes(RAISED, {"full": 0.98}, {"full": 0.99}), 0.98, [BACK], id="failed edit"
+        ),
         pytest.param(RAISED, 0.97, [f"release full ratio of OSDs: {STAYS}"], id="changed by hand"),
-        pytest.param(noted({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"),
+        pytest.param(with_changes({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"),
     ],
 )
 def test_a_dropped_ratio(record, present, expected):
@@ -61,6 +63,8 @@ def test_a_dropped_mgr_module(name, ours, present, action):
     known = facts.view().mgr_modules
     enabled = ("prometheus", *[name] * present)
     modules = replace(known, enabled=enabled, available=("prometheus", name))
-    plan = planned("mgr-modules", noted({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules)
+    plan = planned(
+        "mgr-modules", with_changes({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules
+    )
     assert [line.partition(":")[0] for line in lines(plan)] == [f"{action} mgr module {name}"]
     assert plan.first.modules[0].released

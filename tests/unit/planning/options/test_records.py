@@ -1,4 +1,4 @@
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.config_hashes import config_hash
 
 
 def test_a_record_never_changes_for_the_same_description():

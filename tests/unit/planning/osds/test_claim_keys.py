@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from orchestrator.model.disks.volume_claims import Rotation
 from orchestrator.model.facts import DaemonType
-from orchestrator.planning.deletion import claims
+from orchestrator.planning.deletion import pvcs
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.unit.planning.osds.test_claim_steps import (
@@ -87,7 +87,7 @@ def test_a_cron_job_is_written_once_and_removed_when_rotation_is_off():
 
 
 def test_the_deletion_of_the_cluster_ends_the_rotation():
-    steps = claims.steps(running(Rotation(name="cron")), facts.OURS, destroy=False)
+    steps = pvcs.steps(running(Rotation(name="cron")), facts.OURS, destroy=False)
     assert orders(steps) == [{"action": "remove_rotation", "name": "cron"}]
 
 

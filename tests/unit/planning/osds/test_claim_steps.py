@@ -7,13 +7,13 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.disks.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
+from orchestrator.model.disks.volume_claims import ClaimedOsd, JobState, PrepareJob, VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd, StopAnswer
-from orchestrator.model.plan import ClaimStep
+from orchestrator.model.plan import PvcStep
 from orchestrator.model.stored_requests.retirements import OsdGoal
+from orchestrator.planning.decommissioning import osd_requests
+from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.osds import osds
-from orchestrator.planning.retirement import osd_requests
-from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -25,7 +25,7 @@ OSD = ClaimedOsd(
     id=3, uuid=UUID, node="store-b", location="root=default host=store-b", volumes={"data": NAME}
 )
 USED = replace(BLANK, fsid=facts.OURS, osd=OSD)
-DONE = ClaimJob(
+DONE = PrepareJob(
     name="job", state=JobState.DONE, node="store-b", volumes=OSD.volumes, osd_id=3, osd_uuid=UUID
 )
 
@@ -173,7 +173,7 @@ def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted)
     others = replace(BLANK, name="blank", index=1), replace(USED, name="old", fsid=facts.OTHER)
     plan = plan_for(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
 
-    steps = [one for one in plan.steps if isinstance(one, ClaimStep)]
+    steps = [one for one in plan.steps if isinstance(one, PvcStep)]
     orders = [x for one in steps for x in one.roles["volume_claims"]["volume_claims_orders"]]
     assert orders == [{"action": "delete", "name": name} for name in deleted]
 
@@ -193,11 +193,11 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
 @pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
 def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
     with pytest.raises(RefusedError, match=f"osd.3 is on the PVC {NAME}"):
-        osd_requests.retire(running(intents={}), [3], goal, zap=zap)
+        osd_requests.decommission(running(intents={}), [3], goal, zap=zap)
 
 
 def test_the_removal_of_an_osd_names_its_claim_and_no_disk():
-    lines = osd_requests.retire(running(intents={}), [3], OsdGoal.REMOVE).lines
+    lines = osd_requests.decommission(running(intents={}), [3], OsdGoal.REMOVE).lines
 
     assert lines[0].endswith(f"(PVC {NAME}):")
     assert lines[-1] == "  6. keep its PVCs until you delete them"
@@ -217,7 +217,7 @@ def waiting(index, **more):
     """Return a claim of `storage()` without a volume, with its Job."""
     (step,) = planned(cluster(), storage()).claims
     (order,) = step.roles["volume_claims"]["volume_claims_orders"]
-    job = ClaimJob(
+    job = PrepareJob(
         name=f"job-{index}",
         state=JobState.WAITING,
         record=order["job"]["record"],

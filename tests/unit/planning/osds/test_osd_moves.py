@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from orchestrator.model.facts import Osd
-from orchestrator.model.plan import Remains, RemovedDaemon
+from orchestrator.model.plan import DataPolicy, RemovedDaemon
 from orchestrator.planning.osds import osd_moves
 from tests.fakes import facts
 
@@ -34,7 +34,7 @@ def gone(found):
     return [one for step in osd_moves.steps(facts.context(found)) for one in step.daemons]
 
 
-LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=Remains.ASIDE)
+LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
 
 
 def test_the_old_unit_is_removed_once_the_osd_runs_on_the_new_host():

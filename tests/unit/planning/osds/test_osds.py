@@ -33,13 +33,13 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
         OsdHost(
             host="store-a",
             crush_location="root=default host=store-a",
-            record=osds.osd_record(facts.spec(), found.hosts["store-a"]),
+            record=osds.osd_config_hash(facts.spec(), found.hosts["store-a"]),
             devices=(WantedDevice(path="/dev/disk/by-id/wwn-sdc", device_class="ssd"),),
         ),
         OsdHost(
             host="store-b",
             crush_location="root=default host=store-b",
-            record=osds.osd_record(facts.spec(), found.hosts["store-b"]),
+            record=osds.osd_config_hash(facts.spec(), found.hosts["store-b"]),
             devices=(WantedDevice(path="/dev/sdc", size=10 * GIB, device_class="ssd"),),
         ),
     )
@@ -267,7 +267,7 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
     host = facts.healthy().hosts["store-a"]
     ranges = {"public": ["192.0.2.0/24"], "cluster": ["10.0.0.0/24", "10.0.1.0/24"]}
     spec = facts.spec(network={"addressRanges": ranges})
-    plain, more = osds.osd_record(facts.spec(), host), osds.osd_record(spec, host)
+    plain, more = osds.osd_config_hash(facts.spec(), host), osds.osd_config_hash(spec, host)
 
     assert osds.startup_network_options(facts.spec()) == ""
     assert (

@@ -12,7 +12,7 @@ from orchestrator.model.facts import Outage, Service
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure
 from orchestrator.reconcile import one_round, planner
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes.clusters import cluster, room
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
@@ -37,7 +37,7 @@ def failed_after(drift, **cluster_view):
     One host differed from the manifest, and the repair of that host has failed.
     """
     the_world = world(cluster(**SPEC), room(4, 1))
-    converge(KEY, the_world, Patience(seconds=1, sleep=lambda _: None))
+    converge(KEY, the_world, WaitLimit(seconds=1, sleep=lambda _: None))
     found, _ = one_round.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
     host = found.hosts[ASIDE]
     drifted = replace(

@@ -21,8 +21,8 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import CephadmStep, ImageStep
 from orchestrator.planning import skipped_steps
+from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.retirement import host_requests
 from orchestrator.reconcile import planner
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster

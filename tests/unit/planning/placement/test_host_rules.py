@@ -217,11 +217,11 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
     )
     right = host("a", storage="1", disk="hdd", ready="1")
 
-    assert host_rules.osd_refusal(spec, right) == ""
-    assert host_rules.osd_refusal(spec, host("a", disk="hdd", ready="1")) == (
+    assert host_rules.osd_exclusion_reason(spec, right) == ""
+    assert host_rules.osd_exclusion_reason(spec, host("a", disk="hdd", ready="1")) == (
         "placement of osd: nodeAffinity asks for storage Exists (it has none)"
     )
-    assert host_rules.osd_refusal(spec, host("a", storage="1", disk="hdd")) == (
+    assert host_rules.osd_exclusion_reason(spec, host("a", storage="1", disk="hdd")) == (
         "placement of prepareosd: nodeAffinity asks for ready Exists (it has none)"
     )
 

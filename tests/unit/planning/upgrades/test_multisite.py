@@ -53,7 +53,7 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
 
     assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
     ((host, gateway),) = marked.daemons(DaemonType.RGW)
-    assert marked.turn(host, gateway).held == bool(obstacles)
+    assert marked.directive(host, gateway).held == bool(obstacles)
     assert marked.hosts == seen.hosts
 
 

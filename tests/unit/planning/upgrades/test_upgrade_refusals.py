@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import DaemonType
-from orchestrator.planning.upgrades import turns, upgrade_refusals
+from orchestrator.planning.upgrades import directives, version_checks
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -22,7 +22,7 @@ def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
 
 
 def codes(found, **spec):
-    return [one.code for one in upgrade_refusals.blocking_reasons(facts.spec(**spec), found)]
+    return [one.code for one in version_checks.blocking_reasons(facts.spec(**spec), found)]
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
         "mds": {"ceph version 19.2.3 (0123) squid (stable)": 1},
     }
     found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
-    assert turns.is_image_ahead(found) is expected
+    assert directives.is_image_ahead(found) is expected
 
 
 def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():

@@ -4,7 +4,7 @@ import pytest
 
 from orchestrator.model.facts import AuthEntity, Owned
 from orchestrator.planning.users import bootstrap_users
-from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import reconcile
 from tests.fakes import facts
 from tests.fakes.clusters import cluster, room
@@ -12,7 +12,7 @@ from tests.fakes.stores import world
 
 BOOTSTRAP = "client.bootstrap-osd"
 OURS = "client.ceph-orchestrator-osd"
-PATIENCE = Patience(seconds=0, sleep=lambda _seconds: None)
+PATIENCE = WaitLimit(seconds=0, sleep=lambda _seconds: None)
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     osd_listing,
     osd_prepare,
-    prepare_orders,
+    prepare_planner,
     prepare_records,
     prepare_recovery,
 )
@@ -25,8 +25,8 @@ OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 UUID = "11111111-0000-4000-8000-000000000001"
 
 
-def look(device: str, **fields: Any) -> blank.Look:
-    return blank.Look(device, device, **{"type": "disk", "size": 100 << 30, **fields})
+def look(device: str, **fields: Any) -> blank.Inspection:
+    return blank.Inspection(device, device, **{"type": "disk", "size": 100 << 30, **fields})
 
 
 def label(fsid: str = FSID, **meta: str) -> bluestore_label.Label:
@@ -39,7 +39,7 @@ def entry(path: str, **more: Any) -> dict[str, Any]:
 
 
 def plan(
-    looks: list[blank.Look], *entries: dict[str, Any], osds: tuple[lvm_list.LvmOsd, ...] = ()
+    looks: list[blank.Inspection], *entries: dict[str, Any], osds: tuple[lvm_list.LvmOsd, ...] = ()
 ) -> ceph_osd.Plan:
     wanted = list(entries) or [entry(one.path) for one in looks]
     seen = {one.path: one for one in looks}
@@ -83,7 +83,7 @@ def test_another_device_with_the_same_name_is_refused() -> None:
 
 
 def test_a_device_with_two_names_is_prepared_once() -> None:
-    link = blank.Look("/dev/link", "/dev/sdb", type="disk", size=1)
+    link = blank.Inspection("/dev/link", "/dev/sdb", type="disk", size=1)
     assert len(plan([look("/dev/sdb"), link]).prepare) == 1
 
 
@@ -216,7 +216,7 @@ def test_volumes_are_listed_only_if_there_are_any(
     run, host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[bool] = []
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: asked.append(True) or [])
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: asked.append(True) or [])
     run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == []
     host.looks["/dev/sdb"] = look("/dev/sdb", signatures=("LVM2_member",))

@@ -17,7 +17,7 @@ from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation.on_hosts import Interruption
 from orchestrator.workstation.watching import loop
-from orchestrator.workstation.watching.loop import Conclusion, UnusableError, Watch, Ways
+from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
 from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.systemd import Notifier
 from tests.fakes import facts
@@ -57,10 +57,10 @@ class Scene:
         name = "other" if text == "5" else "test"
         return replace(found, key=ClusterKey("rook-ceph", name))
 
-    def run(self, station):
-        self.started.append(station.cluster.spec.mon.count)
+    def run(self, workstation):
+        self.started.append(workstation.cluster.spec.mon.count)
         self.starts.append(self.time)
-        found = self.script.pop(0)(self, station)
+        found = self.script.pop(0)(self, workstation)
         if not self.script:
             self.watch.signals.ended = signal.SIGTERM
         return found
@@ -76,10 +76,10 @@ class Scene:
             inventories=(self.inventory,),
             pace=Pace(interval=INTERVAL),
             notifier=Notifier(address=""),
-            ways=Ways(
+            ways=Callbacks(
                 files=lambda: (self.manifest,),
                 read=self.read,
-                station=Station,
+                workstation=Station,
                 run=self.run,
                 conclude=lambda _station, result: Conclusion(
                     text="converged" if result is DONE else "blocked", converged=result is DONE
@@ -109,23 +109,23 @@ def unusable(_scene, _station):
     raise InventoryError("hosts.yml: all.hosts: none")
 
 
-def until_cut_off(station):
-    return CANCELED if station.interruption.event.wait(10) else DONE
+def until_cut_off(workstation):
+    return CANCELED if workstation.interruption.event.wait(10) else DONE
 
 
 def writes(text, *, inventory=False):
     """Return a fake run that writes a file and then waits until it is cancelled."""
 
-    def run(scene, station):
+    def run(scene, workstation):
         (scene.inventory if inventory else scene.manifest).write_text(text)
-        return until_cut_off(station)
+        return until_cut_off(workstation)
 
     return run
 
 
 @pytest.fixture
 def scene(tmp_path, monkeypatch):
-    monkeypatch.setattr(loop, "LOOK_SECONDS", 0.01)
+    monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
 
     def make(*script, **more):
         manifest, inventory = tmp_path / "cluster.yaml", tmp_path / "hosts.yml"
@@ -284,9 +284,9 @@ def test_sighup_runs_again_now(scene):
 
 
 def test_an_end_cuts_the_run_off(scene):
-    def run(scene, station):
+    def run(scene, workstation):
         scene.watch.signals.ended = signal.SIGTERM
-        return until_cut_off(station)
+        return until_cut_off(workstation)
 
     found = scene(run)
 
@@ -295,8 +295,8 @@ def test_an_end_cuts_the_run_off(scene):
 
 
 def test_a_signal_that_the_run_took_ends_the_watch(scene):
-    def run(_scene, station):
-        station.interruption.number = signal.SIGINT
+    def run(_scene, workstation):
+        workstation.interruption.number = signal.SIGINT
         return CANCELED
 
     found = scene(run, done)

@@ -73,6 +73,8 @@ def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
     for user in ("alice", "bob", "ceph-user-Xy12"):
         policy = policies.with_grant(policy, "b", user)
 
-    after = policies.replaced(policy, "", records.Records(ceph, "ns/name", own).guests("s", "b"))
+    after = policies.replaced(
+        policy, "", records.BucketEntries(ceph, "ns/name", own).guests("s", "b")
+    )
 
     assert [one["Sid"] for one in after["Statement"]] == ["alice", "ceph-user-Xy12"]

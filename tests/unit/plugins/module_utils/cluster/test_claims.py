@@ -8,8 +8,10 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import lock_attempts
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.lock_attempts import (
+    LockAttempt,
+)
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -17,14 +19,14 @@ SECONDS = 300.0
 
 
 def claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
-    return Claim(f"root@{owner}", owner, seconds, expires, held)
+    return LockAttempt(f"root@{owner}", owner, seconds, expires, held)
 
 
 @dataclass
 class Memory:
     """A store that behaves like Ceph's: a reader sees everything that was written before."""
 
-    stored: dict[str, Claim] = field(default_factory=dict)
+    stored: dict[str, LockAttempt] = field(default_factory=dict)
     turn: Callable[[], None] = lambda: None
     log: list[str] = field(default_factory=list)
 
@@ -44,7 +46,7 @@ class Memory:
 
 
 def take(store, mine, now=0.0):
-    return claims.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
+    return lock_attempts.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
 
 
 def test_a_free_lock_is_taken():
@@ -78,12 +80,12 @@ def test_an_expired_lock_is_removed_and_taken():
 
 
 def test_others_respect_a_lock_a_little_longer_than_its_owner():
-    assert claims.seconds_left(claim("b"), 301.0) == pytest.approx(1.0)
-    assert claims.seconds_left(claim("b"), 302.0) == 0.0
+    assert lock_attempts.seconds_left(claim("b"), 301.0) == pytest.approx(1.0)
+    assert lock_attempts.seconds_left(claim("b"), 302.0) == 0.0
 
 
 def test_a_clock_that_was_set_back_does_not_extend_a_lock():
-    assert claims.seconds_left(claim("b", expires=90_000.0), 0.0) == 0.0
+    assert lock_attempts.seconds_left(claim("b", expires=90_000.0), 0.0) == 0.0
 
 
 def test_the_wait_for_a_rival_that_only_asks_is_short():
@@ -101,11 +103,11 @@ def test_a_rival_that_only_asks_does_not_stop_the_owner():
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "null", '{"owner": "x"}', '{"expires": "soon"}'])
 def test_a_text_that_is_no_claim_is_ignored(text):
-    assert claims.parse_claim(text) is None
+    assert lock_attempts.parse_claim(text) is None
 
 
 def test_a_claim_can_be_written_and_read():
-    assert claims.parse_claim(claim("a").text()) == claim("a")
+    assert lock_attempts.parse_claim(claim("a").text()) == claim("a")
 
 
 class Turns:
@@ -161,7 +163,9 @@ def test_two_rivals_never_hold_the_lock_together(order, earlier):
 
     def contend(name):
         store = replace(memory, turn=lambda: turns.wait(name))
-        results[name] = claims.acquire_lock(store, claim(name), lambda: 0.0, lambda _seconds: None)
+        results[name] = lock_attempts.acquire_lock(
+            store, claim(name), lambda: 0.0, lambda _seconds: None
+        )
         with turns.changed:
             ended.add(name)
             turns.changed.notify_all()

@@ -134,7 +134,7 @@ def test_a_port_is_no_tag(tail):
     ],
 )
 def test_unfinished_work_of_cephadm_is_named(keys, words):
-    (why,) = state.obstacles({name: json.dumps(keys[name]) for name in keys}, [])
+    (why,) = state.takeover_blockers({name: json.dumps(keys[name]) for name in keys}, [])
     assert words in why
 
 

@@ -69,7 +69,7 @@ def test_an_osd_that_is_out_is_ready_unless_it_must_have_joined(
 
 
 def test_waiting_ends_when_the_time_is_up() -> None:
-    look, waited = readiness.wait_until_ready(lambda: readiness.Look(["x"], {}), 0.15)
+    look, waited = readiness.wait_until_ready(lambda: readiness.ProbeResult(["x"], {}), 0.15)
     assert look.missing == ["x"]
     assert 0.1 < waited < 1
 
@@ -82,7 +82,7 @@ def test_a_hanging_election_is_restarted_at_intervals(
     monkeypatch.setattr(admin_socket, "send_command", lambda path, *_rest: asked.append(path))
     monkeypatch.setattr(readiness.time, "monotonic", lambda: next(now))
     mons["a"] = view("electing")
-    hastener = readiness.Hastener()
+    hastener = readiness.ElectionRestarter()
     for _ in range(4):
         hastener.look()
     assert asked == ["/run/ceph/ceph-mon.a.asok"]
@@ -106,5 +106,5 @@ def test_only_a_stuck_election_of_a_restarted_mon_is_called_again(mons, monkeypa
     monkeypatch.setattr(admin_socket, "send_command", lambda _path, words, _s: asked.append(words))
     monkeypatch.setattr(readiness, "_ELECTION_SECONDS", 0.2)
     mons["a"] = view(state)
-    readiness.hasten_election_once("a")
+    readiness.restart_stuck_election_once("a")
     assert asked == [{"prefix": "quorum enter"}] * calls

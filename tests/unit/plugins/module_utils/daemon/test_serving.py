@@ -18,7 +18,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import rgw_frontends
 
-from orchestrator.kinds.object_stores import frontends
+from orchestrator.kinds.object_stores.rgw import frontends
 
 
 @contextmanager
@@ -66,8 +66,10 @@ def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journa
     )
     monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: journal)
     other = HeldPort(80, "", "radosgw", "rgw.old.a")
-    verdict = serving.judge(serving.Process("rgw", "new.a", "", seconds), [other])
-    assert verdict == serving.Verdict("it does not listen on port 80, which rgw.old.a uses", stuck)
+    verdict = serving.probe_serving(serving.Process("rgw", "new.a", "", seconds), [other])
+    assert verdict == serving.ServingResult(
+        "it does not listen on port 80, which rgw.old.a uses", stuck
+    )
 
 
 @pytest.mark.parametrize(
@@ -98,15 +100,18 @@ def test_an_edit_for_the_next_start_does_not_make_a_gateway_stuck(monkeypatch, c
     monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: "")
     conf.write_text("[client.rgw.a]\nrgw frontends = beast port=81\n")
     own = HeldPort(80, "", "radosgw", "rgw.a")
-    verdict = serving.judge(serving.Process("rgw", "a", "", 9000), [own])
-    assert verdict == serving.Verdict("it does not listen on port 81", stuck=False)
+    verdict = serving.probe_serving(serving.Process("rgw", "a", "", 9000), [own])
+    assert verdict == serving.ServingResult("it does not listen on port 81", stuck=False)
 
 
 def test_a_gateway_is_asked_at_the_address_that_it_has_bound(conf):
     with answering(b"HTTP/1.1 200 OK\r\nx-amz-request-id: tx1\r\n\r\n") as (address, port):
         conf.write_text(f"[client.rgw.a]\nrgw frontends = civetweb port=localhost:{port}\n")
         own = HeldPort(port, address, "radosgw", "rgw.a")
-        assert serving.judge(serving.Process("rgw", "a", "", 9000), [own]) == serving.Verdict()
+        assert (
+            serving.probe_serving(serving.Process("rgw", "a", "", 9000), [own])
+            == serving.ServingResult()
+        )
 
 
 @pytest.mark.parametrize(
@@ -120,7 +125,7 @@ def test_a_gateway_is_asked_at_the_address_that_it_has_bound(conf):
 )
 def test_an_admin_socket_that_was_moved_is_not_awaited(conf, kind, section, awaited):
     conf.write_text(f"[{section}]\nadmin socket = /run/ceph/guests/$name.asok\n")
-    assert bool(serving.judge(serving.Process(kind, "a", "", 5), []).why) is awaited
+    assert bool(serving.probe_serving(serving.Process(kind, "a", "", 5), []).why) is awaited
 
 
 @pytest.mark.parametrize(("program", "commands"), [("", []), ("nginx", ["kill", "stop"])])
@@ -130,7 +135,7 @@ def test_a_gateway_that_may_own_its_port_is_not_killed(monkeypatch, conf, progra
     monkeypatch.setattr(serving_setup.listeners, "held_ports", lambda: listening)
     monkeypatch.setattr(serving.systemctl, "run", lambda command, *_: ran.append(command))
     gateway = SimpleNamespace(type="rgw", id="a", name="rgw.a", unit="unit", data_dir="")
-    serving_setup.kill_if_unused([gateway])
+    serving_setup.kill_gateways_without_ports([gateway])
     assert ran == commands
 
 

@@ -56,8 +56,8 @@ class Machine:
 
 
 def here(
-    paths: Iterable[str], look: Callable[[str], blank.Look], _seconds: float, _at_once: int
-) -> dict[str, blank.Look]:
+    paths: Iterable[str], look: Callable[[str], blank.Inspection], _seconds: float, _at_once: int
+) -> dict[str, blank.Inspection]:
     """Inspect the devices in this process, not in child processes, so that mocks apply."""
     return {path: look(path) for path in paths}
 
@@ -246,9 +246,9 @@ def test_a_device_that_hangs(machine: Machine, monkeypatch: pytest.MonkeyPatch) 
 def test_devices_are_examined_at_the_same_time(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    def look(path: str) -> blank.Look:
+    def look(path: str) -> blank.Inspection:
         meet(tmp_path, Path(path).name, 3)
-        return blank.Look(path)
+        return blank.Inspection(path)
 
     monkeypatch.setattr(blank, "_inspect_device", look)
     found = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])

@@ -24,13 +24,13 @@ class Machine:
         for path in (self.disk, self.fast):
             path.write_bytes(bytes(4096))
         self.seen = (
-            blank.Look(LINK, str(self.disk), type="disk", size=6 << 30),
-            blank.Look(str(self.fast), str(self.fast), type="disk", size=6 << 30),
+            blank.Inspection(LINK, str(self.disk), type="disk", size=6 << 30),
+            blank.Inspection(str(self.fast), str(self.fast), type="disk", size=6 << 30),
         )
         self.now = {one.path: one for one in self.seen}
         self.open_then: set[str] = set()
 
-    def looks(self, paths: Iterable[str]) -> dict[str, blank.Look]:
+    def looks(self, paths: Iterable[str]) -> dict[str, blank.Inspection]:
         self.open_then = held()
         return {path: self.now[path] for path in paths}
 

@@ -21,16 +21,16 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 SIZE = 24 << 20
 OURS = sanitize.Owner(FSID)
-QUICK = sanitize.Way()
+QUICK = sanitize.WipeOptions()
 
 
-def seen(**values: Any) -> blank.Look:
+def seen(**values: Any) -> blank.Inspection:
     plain = {"type": "disk", "size": SIZE, "label": bluestore_label.parse(label())}
-    return blank.Look("/dev/by/link", "/dev/sdb", **{**plain, **values})
+    return blank.Inspection("/dev/by/link", "/dev/sdb", **{**plain, **values})
 
 
 def test_an_osd_of_the_cluster_is_cleared() -> None:
-    assert sanitize.decide_wipe(seen(), OURS) == sanitize.Verdict(
+    assert sanitize.decide_wipe(seen(), OURS) == sanitize.WipeDecision(
         "/dev/by/link", "/dev/sdb", clear=True
     )
 
@@ -110,7 +110,7 @@ def test_quick_clears_only_labels_and_signatures(disk: Path) -> None:
 
 @pytest.mark.parametrize("source", ["zero", "random"])
 def test_complete_leaves_a_blank_disk(disk: Path, source: str) -> None:
-    sanitize.clear(str(disk), OURS, sanitize.Way("complete", source, 2))
+    sanitize.clear(str(disk), OURS, sanitize.WipeOptions("complete", source, 2))
     data = disk.read_bytes()
     assert b"\xaa" * 64 not in data
     assert not any(data[: 10 << 20])
@@ -131,7 +131,7 @@ def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
 
     monkeypatch.setattr(sanitize, "_fill", fill)
     with pytest.raises(sanitize.HostError, match="cannot be cleared: Input/output error"):
-        sanitize.clear(str(disk), OURS, sanitize.Way("complete", "zero", 1))
+        sanitize.clear(str(disk), OURS, sanitize.WipeOptions("complete", "zero", 1))
     monkeypatch.undo()
     sanitize.clear(str(disk), OURS, QUICK)
     assert bluestore_label.read(str(disk)) is None

@@ -77,7 +77,7 @@ def service(name):
 
 
 def known(**given):
-    return kubernetes_daemons.Known(
+    return kubernetes_daemons.Snapshot(
         **{
             "cluster": CLUSTER,
             "identity": kubernetes_identity.Identity(fsid=FSID),

@@ -43,7 +43,7 @@ def test_only_a_pod_that_fails_without_privileges_is_replaced(written_by, ready,
 
 def test_the_search_for_the_data_of_mons_may_read_the_node():
     def context(operator):
-        job = jobs.job({**CLUSTER, "operator": operator}, "node-1", jobs.BEGIN)
+        job = jobs.job({**CLUSTER, "operator": operator}, "node-1", jobs.MON_SEARCH)
         (search,) = pod(job)["initContainers"]
         return search["securityContext"]
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import ceph_volume_commands
 
-Order = ceph_volume_commands.Order
+Order = ceph_volume_commands.PrepareSettings
 
 LINKS = {
     "/dev/disk/by-id/nvme-EXAMPLE_0001": "/dev/nvme0n1",

@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     osd_listing,
-    prepare_orders,
+    prepare_planner,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
@@ -87,7 +87,7 @@ def test_an_osd_with_tags_and_a_label_is_listed_once() -> None:
 def test_an_osd_has_the_wishes_for_its_device(monkeypatch: pytest.MonkeyPatch) -> None:
     lvm = devices.Device(name="dm-9", path="/dev/mapper/x-osd--block--y", type="lvm", size=1)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk("sdb", 4, FOUR), lvm])
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [volume(5, FIVE)])
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [volume(5, FIVE)])
     monkeypatch.setattr(blank, "resolve", lambda path: path.replace("/disk/by-id", ""))
     units = {
         f"ceph-osd@{osd_id}.service": systemctl.parse(

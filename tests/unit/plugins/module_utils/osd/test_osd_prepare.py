@@ -28,7 +28,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
     ceph_volume_run,
     osd_prepare,
     osd_volumes,
-    prepare_orders,
+    prepare_planner,
     prepare_records,
     prepare_recovery,
 )
@@ -44,7 +44,7 @@ PARAMETERS: dict[str, Any] = {
     "bootstrap_key": "AQBOOTSTRAP",
     "cleaner_key": "AQCLEANER",
 }
-Order = ceph_volume_commands.Order
+Order = ceph_volume_commands.PrepareSettings
 SHARE = osd_volumes.Share("block", "/dev/sdb", 2)
 MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
 
@@ -52,7 +52,7 @@ MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "
 class Host:
     def __init__(self, root: Path) -> None:
         self.keyring = root / "keyring"
-        self.look = blank.Look("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
+        self.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
         self.label: bluestore_label.Label | Exception | None = MADE
         self.failure = ""
         self.during: list[tuple[str, int]] = []
@@ -74,7 +74,7 @@ class Host:
             raise ceph_volume_run.CephVolumeError(self.failure)
 
     @contextlib.contextmanager
-    def unchanged(self, seen: tuple[blank.Look, ...]) -> Iterator[None]:
+    def unchanged(self, seen: tuple[blank.Inspection, ...]) -> Iterator[None]:
         if self.changed:
             raise HostError(self.changed)
         self.kept.append(tuple(one.device for one in seen))
@@ -123,7 +123,7 @@ def test_a_device_is_prepared(host: Host) -> None:
 
 
 def test_a_device_that_is_no_longer_blank_is_left_alone(host: Host) -> None:
-    host.look = blank.Look("/dev/sdb", "/dev/sdb", type="disk", size=1, signatures=("ext4",))
+    host.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=1, signatures=("ext4",))
     assert host.run() == [osd_prepare.Attempt("/dev/sdb", "it holds ext4")]
     assert host.during == []
     assert prepare_records.all_records() == []
@@ -166,13 +166,13 @@ def test_a_missing_osd_is_a_failure_as_in_rook(
 def test_with_lvm_all_wanted_osds_must_be_found(
     host: Host, monkeypatch: pytest.MonkeyPatch, count: int, words: str
 ) -> None:
-    osd = prepare_orders.lvm_list.LvmOsd(
+    osd = prepare_planner.lvm_list.LvmOsd(
         id=3, uuid=UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
     )
-    plan = prepare_orders.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
+    plan = prepare_planner.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
     monkeypatch.setattr(osd_volumes, "provide", lambda _share, uuid, _output: f"vg/{uuid}")
-    monkeypatch.setattr(prepare_orders.Orders, "plan", lambda *_arguments: plan)
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd] * count)
+    monkeypatch.setattr(prepare_planner.PreparePlanner, "plan", lambda *_arguments: plan)
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd] * count)
     (attempt,) = host.run()
     assert words in attempt.reason
     assert bool(words) == bool(attempt.reason)
@@ -218,7 +218,7 @@ def test_unfinished_osds_of_ours_are_recognised(
 ) -> None:
     prepare_records.write("/dev/sdb", "/dev/sdb", 1, FSID, "raw")
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: uuids)
-    seen = blank.Look("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
+    seen = blank.Inspection("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
     assert osd_prepare.is_unfinished(seen) is unfinished
 
 

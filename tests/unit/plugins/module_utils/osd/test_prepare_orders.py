@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     osd_volumes,
-    prepare_orders,
+    prepare_planner,
 )
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -24,13 +24,13 @@ Share = osd_volumes.Share
 
 class Host:
     def __init__(self) -> None:
-        self.looks: dict[str, blank.Look] = {}
+        self.looks: dict[str, blank.Inspection] = {}
         self.osds: list[lvm_list.LvmOsd] = []
         self.groups: dict[str, osd_volumes.Group] = {}
 
-    def add(self, device: str, **fields: Any) -> blank.Look:
+    def add(self, device: str, **fields: Any) -> blank.Inspection:
         plain = {"type": "disk", "size": 100 << 30}
-        self.looks[device] = blank.Look(device, device, **{**plain, **fields})
+        self.looks[device] = blank.Inspection(device, device, **{**plain, **fields})
         return self.looks[device]
 
     def osd(self, number: int, device: str, database: str = "", fsid: str = FSID) -> None:
@@ -45,14 +45,14 @@ class Host:
             )
         )
 
-    def look(self, path: str) -> blank.Look:
-        return self.looks.get(path) or blank.Look(path, path, problem="it does not exist")
+    def look(self, path: str) -> blank.Inspection:
+        return self.looks.get(path) or blank.Inspection(path, path, problem="it does not exist")
 
-    def plan(self, *entries: dict[str, Any]) -> prepare_orders.Plan:
+    def plan(self, *entries: dict[str, Any]) -> prepare_planner.Plan:
         """Return the plan for the last of the given devices."""
         full = [{"device_class": "", **entry} for entry in entries]
         parameters = {"fsid": FSID, "allow_loop_devices": False, "devices": full}
-        orders = prepare_orders.Orders(parameters)
+        orders = prepare_planner.PreparePlanner(parameters)
         return orders.plan(full[-1], self.look(blank.resolve(full[-1]["path"])))
 
 
@@ -61,7 +61,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host()
     monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
     monkeypatch.setattr(blank, "inspect_device", host.look)
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: host.osds)
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: host.osds)
     monkeypatch.setattr(osd_volumes, "find_group", host.groups.get)
     host.add(FAST)
     host.add("/dev/sdb")
@@ -224,7 +224,7 @@ def test_ceph_volume_is_told_to_accept_a_loop_device(host: Host) -> None:
     host.add("/dev/loop7", type="loop")
     entry = {"path": "/dev/loop7", "device_class": ""}
     parameters = {"fsid": FSID, "allow_loop_devices": True, "devices": [entry]}
-    plan = prepare_orders.Orders(parameters).plan(entry, host.look("/dev/loop7"))
+    plan = prepare_planner.PreparePlanner(parameters).plan(entry, host.look("/dev/loop7"))
     assert plan.environment == {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 
@@ -235,10 +235,10 @@ def test_volumes_that_cannot_be_listed_are_an_error(monkeypatch: pytest.MonkeyPa
 
     monkeypatch.setattr(lvm_list, "list_osds", ask)
     with pytest.raises(HostError, match="it broke"):
-        prepare_orders.list_lvm_osds()
+        prepare_planner.list_lvm_osds()
 
 
 @pytest.mark.parametrize(("megabytes", "size"), [(512, 0), (4096, 2 << 30)])
 def test_a_partition_below_the_default_size_of_a_wal_is_used_whole(megabytes, size):
-    partition = prepare_orders.blank.Look("/dev/sdc1", type="part", size=megabytes << 20)
-    assert prepare_orders._size({}, "wal", partition) == size
+    partition = prepare_planner.blank.Look("/dev/sdc1", type="part", size=megabytes << 20)
+    assert prepare_planner._size({}, "wal", partition) == size

@@ -18,9 +18,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     ceph_volume_run,
+    prepare_cleanup,
     prepare_records,
     prepare_recovery,
-    prepare_verdict,
 )
 
 from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
@@ -36,11 +36,11 @@ FINISHED = label({**META, "ready": "ready"})
 class Osds:
     """A fake OSD map. Purging an OSD removes it from the map."""
 
-    def __init__(self, **known: prepare_verdict.Known) -> None:
+    def __init__(self, **known: prepare_cleanup.OsdInMap) -> None:
         self.osds = {UUID: known["ours"]} if "ours" in known else {}
         self.purged: list[int] = []
 
-    def known(self) -> dict[str, prepare_verdict.Known]:
+    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
         return dict(self.osds)
 
     def purge_new(self, osd_id: int) -> None:
@@ -90,14 +90,14 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(prepare_recovery, "_SETTLE_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery.stat, "S_ISBLK", lambda _mode: True)
     monkeypatch.setattr(
-        blank, "inspect_device", lambda path: blank.Look(path, path, type="disk", size=SIZE)
+        blank, "inspect_device", lambda path: blank.Inspection(path, path, type="disk", size=SIZE)
     )
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
     monkeypatch.setattr(program, "run", lambda *_arguments: "")
     return Host(tmp_path)
 
 
-NEW = prepare_verdict.Known(4, new=True)
+NEW = prepare_cleanup.OsdInMap(4, new=True)
 
 
 def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:

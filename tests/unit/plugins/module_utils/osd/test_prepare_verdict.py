@@ -1,23 +1,23 @@
 """Test the cleanup decision for each point where an OSD preparation can be interrupted."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_verdict
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd.prepare_verdict import (
-    Found,
-    Known,
-    Verdict,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_cleanup
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd.prepare_cleanup import (
+    CleanupDecision,
+    DeviceContent,
+    OsdInMap,
 )
 
 OURS = "11111111-0000-4000-8000-000000000001"
 RETRY = "11111111-0000-4000-8000-000000000002"
 FOREIGN = "99999999-0000-4000-8000-000000000009"
 
-NEW = {OURS: Known(4, new=True)}
-STARTED = {OURS: Known(4, new=False)}
-CUT = Found(uuid=OURS)
-WHOLE = Found(uuid=OURS, finished=True)
-BLANK = Found(blank=True)
-OTHER = Found()
+NEW = {OURS: OsdInMap(4, new=True)}
+STARTED = {OURS: OsdInMap(4, new=False)}
+CUT = DeviceContent(uuid=OURS)
+WHOLE = DeviceContent(uuid=OURS, finished=True)
+BLANK = DeviceContent(blank=True)
+OTHER = DeviceContent()
 
 
 # The expected values: the OSD ids to release, whether to wipe, and whether to keep the record of
@@ -45,40 +45,40 @@ OTHER = Found()
         ((OURS,), WHOLE, {}, ((), False, False)),
         # the disk has other content now
         ((OURS,), OTHER, NEW, ((4,), False, False)),
-        ((OURS,), Found(uuid=FOREIGN), NEW, ((4,), False, False)),
-        ((OURS,), Found(uuid=FOREIGN, finished=True), {}, ((), False, False)),
+        ((OURS,), DeviceContent(uuid=FOREIGN), NEW, ((4,), False, False)),
+        ((OURS,), DeviceContent(uuid=FOREIGN, finished=True), {}, ((), False, False)),
         ((OURS,), BLANK, STARTED, ((), False, False)),
         # the disk was pulled
-        ((OURS,), Found(present=False), NEW, ((), False, True)),
-        ((OURS,), Found(present=False), {}, ((), False, True)),
+        ((OURS,), DeviceContent(present=False), NEW, ((), False, True)),
+        ((OURS,), DeviceContent(present=False), {}, ((), False, True)),
         # one attempt printed two uuids; only the id of the OSD without a label is released
-        ((RETRY, OURS), WHOLE, {**NEW, RETRY: Known(5, new=True)}, ((5,), False, False)),
-        ((RETRY, OURS), CUT, {**NEW, RETRY: Known(5, new=True)}, ((5, 4), True, False)),
+        ((RETRY, OURS), WHOLE, {**NEW, RETRY: OsdInMap(5, new=True)}, ((5,), False, False)),
+        ((RETRY, OURS), CUT, {**NEW, RETRY: OsdInMap(5, new=True)}, ((5, 4), True, False)),
     ],
 )
 def test_raw(
     uuids: tuple[str, ...],
-    found: Found,
-    known: dict[str, Known],
+    found: DeviceContent,
+    known: dict[str, OsdInMap],
     expected: tuple[tuple[int, ...], bool, bool],
 ) -> None:
-    verdict = prepare_verdict.decide(uuids, found, known)
+    verdict = prepare_cleanup.decide(uuids, found, known)
     assert (verdict.purge, verdict.wipe, verdict.keep) == expected
     assert verdict.why
 
 
 def test_only_an_abandoned_osd_loses_its_folder() -> None:
-    assert prepare_verdict.decide((OURS,), CUT, NEW).dead == (OURS,)
-    assert prepare_verdict.decide((OURS,), BLANK, NEW).dead == (OURS,)
+    assert prepare_cleanup.decide((OURS,), CUT, NEW).dead == (OURS,)
+    assert prepare_cleanup.decide((OURS,), BLANK, NEW).dead == (OURS,)
     for known in (NEW, STARTED, {}):
-        assert prepare_verdict.decide((OURS,), WHOLE, known).dead == ()
-    assert prepare_verdict.decide((OURS,), BLANK, STARTED).dead == ()
-    assert prepare_verdict.decide((OURS,), Found(present=False), NEW).dead == ()
+        assert prepare_cleanup.decide((OURS,), WHOLE, known).dead == ()
+    assert prepare_cleanup.decide((OURS,), BLANK, STARTED).dead == ()
+    assert prepare_cleanup.decide((OURS,), DeviceContent(present=False), NEW).dead == ()
 
 
-@pytest.mark.parametrize("found", [CUT, WHOLE, BLANK, OTHER, Found(present=False)])
-def test_the_number_of_an_osd_that_has_run_is_kept(found: Found) -> None:
-    assert prepare_verdict.decide((OURS,), found, STARTED).purge == ()
+@pytest.mark.parametrize("found", [CUT, WHOLE, BLANK, OTHER, DeviceContent(present=False)])
+def test_the_number_of_an_osd_that_has_run_is_kept(found: DeviceContent) -> None:
+    assert prepare_cleanup.decide((OURS,), found, STARTED).purge == ()
 
 
 @pytest.mark.parametrize(
@@ -95,23 +95,23 @@ def test_the_number_of_an_osd_that_has_run_is_kept(found: Found) -> None:
         # Ceph does not know the OSD, for example after a restore of the mons; it may have held data
         ({OURS: True}, {}, ((), ())),
         ({OURS: None}, {}, ((), ())),
-        ({OURS: True, RETRY: False}, {**NEW, RETRY: Known(5, new=True)}, ((RETRY,), (5,))),
+        ({OURS: True, RETRY: False}, {**NEW, RETRY: OsdInMap(5, new=True)}, ((RETRY,), (5,))),
     ],
 )
 def test_volumes(
     finished: dict[str, bool | None],
-    known: dict[str, Known],
+    known: dict[str, OsdInMap],
     expected: tuple[tuple[str, ...], tuple[int, ...]],
 ) -> None:
-    assert prepare_verdict.decide_volumes((OURS, RETRY), finished, known) == expected
+    assert prepare_cleanup.decide_volumes((OURS, RETRY), finished, known) == expected
 
 
 def test_the_default_verdict_does_nothing() -> None:
-    assert Verdict() == Verdict(purge=(), dead=(), wipe=False, keep=False, why="")
+    assert CleanupDecision() == CleanupDecision(purge=(), dead=(), wipe=False, keep=False, why="")
 
 
 @pytest.mark.parametrize(
     ("up_from", "epoch", "new"), [(7, 20, True), (21, 20, False), (7, 0, False)]
 )
 def test_a_reused_id_is_new_until_it_starts_again(up_from, epoch, new):
-    assert prepare_verdict.Known(3, new=False, up_from=up_from).since(epoch).new is new
+    assert prepare_cleanup.OsdInMap(3, new=False, up_from=up_from).since(epoch).new is new

@@ -6,9 +6,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    prepare_orders,
+    prepare_cleanup,
+    prepare_planner,
     prepare_records,
-    prepare_verdict,
     prepare_volumes,
 )
 
@@ -98,10 +98,13 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
         return {"lvs": LVS, "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd, other])
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd, other])
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: (UUID,))
     record = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
-    known = {UUID: prepare_verdict.Known(4, new=True), OTHER: prepare_verdict.Known(9, new=True)}
+    known = {
+        UUID: prepare_cleanup.OsdInMap(4, new=True),
+        OTHER: prepare_cleanup.OsdInMap(9, new=True),
+    }
     verdict = prepare_volumes.destroy_unfinished(record, known)
     assert (verdict.purge, verdict.dead) == ((4,), (UUID,))
     changes = [argv for argv in ran if argv[0] not in {"lvs", "pvs"}]
@@ -146,7 +149,7 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
         return {"lvs": LVS.replace("=x,", f"={UUID},"), "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
-    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd])
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd])
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: (UUID,))
     monkeypatch.setattr(prepare_records.PrepareRecord, "groups", lambda _record: ("ceph-a",))
     monkeypatch.setattr(

@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import (
     forecast,
-    gentle_move,
     losses,
     maps,
-    move_record,
+    move_state,
+    throttled_move,
     upmaps,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.crush_map import (
@@ -118,12 +118,12 @@ def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent)
     [("", True), ("22:00-06:00", True), ("06:00-22:00", False), ("08:00-09:00 Asia/Tokyo", True)],
 )
 def test_hours_may_span_midnight(hours, is_time):
-    assert move_record.is_within(hours, datetime(2030, 1, 1, 23, 30, tzinfo=UTC)) == is_time
+    assert move_state.is_within(hours, datetime(2030, 1, 1, 23, 30, tzinfo=UTC)) == is_time
 
 
 def test_only_clients_before_luminous_are_too_old():
     names = ("unknown", "jewel", "luminous", "reef")
-    old = [x for x in names if gentle_move.upmap_refusal({"require_min_compat_client": x})]
+    old = [x for x in names if throttled_move.upmap_blocker({"require_min_compat_client": x})]
     assert old == ["unknown", "jewel"]
 
 

@@ -37,7 +37,7 @@ def failing(number, message):
 def test_without_an_answer_the_view_is_empty(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ETIMEDOUT, "timed out"))
 
-    assert kubernetes_view.query_ceph("client.admin", 1.0, NOBODY) == kubernetes_view.Asked()
+    assert kubernetes_view.query_ceph("client.admin", 1.0, NOBODY) == kubernetes_view.CephAnswer()
 
 
 def test_the_error_without_librados_names_the_package(monkeypatch):
@@ -51,7 +51,7 @@ def test_the_error_without_librados_names_the_package(monkeypatch):
 def known(**given):
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", **given.pop("metadata", {})}}
     mon = kubernetes_identity.Mon(name="a", address="10.0.0.1", node="node-1")
-    return kubernetes_daemons.Known(
+    return kubernetes_daemons.Snapshot(
         cluster=kubernetes_cluster.parse(raw),
         identity=kubernetes_identity.Identity(),
         mons=kubernetes_identity.MonMap(mons={"a": mon}),

@@ -86,7 +86,7 @@ def test_after_the_adoption_only_a_later_edit_is_reported():
 
 
 def seen(live, **spec):
-    known = kubernetes_daemons.Known(
+    known = kubernetes_daemons.Snapshot(
         cluster=kubernetes_cluster.parse(raw(**spec)),
         identity=kubernetes_identity.Identity(fsid=FSID),
         mons=kubernetes_identity.MonMap(),

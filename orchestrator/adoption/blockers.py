@@ -1,0 +1,109 @@
+"""Says why a cluster cannot be adopted."""
+
+from collections.abc import Iterator
+
+from orchestrator.adoption import cluster_spec
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
+from orchestrator.model.mons import endpoints
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Reason
+from orchestrator.planning.handover import as_found, file_options, from_cephadm, whole_cluster
+from orchestrator.planning.hosts import shared_conf
+from orchestrator.planning.identity import other_clusters
+from orchestrator.planning.location import unreachable_host_reasons
+from orchestrator.shared.well_known import ANOTHER_NAME
+
+MESSAGES_BY_TOOL = {
+    "cephadm": "cephadm has the cluster {} there, which is stopped or not the only one; start it, "
+    "or let /etc/ceph/ceph.conf name the one to adopt and stop the other",
+    other_clusters.CONTAINERS: "ceph-ansible's containers of {} are stopped; start them",
+    ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
+    "Rook": "Rook has made the cluster {}; deploy the operator in its Kubernetes to take it over",
+}
+
+
+def reason(text: str, host: HostName | None = None) -> Reason:
+    return Reason(code="AdoptionRefused", host=host, message=text)
+
+
+def find_blockers(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
+    yield from unreachable_host_reasons(facts)
+    yield from shared_conf.blocking_reasons(facts)
+    if others := [
+        blocker for host in facts.hosts.values() for blocker in _other_tools(host, facts.cluster)
+    ]:
+        yield from others
+    elif unready := list(from_cephadm.blocking_reasons(facts)):
+        yield from (
+            blocker
+            for blocker in unready
+            if not blocker.host or facts.hosts[blocker.host].reachable
+        )
+    elif facts.cluster is None:
+        yield reason(
+            "the mons have no quorum; bring it back first"
+            if facts.daemons(DaemonType.MON)
+            else "no reachable host has a mon; add the hosts of the mons to the inventory"
+        )
+    else:
+        yield from whole_cluster.missing_daemons(facts, facts.cluster)
+        yield from map(reason, _cluster_problems(facts.cluster))
+        for host in facts.hosts.values():
+            yield from (reason(text, host.name) for text in _host_problems(host))
+        if take_options and not as_found.is_adopted(facts):
+            yield reason("the hosts have no copy of ceph.conf to go back to; omit --take-options")
+
+
+def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
+    """Yield a refusal if another tool, such as cephadm, manages Ceph daemons on the host.
+
+    Stopped daemons of a different cluster are ignored. To recognize them, we need the fsid
+    of the cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these
+    daemons also cause a refusal.
+    """
+    for other in host.other_clusters:
+        if cluster is None or other.running or other.fsid == cluster.fsid:
+            what = f"{other.fsid} ({other.path}: {', '.join(other.daemons)})".strip()
+            yield reason(MESSAGES_BY_TOOL[other.keeper].format(what), host.name)
+    ports = sorted(
+        {str(listener.port) for listener in host.mon_ports if listener.program == "ceph-mon"}
+    )
+    if ports and not host.other_clusters:
+        text = f"a mon listens on port {' and '.join(ports)}, and no packaged unit has started it"
+        yield reason(f"{text}; only Ceph's packaged units can be adopted", host.name)
+
+
+def _cluster_problems(cluster: Cluster) -> Iterator[str]:
+    running = sorted(cluster_spec.running_versions(cluster))
+    if (
+        cluster.unanswered
+        or None in (cluster.pools, cluster.filesystems)
+        or not (cluster.auth and running)
+    ):
+        yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
+    if len(running) > 1:
+        yield f"daemons run Ceph {' and '.join(running)}; finish the upgrade first"
+    for mon in cluster.mons:
+        if mon.name not in cluster.quorum_names:
+            yield f"mon.{mon.name} is out of quorum; bring it back, or remove it from the monmap"
+        if not endpoints.parse_ip_and_ports(mon.addrs)[1].v2:
+            yield f"mon.{mon.name} has no v2 address; run `ceph mon enable-msgr2` first"
+
+
+def _host_problems(host: Host) -> Iterator[str]:
+    if (
+        host.daemons
+        and "none" in file_options.values_by_section(host, "auth_cluster_required").values()
+    ):
+        yield "cephx is off in ceph.conf; turn it on first"
+    for path in host.adoption.start_commands:
+        yield (
+            f"{path} has an ExecStartPre, which the drop-in orchestrator.conf would reset; give "
+            "the file a name that sorts later, such as site.conf"
+        )
+    known = {str(osd.id) for osd in host.osds_lvm} | {
+        str(disk.osd.id) for disk in host.devices if disk.osd
+    }
+    for osd in host.daemons_of(DaemonType.OSD):
+        if osd.running and osd.id not in known:
+            yield f"no device has a BlueStore label of {osd.name}; replace it if it uses FileStore"

@@ -1,0 +1,130 @@
+"""Reads the state of a namespace and its Ceph cluster in a separate process.
+
+Ceph's library librados may hang in spite of its time limits. A separate process can then be killed.
+The process runs code of the Ansible collection.
+"""
+
+import json
+import os
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import weakref
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from multiprocessing.connection import Connection, Pipe
+from pathlib import Path
+from typing import Any
+
+from orchestrator.ansible import content
+
+MODULE = "module_utils.views.kubernetes_view"
+PULSE = "module_utils.views.pulse"
+GRACE_SECONDS = 45.0
+"""The extra time that the subprocess gets in addition to the timeouts of Ceph.
+
+It covers the start of the process and the requests to the API server.
+"""
+
+PAUSE_SECONDS = 0.3
+"""How often to check for cancellation while the subprocess runs."""
+
+
+class FactsError(OSError):
+    """The state of the cluster couldn't be read. The message says why."""
+
+
+class FactsServer:
+    """Starts the fork server at the first query, and again if it has died. Thread-safe."""
+
+    def __init__(self, folder: Path, module: str) -> None:
+        program = Path(__file__).with_name("facts_server.py")
+        self._command = [sys.executable, "-P", str(program), str(folder), module]
+        self._lock = threading.Lock()
+        self._requests: socket.socket | None = None
+
+    def fork(self, connection: Connection) -> None:
+        with self._lock:
+            with suppress(ConnectionError):
+                if self._requests:
+                    socket.send_fds(self._requests, [b"."], [connection.fileno()])
+                    return
+            self._requests = self._start()
+            socket.send_fds(self._requests, [b"."], [connection.fileno()])
+
+    def _start(self) -> socket.socket:
+        ours, theirs = socket.socketpair()
+        with theirs:
+            process = subprocess.Popen(
+                self._command,
+                stdin=theirs.fileno(),
+                stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL,
+                start_new_session=True,
+                cwd=tempfile.gettempdir(),
+            )
+        weakref.finalize(self, _stop, process, ours)
+        return ours
+
+
+def _stop(process: "subprocess.Popen[bytes]", requests: socket.socket) -> None:
+    with process, requests:
+        process.kill()
+
+
+_SERVER = FactsServer(content.root() / "plugins", MODULE)
+"""All clusters share one fork server, to save memory."""
+
+
+class Looker:
+    """Reads the state of one cluster, in a new process each time."""
+
+    def __init__(self, environment: Mapping[str, str], server: FactsServer = _SERVER) -> None:
+        self._environment, self._server = environment, server
+
+    def look(
+        self, parameters: Mapping[str, Any], canceled: Callable[[], bool] = lambda: False
+    ) -> Mapping[str, Any]:
+        """Read the state of a cluster. The result has the keys `hosts` and `cluster`.
+
+        This may take long if the mons don't answer. It ends early if `canceled` returns true.
+        """
+        seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
+        ours, theirs = Pipe()
+        with ours:
+            with theirs:
+                self._server.fork(theirs)
+            pid = _receive(ours, seconds, canceled)
+            try:
+                ours.send(({**os.environ, **self._environment}, json.dumps(parameters)))
+                answer: Mapping[str, Any] = json.loads(_receive(ours, seconds, canceled))
+            except BaseException:
+                with suppress(ProcessLookupError):
+                    os.killpg(pid, signal.SIGKILL)
+                raise
+        if answer.get("error"):
+            raise FactsError(str(answer["error"]))
+        return answer
+
+
+def call(module: str, kubeconfig: Path | None, parameters: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Run the function `answer` of the given module in a new process, and return its result."""
+    environment = {"K8S_AUTH_KUBECONFIG": str(kubeconfig.resolve())} if kubeconfig else {}
+    return Looker(environment).look({**parameters, "module": module})
+
+
+def _receive(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401
+    until = time.monotonic() + seconds
+    while not process.poll(PAUSE_SECONDS):
+        if canceled():
+            raise FactsError("the look was cancelled")
+        if time.monotonic() > until:
+            raise FactsError(f"the cluster did not answer within {seconds:.0f} s")
+    try:
+        return process.recv()
+    except (EOFError, ConnectionError):
+        raise FactsError("the program that asks Ceph ended without a message") from None

@@ -1,0 +1,55 @@
+"""Forks a process for each query of a cluster. It imports the code once, as that is the slow part.
+
+Usage: `facts_server.py FOLDER MODULE`. Standard input is a socket that brings one connection for
+each query. The server ends with that socket. It holds no data of any cluster.
+"""
+
+import gc
+import json
+import os
+import signal
+import socket
+import sys
+from contextlib import suppress
+from importlib import import_module
+from multiprocessing.connection import Connection
+
+EXIT_SECONDS = 10
+
+
+def main() -> None:
+    folder, module = sys.argv[1:]
+    sys.path.append(folder)
+    for name in (module, "kubernetes", "rados"):
+        with suppress(Exception):  # a query that needs it reports the error
+            import_module(name)
+    gc.freeze()
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    with socket.socket(fileno=os.dup(0)) as requests:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        while descriptors := socket.recv_fds(requests, 1, 1)[1]:
+            with Connection(descriptors[0]) as caller:
+                if os.fork() == 0:
+                    requests.close()
+                    _answer_query(caller, module)
+                    return
+
+
+def _answer_query(caller: Connection, module: str) -> None:
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    os.setsid()
+    caller.send(os.getpid())
+    environment, parameters = caller.recv()
+    os.environ.clear()
+    os.environ.update(environment)
+    try:
+        query = json.loads(parameters)
+        answer = json.dumps(import_module(query.get("module", module)).answer(query))
+    except Exception as error:  # noqa: BLE001 - the caller reports it
+        answer = json.dumps({"error": f"{type(error).__name__}: {error}"})
+    caller.send(answer)
+    signal.alarm(EXIT_SECONDS)  # librados may also hang when Python ends
+
+
+if __name__ == "__main__":
+    main()

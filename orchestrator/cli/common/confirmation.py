@@ -1,0 +1,108 @@
+"""Asks at the terminal before a recovery, or before a run takes a pool with data down to one copy.
+
+The question comes between two runs. So no lock is held while it waits, and the second run gathers
+facts again. An answer counts only for the changes that were shown.
+"""
+
+import sys
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+import click
+
+from orchestrator.cli.common import ending, texts
+from orchestrator.cli.common.options import Target
+from orchestrator.console import plans
+from orchestrator.console.output import echo
+from orchestrator.model.plan import Change, Plan, Reason
+from orchestrator.reconcile.one_round import Result, World
+
+
+def has_terminal(target: Target) -> bool:
+    """Return whether somebody can be asked. With `-f -`, standard input cannot tell."""
+    piped = target.manifest is not None and texts.STANDARD_INPUT in target.manifest.paths
+    return sys.stdin.isatty() or (piped and sys.stderr.isatty())
+
+
+def require_name(target: Target, name: str) -> None:
+    """Exit unless the admin types the name of the cluster that is to be recovered."""
+    if not has_terminal(target):
+        raise click.UsageError("there is no terminal to ask at; confirm this plan with --yes")
+    echo(f"Type {name} to recover this cluster: ", nl=False, err=True)
+    if _read_answer().strip() != name:
+        ending.print_to_stderr("nothing was changed")
+        sys.exit(ending.BLOCKED)
+
+
+def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
+    """Run, but stop at a plan that needs the user's confirmation, ask for it, and run again.
+
+    If the user declines, the plan stays blocked.
+    """
+    question, previous_review = _Question(), world.review
+    world.review = question.hold_all
+    try:
+        result = run()
+        while question.open and not result.failed and question.ask():
+            world.cache.facts.clear()
+            result = run()
+    finally:
+        world.review = previous_review
+    return result
+
+
+def block_unconfirmed_steps(plan: Plan) -> Plan:
+    """Return the plan with the steps that need confirmation turned into blockers.
+
+    This is for `--watch`, where a question would stop repairs.
+    """
+    steps = (
+        step for step in plan.steps if not any(change.needs_consent for change in step.changes)
+    )
+    blockers = _reasons(change for change in plan.changes if change.needs_consent)
+    return replace(plan, steps=tuple(steps), blocked=(*plan.blocked, *blockers))
+
+
+@dataclass(slots=True)
+class _Question:
+    open: tuple[Change, ...] = ()
+    confirmed: set[str] = field(default_factory=set)
+
+    def hold_all(self, plan: Plan) -> Plan:
+        self.open = tuple(
+            change
+            for change in plan.changes
+            if change.needs_consent and change.subject not in self.confirmed
+        )
+        return replace(plan, steps=(), blocked=_reasons(self.open)) if self.open else plan
+
+    def ask(self) -> bool:
+        for line in plans.warning_lines(self.open):
+            ending.print_to_stderr(line)
+        echo("Type yes to keep only one replica: ", nl=False, err=True)
+        if _read_answer().strip() != "yes":
+            return False
+        self.confirmed.update(change.subject for change in self.open)
+        return True
+
+
+def _read_answer() -> str:
+    if sys.stdin.isatty():
+        return str(sys.stdin.readline())
+    try:
+        with Path("/dev/tty").open(encoding="utf-8", errors="replace") as terminal:
+            return terminal.readline()
+    except OSError:
+        return ""
+
+
+def _reasons(changes: Iterable[Change]) -> tuple[Reason, ...]:
+    remedy = "Correct the manifest, or confirm it with `orchestrator run`"
+    return tuple(
+        Reason(
+            code="OneCopyNotConfirmed",
+            message=f"the {change.subject} stays: with one replica, {change.risk}. {remedy}",
+        )
+        for change in changes
+    )

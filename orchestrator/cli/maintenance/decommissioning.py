@@ -1,0 +1,229 @@
+"""Shared code of the commands `orchestrator osd` and `orchestrator host`.
+
+A command shows a request, such as an OSD drain, and asks for confirmation. Then it stores
+the request in the mons and reconciles the cluster.
+"""
+
+import math
+import sys
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from importlib.util import find_spec
+from typing import NoReturn
+
+import click
+
+from orchestrator.cli.common import confirmation, ending, reading, workstations
+from orchestrator.cli.maintenance.request_options import Invocation
+from orchestrator.console import documents, escaping, forecasts, plans
+from orchestrator.console.output import echo
+from orchestrator.model.facts import Facts
+from orchestrator.model.outcome import REFUSED, causes_of
+from orchestrator.model.plan import DecommissionStep, Plan, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.decommissioning import succession
+from orchestrator.planning.decommissioning.request_change import (
+    NotFoundError,
+    RefusedError,
+    RequestChange,
+)
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.reconcile import one_round
+from orchestrator.reconcile.converge import WaitLimit
+from orchestrator.reconcile.one_round import Result
+from orchestrator.stores import BusyError, StoreError
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.procedures import requests
+
+Propose = Callable[[Facts], RequestChange]
+_STORED = (
+    "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
+    "operator continues it, and `orchestrator plan` shows the progress"
+)
+
+
+def carry_out(call: Invocation, propose: Propose) -> NoReturn:
+    """Carry out a user's request, such as an OSD drain, and exit.
+
+    Show what will happen and ask for confirmation. Then store the request in the mons and
+    reconcile the cluster.
+    """
+    session = _Session(call, propose)
+    others = tuple(step for step in session.plan.steps if not isinstance(step, DecommissionStep))
+    if others or session.plan.blocked:
+        rest = Plan(steps=others, blocked=session.plan.blocked)
+        call.say(
+            f"\nThe rest of the plan for {plans.plan_text(session.workstation.cluster.key, rest)}"
+        )
+    if call.check:
+        sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
+    if session.step or others:
+        confirm(yes=call.yes)
+    session.store()
+    ending.if_interrupted(_STORED)
+    session.finish(session.work())
+
+
+def store_only(call: Invocation, propose: Propose, final_message: str) -> NoReturn:
+    """Store a harmless request, such as host maintenance, in the mons and exit.
+
+    This neither asks for confirmation nor reconciles the cluster. `final_message` is the last
+    message for the user.
+    """
+    session = _Session(call, propose)
+    session.store()
+    reasons = (*session.plan.blocked, *session.plan.notices)
+    warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
+    if warnings.notices:
+        final_message += ", but the clients named above then have no service"
+    _print_reasons(warnings)
+    if call.check:
+        sys.exit(ending.PENDING)
+    if call.target.inventories:  # in Kubernetes the operator writes the status
+        with suppress(StoreError):  # the request stands, also if the workstation's disk is full
+            session.workstation.refresh(wait_seconds=0)
+    session.print_result(Result(plan=warnings))
+    ending.stop(ending.CONVERGED, final_message)
+
+
+class _Session:
+    """One call of `orchestrator osd` or `orchestrator host`.
+
+    The constructor gathers facts and prints what the request will do.
+    """
+
+    def __init__(self, call: Invocation, propose: Propose) -> None:
+        self._call = call
+        self._waited_for: tuple[Reason, ...] = ()
+        self._view = reading.progress_view(call.output)
+        self.workstation: on_hosts.Workstation = workstations.build_workstation(
+            call.target, self._view
+        )
+        if self.workstation.cluster.deleting:
+            ending.refuse("the cluster is being deleted")
+        facts = self._plan_and_facts()[1]
+        self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
+        self.plan = one_round.plan_for_predicted_facts(
+            self.workstation.cluster, self.workstation.world, self._proposal.predict_facts(facts)
+        )
+        if self.plan.admin_host is None:
+            ending.refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
+        if why := self._proposal.blocker(self.plan):
+            ending.refuse(why)
+        self.step = self._proposal.step(self.plan, facts)
+        warnings = (
+            f"note: {notice.message}"
+            for notice in self.plan.notices
+            if notice.code == "DataHasNoRoom"
+        )
+        call.say(
+            escaping.lines((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
+        )
+
+    def _plan_and_facts(self) -> tuple[Plan, Facts]:
+        plan, outcome = self.workstation.plan()
+        ending.exit_if_no_facts(self.workstation, outcome)
+        return plan, self.workstation.world.cache.facts[self.workstation.cluster.key]
+
+    def store(self) -> None:
+        if self.step is None:
+            return
+        ending.if_interrupted("`orchestrator status` shows whether the request was stored")
+        with self._view.showing(check=self._call.check):
+            outcome = self.workstation.request(self.step, check=self._call.check)
+        for cause in causes_of(outcome.failures):
+            if cause.code == REFUSED:
+                ending.refuse(cause.message)
+        if not outcome.ok:
+            self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
+
+    def work(self) -> Result:
+        """Reconcile the cluster once, or with `--wait` until the request has ended."""
+        limit = math.inf if self._call.timeout is None else self._call.timeout
+        timeout = WaitLimit(
+            seconds=limit if self._call.wait else 0, sleep=self._sleep, clock=time.monotonic
+        )
+        return requests.follow(self._proposal, self._run_or_plan, timeout, self._say_waiting)
+
+    def _sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+        self.workstation.world.cache.facts.clear()
+
+    def _say_waiting(self, plan: Plan) -> None:
+        for reason in [blocker for blocker in plan.blocked if blocker.transient] or plan.blocked:
+            if self._call.output == "json":
+                self._view.on_wait(reason)
+            elif reason not in self._waited_for:
+                self._call.say(f"waiting: {plans.reason_text(reason)}")
+        self._waited_for = plan.blocked
+
+    def _run_or_plan(self) -> Result:
+        """Reconcile the cluster. If the cluster is busy, only compute the plan.
+
+        The cluster is busy while the operator or another run works on it. Our request, such as an
+        OSD drain, is already stored in the mons. So that other process will carry it out.
+        """
+        if sys.stdin.isatty():  # the user has confirmed the request, and not fewer copies
+            self.workstation.world.review = confirmation.block_unconfirmed_steps
+        if not self._call.target.kubeconfig or find_spec("rados"):  # or only the operator can
+            with suppress(BusyError), self._view.showing():
+                return self.workstation.run(
+                    patience_seconds=0, lock_seconds=self._call.lock_seconds
+                )
+        plan, facts = self._plan_and_facts()
+        return Result(plan=plan, facts=facts)
+
+    def _is_carried_out(self, result: Result) -> bool:
+        return result.facts is not None and self._proposal.is_carried_out(result.plan, result.facts)
+
+    def _is_overruled(self, result: Result) -> bool:
+        return result.facts is not None and self._proposal.is_overruled(result.facts)
+
+    def print_result(self, result: Result) -> None:
+        if self._call.output == "json":
+            echo(documents.dumps_line("result", documents.result_document(result)))
+
+    def finish(self, result: Result) -> NoReturn:
+        self.print_result(result)
+        if result.failed:
+            ending.finish(self.workstation, result)
+        _print_reasons(result.plan)
+        if self._is_overruled(result):
+            ending.stop(ending.BLOCKED, "somebody has changed the request, or taken it back")
+        if self._is_carried_out(result):
+            ending.stop(ending.CONVERGED, "done")
+        ending.stop(
+            ending.BLOCKED
+            if self._call.wait or requests.is_stuck(result.plan)
+            else ending.CONVERGED,
+            _STORED,
+        )
+
+
+def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> RequestChange:
+    facts = cluster_hosts.drop_unrelated_hosts(facts)
+    try:
+        return succession.checked(spec, facts, propose(facts))
+    except NotFoundError as error:
+        ending.stop(ending.USAGE, f"Error: {error}")
+    except RefusedError as error:
+        ending.refuse(str(error))
+
+
+def _print_reasons(plan: Plan) -> None:
+    for line in plans.note_lines(plan.notices):
+        ending.print_to_stderr(line)
+    for blocker in plan.blocked:
+        ending.print_to_stderr(
+            f"{'waiting' if blocker.transient else 'blocked'}: {plans.reason_text(blocker)}"
+        )
+
+
+def confirm(*, yes: bool) -> None:
+    if yes:
+        return
+    if not sys.stdin.isatty():
+        raise click.UsageError("there is no terminal to ask at; use --yes to go on without asking")
+    if click.prompt("Type yes to go on", default="", err=True).strip() != "yes":
+        ending.stop(ending.FAILED, "nothing was changed")

@@ -1,0 +1,1 @@
+"""The threads that run beside the reconcile passes, such as health checks and backups."""

@@ -1,0 +1,63 @@
+"""Keeps backups of all clusters, in a thread of its own: no pass waits for them."""
+
+import threading
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.backups import BackupError, destination
+from orchestrator.controller.announcements import EventWriter
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.model.formats.raw import Raw, value_at
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of
+from orchestrator.stores.kubernetes.events import NORMAL, WARNING
+
+PAUSE_SECONDS = 60.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Backups:
+    """Saves a backup of each cluster that has changed. `ask` is `kubernetes.backups.ask`."""
+
+    environment: Mapping[str, str]
+    ask: Callable[..., Mapping[str, Any]]
+    tell: EventWriter
+    metrics: Metrics
+
+    def run(self, clusters: Callable[[], Iterable[ManagedCluster]], end: threading.Event) -> None:
+        while not end.wait(PAUSE_SECONDS):
+            for managed in clusters():
+                try:
+                    self.keep(managed.source.latest)
+                except Exception:  # noqa: BLE001 - logged; the backups must go on
+                    log.exception("the backup broke", cluster=str(managed.key))
+
+    def keep(self, cluster: Raw) -> None:
+        if not _has_own_mons(cluster):
+            return
+        key = key_of(cluster)
+        try:
+            file = self._save(key.namespace)
+        except (BackupError, StoreError, OSError) as error:
+            log.warning("the backup failed", cluster=str(key), why=str(error))
+            self.metrics.failures.labels(key.namespace, key.name, "backup").inc()
+            self.tell(cluster, WARNING, "BackupFailed", str(error), "backup")
+            return
+        if file:
+            self.tell(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
+
+    def _save(self, namespace: str) -> str:
+        wanted = destination.read(self.environment)
+        if wanted is None:
+            return ""
+        folder, recipients = str(wanted.folder), wanted.recipients
+        return str(self.ask(namespace=namespace, folder=folder, recipients=recipients)["file"])
+
+
+def _has_own_mons(cluster: Raw) -> bool:
+    if is_being_deleted(cluster) or value_at(cluster, "spec", "external", "enable"):
+        return False
+    return bool(value_at(cluster, "status", "ceph", "fsid"))

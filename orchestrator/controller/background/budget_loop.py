@@ -1,0 +1,167 @@
+"""Keeps the PodDisruptionBudgets and `noout` of one cluster up to date, in a separate thread.
+
+A pass may wait for hours, or not start because of a bad edit. Evictions of pods go on meanwhile.
+"""
+
+import threading
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+import structlog
+
+from orchestrator.ansible.arguments import variables
+from orchestrator.controller.announcements import EventWriter
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.next_pass import RESYNC_SECONDS
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.tokens import CanceledError
+from orchestrator.model.facts import FactsQuery
+from orchestrator.model.formats.raw import Raw, mapping_at, value_at
+from orchestrator.model.names import Fsid
+from orchestrator.model.plan import Plan, Step
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning import budgets, ok_to_stop
+from orchestrator.planning.osds import drains
+from orchestrator.shared.well_known import PDB_STATE
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import DELETION_IS_BLOCKED
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, CONFIG_MAP
+from orchestrator.stores.kubernetes.events import WARNING
+from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
+
+PULSE_SECONDS = 2.0
+FAILURE_SECONDS = 10.0
+WATCHED = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
+"""The prefixes of the names of the budgets and of the OSDs' Deployments."""
+
+
+@dataclass(slots=True, kw_only=True)
+class BudgetLoop:
+    """Polls a cheap summary of Ceph (`pulse`), and rewrites the budgets when needed.
+
+    It gathers all facts only if the summary has changed, after `wake`, or at a planned time.
+    """
+
+    managed: ManagedCluster
+    tell: EventWriter
+    clock: Callable[[], float] = time.monotonic
+    _woken: threading.Event = field(default_factory=threading.Event)
+    _lock: threading.Lock = field(default_factory=threading.Lock)
+    _spec: CephClusterSpec | None = None
+    _last_summary: object = None
+    _next_check: float = 0.0
+
+    def start(self) -> None:
+        """Start the thread. Passes then leave the budgets alone, as their facts may be old."""
+        world, on_step = self.managed.world, self.managed.world.on_step
+
+        def before_step(plan: Plan, step: Step) -> None:
+            nodes = frozenset(
+                change.host for change in step.changes if change.stops and change.host
+            )
+            self.managed.restarting = self.managed.cancellation.token, nodes
+            if any(name.startswith("osd.") for name in step.stops):
+                self.follow()  # the budgets may still leave the last drained node free
+            on_step(plan, step)
+
+        world.memory.has_budget_loop, world.on_step = True, before_step
+        name = f"budgets of {self.managed.key}"
+        threading.Thread(target=self._loop, name=name, daemon=True).start()
+
+    def wake(self) -> None:
+        """Call this when the CephCluster, a node or one of the cluster's objects has changed."""
+        self._woken.set()
+
+    def _loop(self) -> None:
+        with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            while not self.managed.stopped.is_set():
+                try:
+                    self.follow()
+                except (CanceledError, StoreError, OSError) as error:
+                    log.warning("the budgets could not be checked", why=str(error))
+                except Exception:  # noqa: BLE001 - logged; the protection must go on
+                    log.exception("the check of the budgets broke")
+                else:
+                    self._woken.wait(PULSE_SECONDS)
+                    continue
+                self.managed.stopped.wait(FAILURE_SECONDS)
+
+    def follow(self) -> None:
+        """Bring the budgets up to date. Raises StoreError, OSError or CanceledError."""
+        with self._lock:
+            is_due = self._woken.is_set() or self.clock() >= self._next_check
+            if is_due:
+                self._woken.clear()
+                self._next_check = 0.0  # after an error, the next call tries again
+                self._spec = self._read_spec()
+            if self._spec is None:
+                self._next_check = self._next_check or self.clock() + RESYNC_SECONDS
+            elif (pulse := self.managed.child_runner.inner.pulse()) is not None:
+                summary = _summarize_pulse(pulse, self._spec)
+                if is_due or summary != self._last_summary:
+                    self._next_check = 0.0
+                    self._next_check, self._last_summary = (
+                        self.clock() + self._write(self._spec),
+                        summary,
+                    )
+
+    def _read_spec(self) -> CephClusterSpec | None:
+        """Return the settings for budgets, or None if this cluster needs no budgets.
+
+        An error in another field of the spec must not matter.
+        """
+        key, connection = self.managed.key, self.managed.source.connection
+        raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if not raw or cluster_view(raw).skipped or value_at(raw, "spec", "external", "enable"):
+            return None
+        deletion_blocked = condition_times.find_condition(
+            raw.get("status") or {}, DELETION_IS_BLOCKED
+        )
+        if cluster_view(raw).deleting and deletion_blocked.get("status") != "True":
+            self._next_check = self.clock() + FAILURE_SECONDS  # the pass may still find it blocked
+            return None
+        spec = _budget_settings(raw)
+        is_wanted = spec.disruption_management.manage_pod_budgets
+        if not (is_wanted or connection.get(CONFIG_MAP, key.namespace, PDB_STATE)):
+            return None
+        return spec if owns_ceph_cluster(connection, key.namespace, self.managed.uid) else None
+
+    def _write(self, spec: CephClusterSpec) -> float:
+        """Gather facts and write the budgets. Return the seconds until the next check."""
+        child_runner = self.managed.child_runner
+        facts = child_runner.facts(FactsQuery(only_claims=()))
+        plan = budgets.plan(spec, facts)
+        for step in plan.steps:
+            log.info("the budgets change", why=step.changes[0].reason)
+            outcome = child_runner.apply(variables.for_step(step, facts, step.fsid or Fsid("")))
+            if not outcome.ok:
+                why = "; ".join(map(str, outcome.failures))
+                text = f"the disruption budgets are outdated: {why}"
+                self.tell(self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets")
+                raise StoreError(text)
+        return plan.again or (RESYNC_SECONDS if facts.cluster else drains.UNKNOWN_SECONDS)
+
+
+def _budget_settings(raw: Raw) -> CephClusterSpec:
+    interval = value_at(raw, "spec", "healthCheck", "daemonHealth", "osd", "interval")
+    checks = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}} if interval else {}
+    given = mapping_at(raw, "spec", "disruptionManagement")
+    try:
+        return CephClusterSpec.model_validate({"disruptionManagement": given, **checks})
+    except ValueError:  # the pass reports it; until then the defaults protect
+        wanted = {"managePodBudgets": bool(given.get("managePodBudgets"))}
+        return CephClusterSpec.model_validate({"disruptionManagement": wanted})
+
+
+def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
+    """Return the parts of a pulse that matter for budgets.
+
+    It leaves out what changes all the time, such as the number of PGs that are being scrubbed.
+    """
+    pgmap, pattern = pulse["pgmap"], spec.disruption_management.pg_healthy_regex
+    data = ok_to_stop.have_all_copies(pgmap), ok_to_stop.are_pgs_healthy(pgmap, pattern)
+    return pulse["osds"], pulse["hosts"], data

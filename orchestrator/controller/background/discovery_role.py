@@ -1,0 +1,51 @@
+"""Keeps the Role that lets the discovery of disks write the ConfigMap of each node, and no other.
+
+Its token is on every node. The other ConfigMaps of its namespace set the environment of the
+operator and of the OSDs. A Role can only list whole names, and these depend on the nodes.
+"""
+
+import threading
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from orchestrator.controller.process.logs import log
+from orchestrator.shared import kube_names
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.clusters import key_of
+from orchestrator.stores.kubernetes.connection import NODE, Connection, ForbiddenError, Kind, Object
+
+ROLE, NAME = Kind("rbac.authorization.k8s.io/v1", "Role"), "rook-discover"
+RETRY_SECONDS, RESYNC_SECONDS = 10.0, 600.0
+
+
+def rules_for(nodes: Iterable[str]) -> list[Object]:
+    """Return the Role's rules. A rule without names would allow all names."""
+    names = sorted(kube_names.object_name(kube_names.DISCOVERED_DISKS, node) for node in nodes)
+    rule = {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["create", "patch"]}
+    return [{**rule, "resourceNames": names}] if names else []
+
+
+@dataclass(frozen=True, slots=True)
+class DiscoveryRole:
+    """Writes the rules at the start, and whenever `due` is set."""
+
+    connection: Connection
+    namespace: str
+    due: threading.Event = field(default_factory=threading.Event)
+
+    def run(self, stopped: threading.Event) -> None:
+        while not stopped.is_set():
+            pause = RESYNC_SECONDS
+            try:
+                self._write()
+            except StoreError as error:
+                log.warning("the discovery's Role could not be written", why=str(error))
+                pause = RESYNC_SECONDS if isinstance(error, ForbiddenError) else RETRY_SECONDS
+            if self.due.wait(pause):
+                self.due.clear()
+
+    def _write(self) -> None:
+        if role := self.connection.get(ROLE, self.namespace, NAME):
+            rules = rules_for(key_of(node).name for node in self.connection.list(NODE))
+            if rules != (role.get("rules") or []):
+                self.connection.replace(ROLE, {**role, "rules": rules})

@@ -1,0 +1,157 @@
+"""Checks the health of each cluster in its own thread, even during a reconcile pass.
+
+A check writes only `status.ceph`, never the phase. If mons or OSDs are missing, the check
+triggers a reconcile pass. That pass then decides what to do.
+"""
+
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from typing import Any, NamedTuple
+
+import structlog
+
+from orchestrator import audit, planning, status
+from orchestrator.ansible.results import facts as answers
+from orchestrator.controller.background.health_intervals import Intervals
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.model.facts import Cluster
+from orchestrator.model.names import ClusterKey
+from orchestrator.planning.moves import survived
+from orchestrator.stores import StoreError
+
+SLACK = 0.25
+"""How early a health check may run, as a fraction of its interval.
+
+For example, a check with an interval of 60 seconds may run 15 seconds early. It can then
+share one Ceph request with another check.
+"""
+
+UNREADABLE = "the mons' answer is not understood"
+
+
+class DataState(NamedTuple):
+    """The state of the OSDs and their data. A change of this state triggers a reconcile pass."""
+
+    down: frozenset[int] = frozenset()
+    whole: bool = True
+    spare: frozenset[int] = frozenset()
+    has_osds: bool = True
+
+
+@dataclass(slots=True, kw_only=True)
+class Monitor:
+    """Runs the health checks of one CephCluster.
+
+    The checks end when the CephCluster is deleted or the operator stops.
+    """
+
+    managed: ManagedCluster
+    intervals: Callable[[], Intervals]
+    wake: Callable[[ClusterKey], None]
+    unwatched: Callable[[], bool]
+    metrics: Metrics
+    clock: Callable[[], float] = time.monotonic
+    _data: DataState = field(default_factory=DataState)
+    _thread: threading.Thread | None = None
+    _checked: dict[str, float] = field(default_factory=dict)
+
+    def start(self) -> None:
+        name = f"health of {self.managed.key}"
+        self._thread = threading.Thread(target=self._loop, name=name, daemon=True)
+        self._thread.start()
+
+    @property
+    def alive(self) -> bool:
+        return self._thread is not None and self._thread.is_alive()
+
+    def _loop(self) -> None:
+        with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            while not self.managed.stopped.is_set():
+                try:
+                    pause = self.check()
+                except StoreError as error:
+                    log.warning("the health check could not be made", why=str(error))
+                    pause = 5.0
+                except Exception:  # noqa: BLE001 - logged; the checks must go on
+                    log.exception("the health check broke")
+                    pause = 30.0
+                self.managed.stopped.wait(pause)
+
+    def check(self) -> float:
+        """Run the health checks that are due. Returns the seconds until the next check."""
+        wanted = self.intervals()
+        periods = {"status": wanted.status, "mon": wanted.mon, "osd": wanted.osd}
+        now = self.clock()
+        left = {
+            name: self._checked.get(name, -period) + period - now
+            for name, period in periods.items()
+            if period is not None
+        }
+        due = [name for name, seconds in left.items() if seconds <= SLACK * (periods[name] or 0)]
+        if any(seconds <= 0 for seconds in left.values()):
+            self._checked |= dict.fromkeys(due, now)
+            self._run_due_checks(due)
+        ends = [
+            self._checked.get(name, now) + period
+            for name, period in periods.items()
+            if period is not None
+        ]
+        return max(0.1, min(ends) - self.clock()) if ends else 60.0
+
+    def _run_due_checks(self, due: list[str]) -> None:
+        """Run all health checks that are due, with a single request to Ceph."""
+        cluster, why = None, ""
+        try:
+            raw = self.managed.health()
+            if raw is None:
+                return
+            cluster = answers.parse_cluster(raw)
+            why = "" if cluster else UNREADABLE
+        except (StoreError, OSError, ValueError) as error:
+            why = str(error) or type(error).__name__
+        if self.managed.stopped.is_set():
+            return
+        if "status" in due:
+            self._write_health(cluster, why)
+        if "mon" in due and self._has_missing_mons(cluster) and not self.unwatched():
+            log.info("mons are out of quorum: a pass is made")
+            self.wake(self.managed.key)
+        if "osd" in due and cluster:
+            self._wake_on_osd_change(cluster)
+
+    def _write_health(self, cluster: Cluster | None, why: str) -> None:
+        key, now = self.managed.key, self.managed.world.now()
+        known = self.managed.world.cache.facts.get(key)
+        facts = replace(known, cluster=cluster) if known and cluster else None
+
+        def updated(before: dict[str, Any]) -> dict[str, Any]:
+            after = status.after_health_check(cluster, before, now, why)
+            return survived.into_status(after, facts) if facts else after
+
+        self.managed.statuses.change(key, updated)
+        self.metrics.audited(key, audit.severities(facts))
+        written = self.managed.statuses.get(key)
+        self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
+        self.metrics.certified(key, written.get("overview", {}).get("certificates", ()))
+        self.metrics.replicated(key, written.get("replication") or ())
+
+    def _has_missing_mons(self, cluster: Cluster | None) -> bool:
+        return cluster is None or len(cluster.quorum_names) < len(cluster.mons)
+
+    def _wake_on_osd_change(self, cluster: Cluster) -> None:
+        """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""
+        data_state = DataState(
+            down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
+            whole=planning.is_whole(cluster),
+            spare=frozenset(map(int, cluster.safe_to_destroy or ())),
+            has_osds=bool(cluster.osds),
+        )
+        if data_state != self._data:
+            self._data = data_state
+            down = sorted(data_state.down)
+            log.info("the state of the OSDs is another now", down=down, whole=data_state.whole)
+            self.wake(self.managed.key)

@@ -1,0 +1,74 @@
+"""Reconciles the child resources of an external cluster, whose mons are never changed.
+
+- A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
+- An object store gets its endpoints in its status. With the keys of its admin API, its users and
+  OBCs are served like any others.
+
+The namespace, group or store must already exist in Ceph.
+"""
+
+from collections.abc import Sequence
+from functools import partial
+
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.resources.object_removals import Removals
+from orchestrator.controller.resources.object_writer import ObjectWriter, Profiles
+from orchestrator.kinds import states
+from orchestrator.kinds.object_stores import external
+from orchestrator.kinds.states import Phase, State
+from orchestrator.model.facts import Facts
+from orchestrator.model.spec import CephCluster
+from orchestrator.shared.stored import RGW_ADMIN_USER
+from orchestrator.stores.kubernetes.connection import SECRET
+from orchestrator.stores.kubernetes.events import WARNING
+from orchestrator.stores.kubernetes.objects import ChildResource
+
+NOT_EXTERNAL = State(
+    phase=Phase.FAILURE,
+    message="an external cluster serves only users and OBCs, and these need a store with "
+    "externalRgwEndpoints and the Secret rgw-admin-ops-user",
+)
+UNREMOVED = (
+    "its S3 user stays in the external cluster, and the keys stay valid: the store or the Secret "
+    "rgw-admin-ops-user is gone. Remove the user there with `radosgw-admin user rm`"
+)
+
+
+def reconcile_without_ceph(
+    writer: ObjectWriter, cluster: CephCluster, resources: Sequence[ChildResource]
+) -> list[ChildResource]:
+    """Reconcile the resources that need no playbook, and return those that need one."""
+    profiles = writer.list_profiles(resources)
+    stores = [resource for resource in resources if _is_external(resource)]
+    admin_secret = stores and writer.objects.connection.get(
+        SECRET, cluster.key.namespace, RGW_ADMIN_USER
+    )
+    users_and_obcs = (resource for resource in resources if resource.kind.name in external.SERVED)
+    for_playbook = [*stores, *users_and_obcs] if admin_secret else []
+    keys = {resource.child.key for resource in for_playbook}
+    for resource in resources:
+        if resource.child.key not in keys:
+            writer.isolate(resource, partial(_serve_without_ceph, writer, resource, profiles))
+    return for_playbook
+
+
+def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles: Profiles) -> None:
+    kind = resource.kind
+    is_served = kind.profile is not None or _is_external(resource)
+    if not (is_served or kind.cluster_namespace) or cluster_view(resource.raw).skipped:
+        return
+    if resource.deleting:
+        if Removals(writer=writer).indirect.aimed([resource]):
+            if resource.held and kind.name in external.SERVED:
+                writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)
+            writer.release(resource)
+    elif not is_served:
+        writer.write_status(resource, NOT_EXTERNAL)
+    elif writer.validate(resource) and writer.add_finalizer(resource):
+        fields = states.status_fields(kind, resource.child, Facts(hosts={}))
+        state = State(phase=Phase.READY, fields=fields)
+        writer.write_profile_and_status(resource, profiles, state)
+
+
+def _is_external(resource: ChildResource) -> bool:
+    return not resource.is_unknown and resource.kind.is_external(resource.child.spec)

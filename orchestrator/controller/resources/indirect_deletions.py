@@ -1,0 +1,78 @@
+"""Keeps the data and daemons of child resources that were deleted only indirectly.
+
+For example, a user has deleted their namespace or their CRD, and not the resources themselves.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from orchestrator.kinds.states import DEPENDENTS, Phase, State
+from orchestrator.model.names import ObjectKey
+from orchestrator.stores.kubernetes.deletion_intent import (
+    INDIRECT,
+    DeletionIntent,
+    DeletionIntents,
+    is_decided,
+)
+from orchestrator.stores.kubernetes.objects import ChildResource, Objects
+from orchestrator.stores.kubernetes.orphans import Orphans
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IndirectDeletions:
+    """A part of one pass over child resources. `retry` collects those that need another soon."""
+
+    objects: Objects
+    try_write: Callable[[ChildResource, Callable[[ChildResource], bool | None]], bool]
+    write_status: Callable[[ChildResource, State], None]
+    alone: Callable[[ChildResource, Callable[[], bool]], bool | None]
+    retry: set[ObjectKey]
+
+    def aimed(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
+        """Return the resources that a user has deleted on purpose. Keep the data of the others."""
+        intents, orphans = (
+            DeletionIntents(self.objects.connection),
+            Orphans(self.objects.connection),
+        )
+        return [
+            resource
+            for resource in deleted
+            if self.alone(resource, partial(self._is_aimed, resource, intents, orphans))
+        ]
+
+    def adopt(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
+        """Let new resources adopt what earlier ones of their name have left behind.
+
+        Returns the resources that may be planned in this pass.
+        """
+        orphans, earlier = Orphans(self.objects.connection), set(self.retry)
+        for resource in resources:
+            is_new = not (resource.held or (resource.problems and resource.phase))
+            if resource.kind.has_finalizer and is_new:
+                adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
+                if adopted and resource.kind.context:  # its Secret was read as a stranger's
+                    self.retry.add(resource.child.key)
+        postponed = self.retry - earlier
+        return [resource for resource in resources if resource.child.key not in postponed]
+
+    def _is_aimed(
+        self, resource: ChildResource, intents: DeletionIntents, orphans: Orphans
+    ) -> bool:
+        kind, raw = resource.kind, resource.raw
+        answer = intents.of(kind, raw, resource.cluster_namespace)
+        if answer.intent is DeletionIntent.DELETE:
+            if is_decided(raw):  # it may have waited, and then it had given up its daemons
+                self.try_write(resource, lambda _: orphans.adopt(kind, raw))
+            return True
+        if answer.intent is DeletionIntent.KEEP:
+            self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
+            return False
+        blocked = (DEPENDENTS, True, answer.code, answer.message)
+        state = State(phase=Phase.DELETING, message=answer.message, held=(blocked,))
+        self.write_status(resource, state)
+        if answer.code == INDIRECT:  # now, as somebody may remove the finalizer by hand
+            self.try_write(resource, lambda _: orphans.disown(kind, raw))
+        else:
+            self.retry.add(resource.child.key)
+        return False

@@ -1,0 +1,250 @@
+"""Runs one reconcile pass over the child resources of a CephCluster, such as CephBlockPools.
+
+This pass never waits for the pass over the CephCluster itself, which may take hours while OSDs
+restart. An error of a resource is reported only in the status of that resource.
+"""
+
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+
+from orchestrator.console.progress import ProgressView
+from orchestrator.controller.announcements import EventWriter
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.next_pass import RESYNC_SECONDS
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.resources.affected_claims import Claims
+from orchestrator.controller.resources.ceph_health import is_ceph_usable
+from orchestrator.controller.resources.external_objects import reconcile_without_ceph
+from orchestrator.controller.resources.object_removals import Removals
+from orchestrator.controller.resources.object_reports import Reporter, write_replication
+from orchestrator.controller.resources.object_work import ObjectWork, Planned, is_new_work
+from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.controller.resources.tenant_reads import Read
+from orchestrator.kinds.buckets import CLAIM
+from orchestrator.kinds.states import Phase, State
+from orchestrator.model.daemons import key_generations
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery
+from orchestrator.model.manifest import SpecError, parse_object
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.outcome import Failure
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning.keys import members
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes import objects
+from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
+from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
+
+WAITING_SECONDS = 10.0
+"""The retry interval for child resources while the CephCluster is not ready, as in Rook."""
+
+UNWRITTEN_SECONDS = 30.0
+"""The retry interval after the API server has refused a write to one resource."""
+
+OVERSIZED_SECONDS = 10.0
+"""The least time that a pass spends on the status of oversized resources, if they need it."""
+
+NEXT_PART_SECONDS = 1.0
+"""The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
+
+WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectPasses:
+    """Reconciles child resources, such as CephBlockPools.
+
+    - `view`: the progress display of the command line, if any
+    - `patience`: the timeout in seconds for listing the tenants' resources; None has no limit
+    """
+
+    objects: objects.Objects
+    tell: EventWriter
+    view: ProgressView | None = None
+    patience: float | None = None
+
+    def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
+        """Reconcile the child resources once. Ready OBCs that `claims` lacks may be left out.
+
+        Returns the seconds until the next reconcile pass, or None after a failure. Raises
+        CanceledError, StoreError or OSError. Any other exception is a bug.
+        """
+        writer, began = ObjectWriter(objects=self.objects, tell=self.tell), time.monotonic()
+        delay = self._read_and_reconcile(writer, managed, claims)
+        writer.report_oversized(max(OVERSIZED_SECONDS, time.monotonic() - began))
+        if delay and managed.tenant_reads.is_behind:  # changes since that list have woken nobody
+            return min(delay, WAITING_SECONDS)
+        return min(delay, UNWRITTEN_SECONDS) if delay and writer.unwritten else delay
+
+    def _read_and_reconcile(
+        self, writer: ObjectWriter, managed: ManagedCluster, claims: Claims
+    ) -> float | None:
+        raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
+        if raw is None or uid_of(raw) != managed.uid:
+            return RESYNC_SECONDS
+        if cluster_view(raw).skipped:
+            return WAITING_SECONDS  # nothing wakes this thread when the label goes
+        try:
+            source = f"CephCluster {managed.key}"
+            cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
+        except SpecError:  # the pass over the CephCluster reports this error
+            return WAITING_SECONDS
+        usable, is_external = is_ceph_usable(raw.get("status") or {}), cluster.spec.external.enable
+        if not is_external and (resources := self._read_some(managed, cluster, claims)):
+            obcs = tuple(
+                str(key_of(resource.raw)) for resource in resources if resource.kind is CLAIM
+            )
+            query, unlisted = FactsQuery(only_claims=obcs), ""
+        else:
+            query = USUAL_QUERY
+            resources, unlisted = self._read_all(managed, cluster)
+        if is_external:
+            resources, usable = reconcile_without_ceph(writer, cluster, resources), True
+            if not resources:
+                return RESYNC_SECONDS
+        work = ObjectWork(
+            writer=writer,
+            removals=Removals(writer=writer, unlisted=unlisted),
+            reporter=Reporter(writer=writer, managed=managed, view=self.view),
+            managed=managed,
+            cluster=cluster,
+            query=query,
+        )
+        return _reconcile(work, resources, usable=usable)
+
+    def _read_some(
+        self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
+    ) -> Sequence[ChildResource] | None:
+        """Return the resources, of OBCs only those in `claims`. None means: read all."""
+        if claims is not None and not managed.tenant_reads.is_behind:
+            with suppress(StoreError):
+                read = Read(partial(self.objects.list_with_changed_claims, cluster, claims))
+                return read.result(self.patience)
+        return None
+
+    def _read_all(
+        self, managed: ManagedCluster, cluster: CephCluster
+    ) -> tuple[Sequence[ChildResource], str]:
+        """Return all resources and "", or else all but the tenants' resources and the error."""
+        list_tenants = partial(self.objects.list_tenants, cluster.key.namespace)
+        try:
+            listed = managed.tenant_reads.take(list_tenants, self.patience)
+        except StoreError as error:
+            log.warning("the pass goes on without the objects of tenants", why=str(error))
+            others = self.objects.found(cluster, {kind.name: () for kind in OF_TENANTS})
+            return others, str(error)
+        return self.objects.found(cluster, listed), ""
+
+
+def _reconcile(work: ObjectWork, every: Sequence[ChildResource], *, usable: bool) -> float | None:
+    """Sort the resources into those to apply and those to remove, and reconcile them.
+
+    During cluster deletion, only removals are done. If Ceph is not ready (`usable=False`), the
+    resources wait. Returns the seconds until the next pass, or None after a failure.
+    """
+    cluster, removals = work.cluster, work.removals
+    active = [resource for resource in every if not cluster_view(resource.raw).skipped]
+    to_apply = [resource for resource in active if not resource.deleting and not cluster.deleting]
+    deleted = [
+        resource
+        for resource in active
+        if resource.deleting and resource.held and resource.kind.remove
+    ]
+    deleted = removals.indirect.aimed(deleted)
+    to_apply = removals.indirect.adopt(to_apply)
+    deleted = removals.without_duplicates(deleted, every)
+    if not (to_apply and usable):
+        write_replication(work.managed, None if to_apply else ())
+    if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
+        for resource in deleted:  # all data of the cluster will be destroyed
+            work.writer.release(resource)
+    elif (to_apply or deleted) and usable:
+        removable = removals.without_dependents(deleted, every)
+        return _apply_and_remove(work, to_apply, removable, len(deleted))
+    elif to_apply or deleted:
+        for resource in to_apply:
+            if not resource.phase:
+                work.writer.write_status(resource, WAITING)
+        return WAITING_SECONDS
+    return RESYNC_SECONDS
+
+
+def _apply_and_remove(
+    work: ObjectWork,
+    to_apply: Sequence[ChildResource],
+    removable: Sequence[ChildResource],
+    deleted_count: int,
+) -> float | None:
+    """Create, update and remove child resources in Ceph, then write the status of each.
+
+    - `deleted_count`: the number of resources that users have deleted
+    - `removable`: the deleted resources that nothing depends on
+
+    Returns the seconds until the next reconcile pass, or None after a failure.
+    """
+    valid = work.admit(to_apply)
+    if not removable and not valid:
+        return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
+
+    before = work.gather_and_plan(valid, removable)
+    if before is None:
+        return WAITING_SECONDS
+    step = before.plan.first
+    if not step:
+        return _report_and_schedule(work, before, (), set(), deleted_count)
+
+    # Only new facts show what the playbook has achieved.
+    outcome = work.run_playbook(before, step)
+    after = work.plan_again(before, step, outcome)
+    if after is None:
+        return WAITING_SECONDS
+
+    # Work that this run has made possible has not failed. It gets the next pass, and no status yet.
+    tried = {change.subject for change in step.changes}
+    upgrade_advanced = before.facts.upgrade and before.facts.upgrade != after.facts.upgrade
+    if not outcome.failures and (upgrade_advanced or is_new_work(after.plan.first, tried)):
+        work.removals.release_removed(after.removable, after.facts)
+        return NEXT_PART_SECONDS
+    untried = {key for key, plan in after.plan.resources.items() if is_new_work(plan, tried)}
+    return _report_and_schedule(work, after, outcome.failures, untried, deleted_count)
+
+
+def _report_and_schedule(
+    work: ObjectWork,
+    planned: Planned,
+    failures: Sequence[Failure],
+    untried: set[ObjectKey],
+    deleted_count: int,
+) -> float | None:
+    """Write the status of all resources but the `untried`, and release those that were removed.
+
+    Returns the seconds until the next reconcile pass, or None after a failure.
+    """
+    facts, isolate = planned.facts, work.writer.isolate
+    tried = [resource for resource in planned.valid if resource.child.key not in untried]
+    phases = work.reporter.write_statuses(tried, planned.plan.resources, facts, failures)
+    released = [
+        isolate(resource, partial(work.removals.release_if_removed, resource, facts, failures))
+        for resource in planned.removable
+    ]
+
+    # No event tells that a pool has its first OSD, or that a key rotation has ended.
+    waits_for_ceph = Phase.PROGRESSING in phases or key_generations.is_rotating(
+        facts, *members.OF_RESOURCES
+    )
+    if untried:
+        return NEXT_PART_SECONDS
+    if waits_for_ceph:
+        return WAITING_SECONDS
+    poll_intervals = [
+        isolate(resource, partial(resource.kind.poll_seconds, resource.child))
+        for resource in (*planned.valid, *planned.removable)
+    ]
+    all_ready, all_released = phases <= {Phase.READY}, released == [True] * deleted_count
+    if not (all_ready and all_released):
+        return None
+    return min((seconds or RESYNC_SECONDS for seconds in poll_intervals), default=RESYNC_SECONDS)

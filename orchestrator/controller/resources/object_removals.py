@@ -1,0 +1,177 @@
+"""Decides which deleted child resources may be removed from Ceph, and removes their finalizers."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+
+from orchestrator.ansible.arguments import variables
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.resources.indirect_deletions import IndirectDeletions
+from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.kinds import dependents, states
+from orchestrator.kinds.states import Phase, State
+from orchestrator.model import phases
+from orchestrator.model.facts import Facts
+from orchestrator.model.formats.raw import text_at
+from orchestrator.model.names import Fsid
+from orchestrator.model.outcome import Failure, causes_of
+from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
+from orchestrator.stores.kubernetes.clusters import key_of
+from orchestrator.stores.kubernetes.events import WARNING
+from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Removals:
+    """The handling of deleted resources during one pass.
+
+    `unlisted` says why this pass does not know the tenants' resources. It is empty if it does.
+    """
+
+    writer: ObjectWriter
+    unlisted: str = ""
+
+    @property
+    def indirect(self) -> IndirectDeletions:
+        return IndirectDeletions(
+            objects=self.writer.objects,
+            try_write=self.writer.try_write,
+            write_status=self.writer.write_status,
+            alone=self.writer.isolate,
+            retry=self.writer.unwritten,
+        )
+
+    def without_duplicates(
+        self, deleted: Sequence[ChildResource], every: Sequence[ChildResource]
+    ) -> list[ChildResource]:
+        """Release the deleted resources that have a duplicate, and return the others."""
+        deleted_keys = {resource.child.key for resource in deleted}
+        remaining = [
+            resource
+            for resource in every
+            if resource.child.key not in deleted_keys and (resource.held or not resource.deleting)
+        ]
+        return [
+            resource
+            for resource in deleted
+            if self.writer.isolate(resource, partial(self._release_if_shared, resource, remaining))
+            is False
+        ]
+
+    def without_dependents(
+        self, deleted: Sequence[ChildResource], every: Sequence[ChildResource]
+    ) -> list[ChildResource]:
+        """Return the deleted resources that nothing depends on. The others get a status."""
+        return [
+            resource
+            for resource in deleted
+            if self.writer.isolate(resource, partial(self._is_removable, resource, every))
+        ]
+
+    def passes_checks(
+        self, managed: ManagedCluster, cluster_plan: Plan, resource: ChildResource, facts: Facts
+    ) -> bool:
+        """Run the checks of a deleted resource, and warn of what it will leave in Ceph.
+
+        The checks get a run of their own, so that its result says something about this resource.
+        """
+        remove = resource.kind.remove
+        plan = remove(resource.child, facts) if remove else ObjectPlan()
+        if plan.checks and cluster_plan.admin_host:
+            step = ObjectStep(
+                phase=phases.Phase.RESOURCES,
+                changes=(),
+                fsid=cluster_plan.fsid,
+                mons=cluster_plan.mons,
+                admin_host=cluster_plan.admin_host,
+                roles=plan.checks,
+            )
+            outcome = managed.child_runner.apply(
+                variables.for_step(step, facts, step.fsid or Fsid("")), check=True
+            )
+            if not outcome.ok:
+                blocked = states.deletion_blocked_state(
+                    resource.kind, causes_of(outcome.failures), outcome.failures
+                )
+                self.writer.write_status(resource, blocked)
+                return False
+        affected = dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
+        for notice in (*plan.notices, *affected):
+            self.writer.tell(resource.raw, WARNING, notice.code, notice.message)
+        return True
+
+    def release_removed(self, resources: Sequence[ChildResource], facts: Facts) -> None:
+        """Remove the finalizers of the resources that are gone from Ceph. Write no status.
+
+        This cannot wait: a later pass could not tell them from what was never ours.
+        """
+
+        def release(resource: ChildResource) -> None:
+            if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
+                self.writer.release(resource)
+
+        for resource in resources:
+            self.writer.isolate(resource, partial(release, resource))
+
+    def release_if_removed(
+        self, resource: ChildResource, facts: Facts, failures: Sequence[Failure]
+    ) -> bool:
+        """Remove the finalizer of a deleted resource if its removal from Ceph is complete.
+
+        Returns whether the finalizer was removed.
+        """
+        state = states.state_after_removal(resource.kind, resource.child, facts, failures)
+        if state:
+            self.writer.write_status(resource, state)
+        else:
+            self.writer.release(resource)
+        return state is None
+
+    def _release_if_shared(
+        self, resource: ChildResource, remaining: Sequence[ChildResource]
+    ) -> bool:
+        """Remove the finalizer of a deleted resource if the resource has a duplicate.
+
+        For example, two CephBlockPools describe one pool, and a user deletes one of the two.
+        The pool must stay in Ceph for the other CephBlockPool. Returns whether there is a
+        duplicate.
+        """
+        shared = not resource.is_unknown and any(
+            other.kind is resource.kind and _may_be_the_same(resource, other) for other in remaining
+        )
+        if shared:
+            self.writer.release(resource)
+        return shared
+
+    def _is_removable(self, resource: ChildResource, every: Sequence[ChildResource]) -> bool:
+        """Return whether a deleted resource may be removed. If not, its status says why."""
+        if resource.is_unknown:  # a guess could remove another's pool or bucket
+            self.writer.write_status(
+                resource, State(phase=Phase.DELETING, message=resource.problems)
+            )
+            return False
+        if self.unlisted and any(kind.name in resource.kind.needed_by for kind in OF_TENANTS):
+            text = f"it waits until the objects that may depend on it are known: {self.unlisted}"
+            self.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
+            return False
+        blocking = self.writer.objects.dependents(resource, every)
+        if blocking:
+            self.writer.write_status(
+                resource,
+                states.blocked_by_dependents_state(resource.kind, resource.child, blocking),
+            )
+        return not blocking
+
+
+def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
+    """Return whether two resources of a kind stand for one thing in Ceph, or that is unknown."""
+    name = deleted.kind.called(deleted.child)
+    if not other.is_unknown:
+        with suppress(Exception):
+            return other.kind.called(other.child) == name
+    deleted_name, other_name = (
+        (text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "name") or key_of(raw).name)
+        for raw in (deleted.raw, other.raw)
+    )
+    return deleted_name == other_name

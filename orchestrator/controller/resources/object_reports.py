@@ -1,0 +1,122 @@
+"""Reports the plan and the result of a pass over child resources in statuses and Events."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from orchestrator.console.progress import ProgressView
+from orchestrator.controller.announcements import announce
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.kinds import replicated, states
+from orchestrator.kinds.states import Phase
+from orchestrator.model.applications import losses
+from orchestrator.model.applications.replication import Replication
+from orchestrator.model.daemons import overview
+from orchestrator.model.derived import grouped
+from orchestrator.model.facts import Facts
+from orchestrator.model.formats.times import timestamp
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Objects
+from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.plan import ObjectPlan, Plan, Step
+from orchestrator.reconcile.one_round import Result
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
+from orchestrator.stores.kubernetes.events import WARNING
+from orchestrator.stores.kubernetes.objects import ChildResource
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reporter:
+    """The reports of one pass. `view` is the progress display of the command line, if any."""
+
+    writer: ObjectWriter
+    managed: ManagedCluster
+    view: ProgressView | None = None
+
+    def show(
+        self,
+        wanted: Objects,
+        facts: Facts,
+        plan: Plan,
+        *,
+        ran: tuple[Step, Outcome] | None = None,
+    ) -> None:
+        """Write the daemon counts to the CephCluster's status, and pass the plan to the view."""
+        counts, stamp = overview.wanted_by_resources(wanted), timestamp(self.managed.world.now())
+
+        def counted(old: dict[str, Any]) -> dict[str, Any]:
+            new = overview.with_counts(old, facts, counts, stamp)
+            return old if overview.numbers(new) == overview.numbers(old) else new
+
+        self.managed.statuses.change(self.managed.key, counted)
+        if self.view:
+            step, outcome = ran or (None, None)
+            self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
+
+    def announce_notices(
+        self,
+        resources: Sequence[ChildResource],
+        wanted: Objects,
+        facts: Facts,
+        plan: Plan,
+    ) -> None:
+        """Write the plan's notes as Events."""
+        stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)
+        for resource in resources:
+            key = resource.child.key
+            announce(
+                self.writer.tell, resource.raw, (*plan.resources[key].notices, *stuck.get(key, ()))
+            )
+        shared = (
+            notice
+            for notice in plan.notices
+            if notice.code == "TooManyPlacementGroups" and not notice.object
+        )
+        announce(self.writer.tell, self.managed.source.latest, shared)
+
+    def warn_of_risks(self, step: Step) -> None:
+        key = self.managed.key
+        text = "; ".join(change.warning for change in step.changes if change.risk)
+        if text and (
+            raw := self.writer.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        ):
+            self.writer.tell(raw, WARNING, "LessSafe", text)
+
+    def warn_of_losses(
+        self, valid: Sequence[ChildResource], plans: Mapping[ObjectKey, ObjectPlan]
+    ) -> None:
+        for resource in valid:
+            for notice in losses.notices(losses.planned(plans[resource.child.key].changes)):
+                self.writer.tell(resource.raw, WARNING, notice.code, notice.message)
+
+    def write_statuses(
+        self,
+        resources: Sequence[ChildResource],
+        plans: Mapping[ObjectKey, ObjectPlan],
+        facts: Facts,
+        failures: Sequence[Failure],
+    ) -> set[Phase | None]:
+        """Write the status of each resource, and return their phases. None stands for an error."""
+        profiles, visible = (
+            self.writer.list_profiles(resources),
+            states.without_private_messages(failures, plans.values()),
+        )
+
+        def report(resource: ChildResource) -> Phase:
+            remaining = plans[resource.child.key]
+            state = states.compute_after_run(
+                resource.kind, resource.child, remaining, facts, visible
+            )
+            return self.writer.write_profile_and_status(resource, profiles, state)
+
+        awaited_first = sorted(resources, key=lambda resource: resource.ready)
+        return {
+            self.writer.isolate(resource, partial(report, resource)) for resource in awaited_first
+        }
+
+
+def write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
+    now = managed.world.now()
+    managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))

@@ -1,0 +1,201 @@
+"""The phases that bring child resources into Ceph: validate, plan, run the playbook, report.
+
+`object_passes` calls them in this order, and decides when the next pass starts.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from orchestrator.ansible.arguments import variables
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.resources.object_removals import Removals
+from orchestrator.controller.resources.object_reports import Reporter, write_replication
+from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.kinds import all_resources, replicated, states, upgrading
+from orchestrator.kinds.states import Phase
+from orchestrator.model.daemons import overview
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
+from orchestrator.model.names import Fsid
+from orchestrator.model.objects import Children, Objects
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import ObjectPlan, Plan, Step
+from orchestrator.model.spec import CephCluster
+from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
+from orchestrator.planning.moves import consequences
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.forecast_answers import with_forecast
+from orchestrator.reconcile.planner import Memory
+from orchestrator.stores.kubernetes.objects import ChildResource
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Planned:
+    """A plan, and what it was made from.
+
+    - `valid`: the resources to create or update. `wanted` has their specs.
+    - `removable`: the deleted resources to remove from Ceph
+    """
+
+    valid: Sequence[ChildResource]
+    removable: Sequence[ChildResource]
+    wanted: Objects
+    facts: View
+    plan: Plan
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectWork:
+    """The work of one pass in Ceph. `query` says which facts are gathered."""
+
+    writer: ObjectWriter
+    removals: Removals
+    reporter: Reporter
+    managed: ManagedCluster
+    cluster: CephCluster
+    query: FactsQuery = USUAL_QUERY
+
+    def admit(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
+        """Return the valid resources, which now have a finalizer. The others get a status."""
+        valid = [
+            resource
+            for resource in resources
+            if self.writer.validate(resource) and self.writer.add_finalizer(resource)
+        ]
+        return self.writer.without_failing(
+            valid, self.cluster, lambda wanted: all_resources.secret_names(wanted.children)
+        )
+
+    def gather_and_plan(
+        self, valid: Sequence[ChildResource], removable: Sequence[ChildResource]
+    ) -> Planned | None:
+        """Gather facts, plan, and report the plan. Return None if no host can reach Ceph."""
+        for resource in removable:
+            if resource.phase != Phase.DELETING:
+                state = states.deleting_state(resource.kind, resource.child)
+                self.writer.write_status(resource, state)
+        runner = self.managed.child_runner
+        runner.inner.use_secrets(all_resources.secret_names(_children(valid)))
+        gathered = runner.facts(self.query)
+        valid = self.writer.without_failing(valid, self.cluster, partial(_summarize, gathered))
+        wanted = Objects(cluster=self.cluster, children=_children(valid))
+        facts = upgrading.mark_daemons(wanted, gathered)
+        write_replication(self.managed, replicated.collect(wanted, facts))
+        removable = self.removals.indirect.aimed(removable)  # again: gathering has taken a while
+        plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
+        if plan.admin_host is None:
+            return None
+        self.reporter.show(wanted, facts, plan)
+        self.reporter.announce_notices(valid, wanted, facts, plan)
+        return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
+
+    def run_playbook(self, planned: Planned, step: Step) -> Outcome:
+        """Warn of the risks of a step, and run it. One playbook run makes all its changes."""
+        if self.reporter.view:
+            self.reporter.view.on_step(planned.plan, step)
+        self.reporter.warn_of_risks(step)
+        self.reporter.warn_of_losses(planned.valid, planned.plan.resources)
+        arguments = variables.for_step(step, planned.facts, step.fsid or Fsid(""))
+        return self.managed.child_runner.apply(arguments)
+
+    def plan_again(self, before: Planned, step: Step, outcome: Outcome) -> Planned | None:
+        """Plan what is left after a playbook run. Return None if no host can reach Ceph."""
+        gathered = self.managed.child_runner.facts(self.query)
+        facts = upgrading.mark_daemons(before.wanted, gathered)
+        plans = before.plan.resources
+        changed = [resource for resource in before.valid if plans[resource.child.key].changes]
+        valid, removable = self._with_fresh_context(
+            [*changed, *before.removable], before.valid, before.removable
+        )
+        wanted = replace(before.wanted, children=_children(valid))
+        plan = make_plan(self.managed, wanted, removable, gathered, self.query)
+        if plan.admin_host is None:
+            return None
+        self.reporter.show(wanted, facts, plan, ran=(step, outcome))
+        self.reporter.announce_notices(valid, wanted, facts, plan)
+        return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
+
+    def _plan_with_checked_removals(
+        self, wanted: Objects, deleted: Sequence[ChildResource], facts: Facts
+    ) -> tuple[Plan, Sequence[ChildResource]]:
+        """Return the plan, and the deleted resources that have passed their checks."""
+        plan = make_plan(self.managed, wanted, deleted, facts, self.query)
+        passes_checks = partial(self.removals.passes_checks, self.managed, plan)
+        removable = [
+            resource
+            for resource in deleted
+            if plan.admin_host
+            and self.writer.isolate(resource, partial(passes_checks, resource, facts))
+        ]
+        if len(removable) != len(deleted):
+            plan = make_plan(self.managed, wanted, removable, facts, self.query)
+        return plan, removable
+
+    def _with_fresh_context(
+        self, changed: Sequence[ChildResource], *groups: Sequence[ChildResource]
+    ) -> list[list[ChildResource]]:
+        """Reload the changed resources that need data from other Kubernetes objects.
+
+        For example, an OBC needs data from its Secret. The playbook may have changed
+        that Secret. Such data is stored in the resource's `context`.
+        """
+        reloaded = self.writer.objects.read_again(
+            self.cluster, [resource for resource in changed if resource.kind.context]
+        )
+        fresh = {resource.child.uid: resource for resource in reloaded if resource.kind.context}
+        return [[_fresh_or_same(resource, fresh) for resource in group] for group in groups]
+
+
+def make_plan(
+    managed: ManagedCluster,
+    wanted: Objects,
+    deleted: Sequence[ChildResource],
+    facts: Facts,
+    query: FactsQuery,
+) -> Plan:
+    """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
+    memory = Memory(mode=planner.Resources(_children(deleted)))
+    plan = planner.plan(wanted, facts, memory)
+    if not plan.edits:
+        return plan
+    answer = managed.child_runner.facts(
+        replace(query, placement_question=consequences.forecast_request(plan))
+    )
+    return planner.plan(wanted, with_forecast(facts, plan.edits, answer.cluster), memory)
+
+
+def is_new_work(pending: Step | ObjectPlan | None, tried: set[Subject]) -> bool:
+    """Return whether there are pending changes, and the last run has tried none of them.
+
+    For example, the run created a bucket, and now its notification is pending. The failures of
+    that run say nothing about such work.
+    """
+    return bool(
+        pending
+        and pending.changes
+        and tried.isdisjoint(change.subject for change in pending.changes)
+    )
+
+
+def _summarize(gathered: Facts, wanted: Objects) -> None:
+    """Compute all that a pass derives from the resources together, except the plan."""
+    facts = upgrading.mark_daemons(wanted, gathered)
+    replicated.collect(wanted, facts)
+    tuple(replicated.notices(wanted, facts))
+    overview.wanted_by_resources(wanted)
+
+
+def _fresh_or_same(old: ChildResource, fresh: Mapping[str, ChildResource]) -> ChildResource:
+    """Return the reloaded version of a resource after a playbook has run.
+
+    A user may have deleted the resource or made it invalid in the meantime. In that case,
+    return `old`.
+    """
+    new = fresh.get(old.child.uid, old)
+    is_usable = not new.is_unknown and (new.deleting or not new.problems)
+    return new if new.deleting == old.deleting and is_usable else old
+
+
+def _children(resources: Sequence[ChildResource]) -> Children:
+    return tuple(resource.child for resource in resources)

@@ -1,0 +1,91 @@
+"""Reconciles the child resources of one CephCluster, such as its pools, in a separate thread."""
+
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+import structlog
+
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.resources import affected_claims
+from orchestrator.controller.tokens import CanceledError
+from orchestrator.stores import StoreError
+
+FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
+
+ObjectPass = Callable[[ManagedCluster, affected_claims.Claims], float | None]
+"""A function that reconciles the child resources once.
+
+It returns the seconds until the next reconcile pass, or None after a failure.
+"""
+
+
+@dataclass(slots=True, kw_only=True)
+class ResourceThread:
+    """A thread that reconciles the child resources of one CephCluster, such as its pools.
+
+    The thread ends when the CephCluster is gone or the operator stops. Failed passes are retried
+    with exponential backoff. If a resource changes, the next pass starts immediately. That pass
+    may leave out bucket claims. Each pass that starts by the clock looks at all of them.
+    """
+
+    managed: ManagedCluster
+    make_pass: ObjectPass
+    _wanted: threading.Event = field(default_factory=threading.Event)
+    _lock: threading.Lock = field(default_factory=threading.Lock)
+    _claims: affected_claims.Claims = None
+    _failures: int = 0
+    _thread: threading.Thread | None = None
+
+    def start(self) -> None:
+        name = f"objects of {self.managed.key}"
+        self._thread = threading.Thread(target=self._loop, name=name, daemon=True)
+        self._thread.start()
+
+    def wake(self, claims: affected_claims.Claims = None) -> None:
+        """Start a reconcile pass now, or right after the running pass ends."""
+        with self._lock:
+            self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
+            self._wanted.set()
+
+    def ended(self, seconds: float) -> bool:
+        """Wait for the running reconcile pass to end. Returns False if the timeout expires.
+
+        Call `managed.stop` first, so that no new pass starts.
+        """
+        self._wanted.set()
+        if self._thread:
+            self._thread.join(seconds)
+        return self._thread is None or not self._thread.is_alive()
+
+    def _loop(self) -> None:
+        with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            next_full_pass = 0.0  # the time of the next pass over all OBCs
+            while not self.managed.stopped.is_set():
+                with self._lock:
+                    is_early = self._wanted.is_set() and time.monotonic() < next_full_pass
+                    claims = self._claims if is_early else None
+                    self._claims = frozenset()
+                    self._wanted.clear()
+                again = self.once(claims) + time.monotonic()
+                next_full_pass = again if claims is None else min(next_full_pass, again)
+                self._wanted.wait(next_full_pass - time.monotonic())
+
+    def once(self, claims: affected_claims.Claims = None) -> float:
+        """Run one reconcile pass. Returns the seconds until the next pass."""
+        again = None
+        try:
+            again = self.make_pass(self.managed, claims)
+        except CanceledError as error:
+            log.info("the pass over objects was cancelled", why=str(error))
+        except (StoreError, OSError) as error:
+            log.warning("the pass over objects failed", why=str(error))
+        except Exception:  # noqa: BLE001 - logged, whatever it is
+            log.exception("the pass over objects broke")
+        if again is not None:
+            self._failures = 0
+            return again
+        self._failures += 1
+        return float(min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(self._failures - 1, 10)))

@@ -1,0 +1,39 @@
+"""The URLs of gateways on hosts."""
+
+from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import addon_requests
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.objects import Child
+from orchestrator.shared.ips import bracket_ipv6
+
+
+def advertised(spec: ObjectStoreSpec) -> str:
+    """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
+    endpoint = spec.hosting and spec.hosting.advertise_endpoint
+    return (
+        f"http{'s' if endpoint.use_tls else ''}://{endpoint.dns_name}:{endpoint.port}"
+        if endpoint
+        else ""
+    )
+
+
+def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
+    """Return the URL of the store's virtual address, if a host has that address."""
+    address, port = (
+        addon_requests.address(store.annotations),
+        addon_requests.ports(store.annotations)[0],
+    )
+    return url("http", address, port) if addon_requests.is_assigned(address, facts) else ""
+
+
+def of_gateway(host: Host, spec: ObjectStoreSpec) -> str:
+    return url("http", of_host(host), options.http_port(spec))
+
+
+def of_host(host: Host) -> str:
+    return host.address or host.reached_at or str(host.name)
+
+
+def url(scheme: str, address: str, port: int) -> str:
+    return f"{scheme}://{bracket_ipv6(address)}:{port}"

@@ -1,0 +1,132 @@
+"""Plans the gateways of an adopted object store, which somebody else has built.
+
+The existing gateways keep their names and options. We start, repair and upgrade them, but we
+never remove them.
+
+A user can add new gateways to the store's zone. The manifest must then repeat the realm and
+the special options of the existing gateways.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.object_stores.rgw import foreign_gateways, options
+from orchestrator.kinds.object_stores.rgw.foreign_gateways import REALM_OPTIONS, ForeignGateway
+from orchestrator.kinds.object_stores.rgw.gateways import RGW, Gateways, existing_gateways
+from orchestrator.model import adoption
+from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.plan import Reason
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.config_hashes import describe
+
+
+@dataclass(frozen=True, kw_only=True)
+class AdoptedGateways(Gateways):
+    """Plans the gateways of an adopted object store.
+
+    `ids` has the ids of the adopted gateways. The base class plans any gateways that the
+    manifest adds.
+    """
+
+    @property
+    def count(self) -> int:
+        return max(len(self.ids), self.spec.gateway.instances)
+
+    @cached_property
+    def present(self) -> tuple[tuple[Host, Daemon], ...]:
+        adopted = (pair for pair in self.view.daemons(RGW) if pair[1].id in self.ids)
+        return (*adopted, *self._made_here)
+
+    @property
+    def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
+        named = existing_gateways(self.store, self.view)
+        return tuple(pair for pair in named if pair[1].id not in self.ids)
+
+    @cached_property
+    def _adopted(self) -> list[ForeignGateway]:
+        foreign = foreign_gateways.find_gateways(self.view)
+        return [gateway for gateway in foreign if gateway.daemon.id in self.ids]
+
+    @property
+    def _grows(self) -> bool:
+        return not any(self._growth_blockers())
+
+    @property
+    def _conf_options(self) -> dict[str, str]:
+        """The ceph.conf options for new gateways of an adopted store.
+
+        Realm and zone group are included only if the manifest sets them. For other stores, they
+        default to the store's name. That default would usually be wrong for an adopted store.
+        """
+        usual = super()._conf_options.items()
+        given = options.given_options(self.spec)
+        return {name: value for name, value in usual if name not in REALM_OPTIONS} | given
+
+    def record(self, name: str) -> str:
+        if name not in self.ids:
+            return super().record(name)
+        return describe(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
+
+    def entry(self, name: str) -> dict[str, Any]:
+        entry = super().entry(name)
+        if name in self.ids:
+            entry.pop("port", None)
+            entry.pop("more_ports", None)
+            entry["settings"] = {}
+        return entry
+
+    def shortfall(self) -> Iterator[Reason]:
+        blockers = list(self._growth_blockers()) if self.lacking else []
+        for text in (*blockers[:1], *self._fields_without_effect()):
+            yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
+        if not blockers:
+            yield from super().shortfall()
+
+    def _growth_blockers(self) -> Iterator[str]:
+        """Yield the reasons why no gateway may be added to the adopted store."""
+        if missing := sorted({*self.ids} - {daemon.id for _, daemon in self.present}):
+            yield (
+                f"no reachable host has {', '.join(missing)}; check {adoption.DAEMONS} "
+                "against `orchestrator daemons`"
+            )
+        for adopted in self._adopted:
+            if adopted.zone != self.store:
+                yield f"no RGW is added, because {adopted.daemon.name} has no rgw_zone {self.store}"
+            if names := ", ".join(self._lacking_options(adopted)):
+                yield (
+                    f"no RGW is added, because it would differ from {adopted.daemon.name} in "
+                    f"{names}; give the values in gateway.rgwConfig, but move secrets to the "
+                    "section client.rgw of `ceph config`"
+                )
+
+    def _lacking_options(self, adopted: ForeignGateway) -> list[str]:
+        """Return the options that the user must set or correct before we add a gateway.
+
+        The new gateway must work like the existing gateway `adopted`:
+
+        - The new gateway needs a value for each option in `adopted.own_options`.
+        - If the manifest sets a realm or zone group, it must match `adopted`.
+        - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
+        """
+        new, theirs = self._conf_options, adopted.options
+        needed = {*adopted.own_options} - {*new}
+        if adopted.has_only_tls and not options.custom_frontends(self.spec):
+            needed.add(options.FRONTENDS)
+        other = (name for name in REALM_OPTIONS if name in new and new[name] != theirs.get(name))
+        return sorted({*needed, *other})
+
+    def _fields_without_effect(self) -> Iterator[str]:
+        gateway = self.spec.gateway
+        if 0 < gateway.instances < len(self.ids):
+            yield (
+                "gateway.instances removes no adopted RGW; remove it by hand, and from the "
+                f"annotation {adoption.DAEMONS}"
+            )
+        if self._adopted and not any(gateway.port in adopted.ports for adopted in self._adopted):
+            yield "gateway.port has no effect on adopted RGWs; change their rgw_frontends"
+        given = options.given_options(self.spec) if self.count == len(self._adopted) else {}
+        for name, value in given.items():
+            if all(adopted.options.get(name) != value for adopted in self._adopted):
+                yield f"{name} has no effect on adopted RGWs; change it there by hand"

@@ -1,0 +1,183 @@
+"""Reads zone, realm and options of the gateways that somebody else has set up on hosts."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds import known, sites
+from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores.rgw import frontends
+from orchestrator.kinds.object_stores.rgw.gateways import RGW, belongs_to_store
+from orchestrator.kinds.object_stores.rgw.options import FRONTENDS
+from orchestrator.model import adoption
+from orchestrator.model.facts import Cluster, Daemon, Facts, Host
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Reason
+from orchestrator.planning.handover import file_options
+
+REALM_OPTIONS = ("rgw_realm", "rgw_zonegroup")
+_SHARED_SECTIONS = ("global", "client", "client.rgw")
+_NOT_INHERITED = frozenset({FRONTENDS, "rgw_zone", "rgw_data"})
+_META = ".rgw.meta"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ForeignGateway:
+    """A gateway that somebody else has set up, with its `rgw_*` options.
+
+    `zone` is empty if the zone is unknown. `own_options` are the options that a new gateway
+    would not inherit from the mon config database.
+    """
+
+    host: Host
+    daemon: Daemon
+    zone: str
+    options: Mapping[str, str]
+    own_options: Mapping[str, str]
+
+    @property
+    def frontends(self) -> str:
+        return self.options.get(FRONTENDS, "beast port=7480")
+
+    @property
+    def ports(self) -> list[int]:
+        """The ports in the gateway's `rgw_frontends` option. TLS ports come last."""
+        return [endpoint.port for endpoint in frontends.endpoints(self.frontends)] or [80]
+
+    @property
+    def bound_address(self) -> str:
+        """The address in `endpoint=`. Empty if the gateway listens on all addresses."""
+        return next((endpoint.address for endpoint in frontends.endpoints(self.frontends)), "")
+
+    @property
+    def has_only_tls(self) -> bool:
+        return {endpoint.tls for endpoint in frontends.endpoints(self.frontends)} == {True}
+
+
+def find_gateways(facts: Facts) -> list[ForeignGateway]:
+    if facts.cluster is None or facts.platform.places_daemons:
+        return []
+    return [
+        read_gateway(host, daemon, facts.cluster)
+        for host, daemon in facts.daemons(RGW)
+        if not is_made_here(daemon)
+    ]
+
+
+def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
+    """Return the store's realm, zone group and zone, as input for Ansible modules.
+
+    - For a store with `spec.zone` or on shared pools, it has `realm`, `zonegroup` and `zone`.
+    - For an adopted store, the result has `realm` and `zonegroup`.
+    - For a store with external gateways, it has `external`.
+    - For any other store, the result is empty. The modules then use the store's name for all three.
+
+    If the store might not exist yet, pass the manifests as `wanted`.
+    """
+    if site := sites.of_store(store, facts.cluster, wanted):
+        return site.as_input
+    child = sites.find("CephObjectStore", store, wanted) if wanted else None
+    if sites.is_external(store, facts.cluster) or (
+        child and child.spec.gateway.external_rgw_endpoints
+    ):
+        return {"external": "true"}
+    will_share = child and shared_pools.metadata_pool(child.spec.shared_pools)
+    if sites.shared_pool(store, facts.cluster) or (
+        will_share and f"{store}{_META}" not in known.pools(facts.cluster)
+    ):
+        return sites.Site(store, store, store).as_input
+    adopted = next((gateway for gateway in find_gateways(facts) if gateway.zone == store), None)
+    if adopted is None:
+        return {}
+    return {name.removeprefix("rgw_"): adopted.options.get(name, "") for name in REALM_OPTIONS}
+
+
+def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
+    """Return whether this is an adopted object store with an unknown realm.
+
+    We read the realm from the options of a gateway. So the realm is unknown if we find no gateway.
+    """
+    is_adopted = facts.cluster is not None and bool(adoption.daemon_ids(store.annotations))
+    return is_adopted and not realm_input(store.key.name, facts)
+
+
+def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
+    """Refuse to create a realm while an existing gateway has no `rgw_realm` option.
+
+    Such a gateway uses the default realm, and Ceph makes the first realm the default. So the
+    gateway would switch to the new realm at its next restart. A new object store is refused
+    too, because it needs a new realm.
+    """
+    running = (
+        gateway
+        for gateway in find_gateways(facts)
+        if gateway.daemon.running or gateway.daemon.enabled
+    )
+    if names := [
+        gateway.daemon.name for gateway in running if not gateway.options.get("rgw_realm")
+    ]:
+        text = (
+            f"{subject} needs a new realm, which {', '.join(names)} could serve instead "
+            "of the present buckets after a restart; first put the present zone into a realm, and "
+            "set rgw_realm for its RGWs"
+        )
+        yield Reason(code="GatewaysWithoutRealm", message=text)
+
+
+def is_made_here(daemon: Daemon) -> bool:
+    store = daemon.id.rpartition(".")[0]
+    ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
+    return bool(store and ours and belongs_to_store(store, daemon.id))
+
+
+def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> ForeignGateway:
+    sections = file_options.sections_of(daemon)
+    shared = _stored_options(cluster, *_SHARED_SECTIONS)
+    own_options = _stored_options(
+        cluster,
+        *(
+            who
+            for who in reversed(file_options.stored_sections_of(daemon))
+            if who not in _SHARED_SECTIONS
+        ),
+    )
+    for section in reversed(sections):
+        own_options |= host.conf.sections.get(section, {})
+    running = host.running_options.get(daemon.name, {})
+    own_options |= {
+        name: option.value for name, option in running.items() if option.source != "override"
+    }
+    options = {
+        name: value for name, value in (shared | own_options).items() if name.startswith("rgw_")
+    }
+    return ForeignGateway(
+        host=host,
+        daemon=daemon,
+        zone=options.get("rgw_zone") or _only_zone(cluster),
+        options=options,
+        own_options={
+            name: own_options[name] for name in sorted({*options} & {*own_options} - _NOT_INHERITED)
+        },
+    )
+
+
+def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
+    """Return the options in these sections of the mon config database.
+
+    A later section overrides an earlier one.
+    """
+    return {
+        option.name: option.value
+        for who in sections
+        for option in cluster.config
+        if option.who == who
+    }
+
+
+def zones_with_pools(cluster: Cluster | None) -> list[str]:
+    return [name.removesuffix(_META) for name in known.pools(cluster) if name.endswith(_META)]
+
+
+def _only_zone(cluster: Cluster) -> str:
+    zones = zones_with_pools(cluster)
+    return zones[0] if len(zones) == 1 else ""

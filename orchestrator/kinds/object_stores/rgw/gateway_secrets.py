@@ -1,0 +1,227 @@
+"""What the gateways of a store take from Secrets: options and files. A plan has only digests."""
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds import known, takeover
+from orchestrator.kinds.object_stores import external
+from orchestrator.kinds.object_stores.rgw import options, vault
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
+from orchestrator.model import certificates, unreadable_secrets
+from orchestrator.model.facts import Certificate, DaemonType, Facts
+from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.records import CertificateNote
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.options import option_values
+from orchestrator.planning.options.config_hashes import config_hash
+from orchestrator.shared.well_known import RGW_MOUNTS
+
+AUTHORITIES = "cabundle"
+
+
+def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
+    """Return the Secrets that the operator must read. The kubelet reads the others."""
+    if store.spec.gateway.external_rgw_endpoints:
+        return external.secret_names(store)
+    sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
+    certificate = (
+        options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
+    )
+    return tuple(sorted({certificate, *(source.name for source in sources.values())} - {""}))
+
+
+def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
+    files = {name: source for use in vault.of_store(spec) for name, source in use.files.items()}
+    if secret := spec.gateway.ca_bundle_ref:
+        files[AUTHORITIES] = SecretValue(name=secret, key=AUTHORITIES)
+    return files
+
+
+def mount_path(mount: VolumeMount) -> str:
+    return f"{RGW_MOUNTS}/{mount.sub_path.strip('/')}"
+
+
+@dataclass(frozen=True)
+class GatewaySecrets:
+    """Compares the Secrets that a store names with those that exist, and with the mons."""
+
+    store: str
+    spec: ObjectStoreSpec
+    facts: Facts
+
+    def _digest(self, source: SecretValue) -> str:
+        return known.secrets(self.facts).get(source.name, {}).get(source.key, "")
+
+    def _without_absent(self, sources: dict[str, SecretValue]) -> dict[str, SecretValue]:
+        return {
+            name: at
+            for name, at in sources.items()
+            if self._digest(at) or not at.optional or unreadable_secrets.find(at.name, self.facts)
+        }
+
+    @cached_property
+    def _options(self) -> dict[str, SecretValue]:
+        return self._without_absent(options.secret_options(self.spec))
+
+    @cached_property
+    def _files(self) -> dict[str, SecretValue]:
+        """The files from Secrets, by name. A name that is a path is where a host's RGW sees it."""
+        files = _files_everywhere(self.spec)
+        if not self.facts.platform.has_secrets:
+            files |= self._certificate()
+            for mount in self.spec.gateway.additional_volume_mounts:
+                files |= self._mounted(mount)
+        return self._without_absent(files)
+
+    def _certificate(self) -> dict[str, SecretValue]:
+        name = self.spec.gateway.ssl_certificate_ref
+        in_one = "cert" in known.secrets(self.facts).get(name, {})
+        return {
+            file: SecretValue(name=name, key="cert" if in_one else key)
+            for file, key in (("certificate", "tls.crt"), ("key", "tls.key"))
+            if options.has_https_on_hosts(self.spec)
+        }
+
+    def _mounted(self, mount: VolumeMount) -> dict[str, SecretValue]:
+        source = mapping_at(mount.volume_source, "secret")
+        name, optional = text_at(source, "secretName"), bool(source.get("optional"))
+        keys = {item["path"]: item["key"] for item in source.get("items") or ()}
+        keys = keys or {key: key for key in known.secrets(self.facts).get(name, [""])}
+        return {
+            f"{mount_path(mount)}/{path}": SecretValue(name=name, key=key, optional=optional)
+            for path, key in keys.items()
+            if source
+        }
+
+    @property
+    def files(self) -> dict[str, dict[str, str]]:
+        return {name: source.as_input for name, source in self._files.items()}
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """A variable with a hash of the Secrets, so that gateways restart when a value changes.
+
+        The hash is short, so that it does not help to guess a secret. Changing its format would
+        restart all gateways.
+        """
+        values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
+        if self._first_certificate and self._first_certificate != self._mounted_certificate:
+            values["certificate"] = self._mounted_certificate
+        if self.spec.auth.keystone:
+            values |= options.keystone_options(self.spec)
+        return {"GIVEN_SECRETS": config_hash(values=values)[:6]} if values else {}
+
+    @property
+    def _certificate_name(self) -> str:
+        is_used = self.facts.platform.has_secrets or options.has_https_on_hosts(self.spec)
+        name = options.certificate_secret_name(self.spec)
+        return name if is_used and self.spec.gateway.secure_port else ""
+
+    @property
+    def _mounted_certificate(self) -> str:
+        """The digest of the certificate that the kubelet gives to new pods, or ""."""
+        source = certificates.parts(self._certificate_name, self.facts)[0]
+        keys = known.secrets(self.facts).get(source.name, {})
+        return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
+
+    @property
+    def _noted(self) -> CertificateNote:
+        """What the mons have stored about the pods' certificate. The facts lack the pods' files."""
+        note = self.facts.requests.certificates.get(self.store)
+        return note if note and self._certificate_name else CertificateNote()
+
+    @property
+    def _first_certificate(self) -> str:
+        return self._noted.digest
+
+    def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
+        """Plan to store the digest of the pods' first certificate, and the names that they serve.
+
+        Only a later certificate changes the pods. So those of Rook or of 0.1 need no restart.
+        """
+        names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
+        note = {"digest": self._first_certificate or self._mounted_certificate}
+        note |= {"names": " ".join(names)} if names else {}
+        needs_note = not self._first_certificate or (is_served and note != self._noted.document)
+        if not (needs_note and self._mounted_certificate):
+            return ObjectPlan()
+        subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
+        why = "it is noted, so that a renewed one restarts the RGWs"
+        why = "its names are noted, so that none gets lost" if self._first_certificate else why
+        return ObjectPlan(
+            changes=(Change(action=Action.SET, subject=subject, reason=why),),
+            roles={
+                "intents": {"intents_stored": [{StoredRequests.certificates.key(self.store): note}]}
+            },
+        )
+
+    def with_new_certificate(self, change: Change) -> Change:
+        """Add to a gateway's change which certificate it gets, if that is another one."""
+        host = self.facts.hosts.get(change.host) if change.host else None
+        served = host.served_certificates.get(change.subject, "") if host else ""
+        is_new = change.action is Action.CREATE or any(
+            delta.name.endswith(("GIVEN_SECRETS", "certificate")) for delta in change.differs
+        )
+        about = is_new and certificates.describe_if_new(self._certificate_name, served, self.facts)
+        return replace(change, reason=f"{change.reason}; {about}") if about else change
+
+    def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
+        if self._certificate_name:
+            served = certificates.names_of_store(self.store, self.facts)
+            served.update(self._noted.names)
+            user = f"object store {self.store}"
+            yield from certificates.lost_names(
+                self._certificate_name, user, served, confirmed, self.facts
+            )
+
+    def certificate_refusals(self) -> Iterator[Reason]:
+        """Say why no gateway may start with the certificate."""
+        name, cluster = self._certificate_name, self.facts.cluster
+        yield from certificates.refusals(name, f"object store {self.store}", self.facts)
+        is_gone = not (self._mounted_certificate or unreadable_secrets.find(name, self.facts))
+        if self._first_certificate and is_gone:
+            text = f"object store {self.store} needs the Secret {name}, for its certificate"
+            yield Reason(code="SecretMissing", message=text, transient=True)
+        if self._mounted_certificate and cluster and not cluster.requests.are_known:
+            text = f"Ceph did not tell which certificate object store {self.store} has"
+            yield Reason(code="CephUnanswered", message=text, transient=True)
+
+    def missing(self) -> Iterator[Reason]:
+        platform = self.facts.platform
+        for use, source in (self._options | self._files).items():
+            user = f"object store {self.store}"
+            if unreadable := unreadable_secrets.refusal(source.name, user, self.facts):
+                yield unreadable
+            elif not self._digest(source):
+                key = f" with the key {source.key}" if source.key else ""
+                text = f"object store {self.store} needs the Secret {source.name}{key} in "
+                text += f"{platform.place_of_secrets(self.facts.namespace)}, for {use}"
+                yield Reason(
+                    code="SecretMissing", message=text, transient=platform.objects_may_follow
+                )
+
+    def settings(self, ids: Iterable[str]) -> dict[str, dict[str, Any]]:
+        """Return what these gateways need in the mons, by `SECTION/NAME`."""
+        return {
+            f"{section}/{name}": {"section": section, "name": name, "secret": source.as_input}
+            for section in map(DaemonType.RGW.about.entity, sorted(ids))
+            for name, source in self._options.items()
+        }
+
+    def differences(self, ids: Iterable[str]) -> list[str]:
+        """Return the options that the mons must get, or lose."""
+        wanted, cluster = self.settings(ids), self.facts.cluster
+        recorded = takeover.stored_record(f"GatewaySecrets/{self.store}", cluster).split()
+        config = cluster.config if cluster and wanted else ()
+        present = {f"{setting.who}/{setting.name}": setting.value for setting in config}
+        differing = wanted.keys() ^ set(recorded)
+        for key, setting in wanted.items():
+            digest = self._digest(self._options[setting["name"]])
+            if not option_values.are_equivalent(present.get(key, ""), digest):
+                differing.add(key)
+        return sorted({key.partition("/")[2] for key in differing})

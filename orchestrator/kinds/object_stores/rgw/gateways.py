@@ -1,0 +1,217 @@
+"""Describes the gateways of an object store on hosts, as a set of daemons."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.daemon_sets import on_hosts
+from orchestrator.kinds.daemon_sets.on_hosts import HostSet
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resource
+from orchestrator.kinds.object_stores.rgw import frontends, gateway_secrets, options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.sites import Site
+from orchestrator.model.daemons.resources import DaemonResources
+from orchestrator.model.deltas import Description
+from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.formats.raw import text_at
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
+from orchestrator.planning.options import option_values, resources
+from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.placement import host_choice
+from orchestrator.shared.wording import pluralize
+
+RGW = DaemonType.RGW
+
+
+@dataclass(frozen=True, kw_only=True)
+class Gateways:
+    """The gateways that an object store wants. A host runs at most one of each store."""
+
+    store: str
+    spec: ObjectStoreSpec
+    cluster: CephClusterSpec
+    view: View
+    ids: tuple[str, ...] = ()
+    """The ids of adopted gateways."""
+    site: Site | None = None
+    settings: tuple[tuple[str, str, str], ...] = ()
+    """The gateways' options for the mon config database.
+
+    This is always empty, because gateways on hosts read their options from ceph.conf.
+    """
+
+    @property
+    def count(self) -> int:
+        return max(1, self.spec.gateway.instances)
+
+    @cached_property
+    def present(self) -> tuple[tuple[Host, Daemon], ...]:
+        return tuple(existing_gateways(self.store, self.view))
+
+    @property
+    def _conf_options(self) -> dict[str, str]:
+        return self._sync_on | options.ceph_conf_options(self.store, self.spec, self.site)
+
+    @cached_property
+    def _sync_on(self) -> dict[str, str]:
+        """Overrule a `false` that the mons hold for these gateways, as Rook stores it."""
+        config = self.view.cluster.config if self.site and self.view.cluster else ()
+        return {
+            setting.name: "true"
+            for setting in config
+            if (setting.name, setting.value) == ("rgw_run_sync_thread", "false")
+            and belongs_to_store(self.store, setting.section.removeprefix(RGW.about.entity("")))
+        }
+
+    @property
+    def _grows(self) -> bool:
+        return True
+
+    @property
+    def _ports(self) -> list[HeldPort]:
+        endpoints = frontends.endpoints(self._conf_options[options.FRONTENDS])
+        return [HeldPort(port=port, address=address) for port, address, _ in endpoints if port]
+
+    def _port_field(self, port: int) -> str:
+        if options.custom_frontends(self.spec):
+            return options.FRONTENDS
+        return "spec.gateway.port" if port == self.spec.gateway.port else "spec.gateway.securePort"
+
+    @cached_property
+    def on_hosts(self) -> HostSet:
+        wanted = DaemonSet(
+            type=RGW,
+            owner=f"object store {self.store}",
+            count=self.count,
+            present=self.present,
+            describe=self.entry,
+            reason=f"{self.count} wanted, {pluralize(len(self.present), 'exists', 'exist')}",
+        )
+        return HostSet(
+            wanted=wanted,
+            view=self.view,
+            cluster=self.cluster,
+            placement=self.spec.gateway.placement,
+            keyed=self._ids_with_keys,
+            new_ids=self._new_ids,
+            adopted=self.ids,
+            grows=self._grows,
+            ports=self._ports,
+            port_field=self._port_field,
+            changed_options=self._changed_options,
+        )
+
+    @cached_property
+    def plan(self) -> SetPlan:
+        plan, settings = self.on_hosts.plan, self._conf_options  # they leave ceph.conf with it
+        surplus = (
+            replace(work, entry={"id": work.id, "settings": settings}) for work in plan.surplus
+        )
+        return replace(plan, surplus=tuple(surplus))
+
+    @property
+    def lacking(self) -> int:
+        return self.plan.lacking
+
+    @property
+    def hosts(self) -> list[Host]:
+        """The hosts of this store's existing and planned gateways."""
+        return [*(host for host, _ in self.present), *self.plan.new.values()]
+
+    @property
+    def all_ids(self) -> set[str]:
+        return {*self._ids_with_keys, *(daemon.id for _, daemon in self.present), *self.plan.new}
+
+    @property
+    def _ids_with_keys(self) -> list[str]:
+        ids = on_hosts.ids_with_keys(RGW, f"{self.store}.", self.view)
+        return [name for name in ids if belongs_to_store(self.store, name)]
+
+    def _new_ids(self, used: Collection[str]) -> list[str]:
+        ids = (*used, *self._ids_with_keys)
+        taken = [name.rpartition(".")[2] for name in ids if belongs_to_store(self.store, name)]
+        letters = host_choice.next_daemon_ids(len(self.view.hosts), taken)
+        return [f"{self.store}.{letter}" for letter in letters]
+
+    def _changed_options(self, host: Host, daemon: Daemon) -> list[str]:
+        old, new = host.conf.sections.get(RGW.about.entity(daemon.id), {}), self._conf_options
+        names = sorted({*old, *new}) if old else []
+        return [
+            name
+            for name in names
+            if not option_values.are_equivalent(old.get(name, ""), new.get(name, "").rstrip("\n"))
+        ]
+
+    @cached_property
+    def _limits(self) -> DaemonResources:
+        given = self.spec.gateway.resources
+        return resources.read(given.limits, given.requests)
+
+    def _given(self, name: str) -> dict[str, Any]:
+        """Return the parts of a gateway's description that only some stores have."""
+        secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.view)
+        environment = secrets.environment
+        if self.spec.gateway.ca_bundle_ref:
+            files = options.FILES_ON_HOSTS.replace("$id", f"rgw.{name}")
+            environment["CURL_CA_BUNDLE"] = f"{files}{gateway_secrets.AUTHORITIES}"
+        mounts = {
+            gateway_secrets.mount_path(mount): path
+            for mount in self.spec.gateway.additional_volume_mounts
+            if (path := text_at(mount.volume_source, "hostPath", "path"))
+        }
+        parts = {"environment": environment, "given_files": secrets.files, "mounts": mounts}
+        return {part: value for part, value in parts.items() if value}
+
+    def record(self, name: str) -> str:
+        limits = resources.config_hash_fields(self._limits)
+        record = describe(
+            type=str(RGW), id=name, settings=self._conf_options, **limits, **self._given(name)
+        )
+        shown = {"port": str(options.http_port(self.spec)), **record.settings}
+        if options.has_https_on_hosts(self.spec):
+            shown["securePort"] = str(self.spec.gateway.secure_port)
+            shown["tls"] = options.tls_settings(self.spec) or "default"
+        if not options.custom_frontends(self.spec):  # ours only repeat these
+            shown.pop(options.FRONTENDS, None)
+        return Description(record, shown)
+
+    def entry(self, name: str) -> dict[str, Any]:
+        """Return one gateway as input for the Ansible role `rgw`."""
+        limits = self._limits.limits
+        settings = self._conf_options
+        fields: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
+        fields |= self._given(name)
+        if ports := [listener.port for listener in self._ports]:
+            fields |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
+        return {**fields, "resources": limits} if limits else fields
+
+    def shortfall(self) -> Iterator[Reason]:
+        """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
+        yield from self.plan.no_place
+        yield from self.plan.notices
+        if not self.lacking:
+            return
+        text = (
+            f"object store {self.store}: {pluralize(self.count, 'RGW is', 'RGWs are')} "
+            f"wanted and {pluralize(self.count - self.lacking, 'has', 'have')} a place, "
+            "at most one on a host; add hosts or lower spec.gateway.instances"
+        )
+        yield Reason(code="GatewayPlacement", message=text)
+
+
+def belongs_to_store(store: str, gateway_id: str) -> bool:
+    """Return whether the gateway with this id belongs to the object store.
+
+    The id of a gateway is the name of its store, a dot, and one or two letters.
+    """
+    prefix, _, letters = gateway_id.rpartition(".")
+    return prefix == store and 0 < len(letters) <= host_choice.LONGEST_ID and letters.isalpha()
+
+
+def existing_gateways(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    for host, daemon in by_resource(RGW, ".", facts).get(store, ()):
+        if belongs_to_store(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
+            yield host, daemon

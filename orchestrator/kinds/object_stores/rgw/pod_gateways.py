@@ -1,0 +1,181 @@
+"""Plans the gateways of an object store in Kubernetes.
+
+All gateways of a store are replicas of one Deployment, as in Rook. For the plan they are one
+daemon, and Kubernetes decides on which nodes they run.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds import pod_daemons, takeover
+from orchestrator.kinds.daemon_sets import in_pods
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
+from orchestrator.kinds.object_stores.rgw import gateway_secrets, options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.sites import Site
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
+from orchestrator.planning.options import option_values
+from orchestrator.planning.upgrades import directives
+
+RGW = DaemonType.RGW
+
+
+def daemon_id(store: str) -> str:
+    """Return the Ceph id of a store's gateways, as in Rook: `my-store` becomes `my.store.a`."""
+    return f"{store.replace('-', '.')}.a"
+
+
+@dataclass(frozen=True, kw_only=True)
+class PodGateways:
+    """Plans the gateways of one store in Kubernetes. `Gateways` is the equivalent for hosts."""
+
+    child: Child[ObjectStoreSpec]
+    view: View
+    site: Site | None = None
+
+    @property
+    def spec(self) -> ObjectStoreSpec:
+        return self.child.spec
+
+    @property
+    def count(self) -> int:
+        return max(1, self.spec.gateway.instances)
+
+    @property
+    def lacking(self) -> int:
+        """The number of missing gateways.
+
+        All gateways count as missing while the Deployment waits for its first running pod.
+        Otherwise the result is 0.
+        """
+        return self.count if any(self.shortfall()) else 0
+
+    @property
+    def _id(self) -> str:
+        return daemon_id(self.child.key.name)
+
+    @property
+    def all_ids(self) -> set[str]:
+        return {self._id}
+
+    @cached_property
+    def present(self) -> tuple[Placed, ...]:
+        placed = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
+        return (placed,) if placed else ()
+
+    @cached_property
+    def plan(self) -> SetPlan:
+        owner = f"object store {self.child.key.name}"
+        wanted = DaemonSet(
+            type=RGW,
+            owner=owner,
+            count=1,
+            ids=(self._id,),
+            present=self.present,
+            describe=self.entry,
+            reason=f"{self.count} wanted for {owner}",
+        )
+        plan = in_pods.plan(wanted, self.view, self._starting)
+        # The role also writes the Deployment, which gets a new image only when an upgrade says so.
+        pinned = any(self.view.directive(host, daemon).held for host, daemon in self.present)
+        names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
+        if plan.work or pinned or directives.is_image_ahead(self.view) or not names:
+            return plan
+        reason = f"options {', '.join(names)}"
+        change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
+        ansible_host = pod_daemons.ansible_host(self.view)
+        return replace(
+            plan, work=(DaemonChange(change=change, host=ansible_host, entry=self.entry(self._id)),)
+        )
+
+    @cached_property
+    def settings(self) -> tuple[tuple[str, str, str], ...]:
+        """The options to set in the mon config database, each as (section, name, value)."""
+        section = RGW.about.entity(self._id)
+        config = self.view.cluster.config if self.view.cluster else ()
+        stored = {
+            option.name: option.value
+            for option in config
+            if option.section == section and not option.mask
+        }
+        return tuple(
+            (section, name, value)
+            for name, value in options.mon_config_options(self.spec).items()
+            if not option_values.are_equivalent(stored.get(name, ""), value)
+        )
+
+    @property
+    def own_options(self) -> list[str]:
+        """The options that the manifest puts into the mons, each as `SECTION/NAME`."""
+        section = RGW.about.entity(self._id)
+        return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
+
+    def _dropped_options(self) -> list[str]:
+        record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.view.cluster)
+        dropped = sorted(set(record.split()) - set(self.own_options))
+        return [f"{option.partition('/')[2]} (unset)" for option in dropped]
+
+    def entry(self, name: str) -> dict[str, Any]:
+        """Describe the gateway daemon `name` in the format that the Ansible role `rgw` expects."""
+        owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
+        probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
+        pods = {
+            **owner,
+            "settings": {**owner["settings"], **probes},
+            "gateway": self._gateway_settings(),
+        }
+        settings = options.command_line_options(self.child.key, self.spec, self.site)
+        return pod_daemons.describe_daemon(RGW, name, settings=settings, object=pods)
+
+    def _gateway_settings(self) -> dict[str, Any]:
+        """Return the settings for the Deployment and the Service of the gateways."""
+        gateway = self.spec.gateway
+        service = gateway.service.model_dump(mode="json", by_alias=True, exclude_unset=True)
+        return {
+            "instances": self.count,
+            "port": gateway.port,
+            "secure_port": gateway.secure_port,
+            "certificate": options.certificate_secret_name(self.spec),
+            "host_network": gateway.host_network,
+            "service": service,
+            "path": options.health_probe_path(self.spec),
+            **{name: value for name, value in self._given().items() if value},
+        }
+
+    def _given(self) -> dict[str, Any]:
+        """Return the settings that only some stores have."""
+        gateway, log = self.spec.gateway, self.spec.gateway.ops_log_sidecar
+        secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.view)
+        return {
+            "environment": secrets.environment,
+            "given_files": secrets.files,
+            "mounts": {
+                gateway_secrets.mount_path(mount): mount.model_dump(mode="json")["volume_source"]
+                for mount in gateway.additional_volume_mounts
+            },
+            "ops_log": log
+            and {
+                "resources": log.resources.model_dump(
+                    mode="json", by_alias=True, exclude_unset=True
+                )
+            },
+            "tls": gateway.secure_port and options.tls_settings(self.spec),
+        }
+
+    @property
+    def _starting(self) -> Reason:
+        text = f"object store {self.child.key.name} waits for its first RGW: "
+        text += supervisor.pods_command(self.view.namespace, f"rgw={self.child.key.name}")
+        return Reason(code="GatewaysStart", message=text, transient=True)
+
+    def shortfall(self) -> Iterator[Reason]:
+        """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
+        if not self.plan.work and self._starting in self.plan.blocked:
+            yield self._starting

@@ -1,0 +1,60 @@
+"""Builds the connection details for an object store, with the keys of one of its users."""
+
+from shlex import quote
+
+from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways
+from orchestrator.kinds.object_stores.s3_users import accounts, secrets, users
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.applications.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+
+
+def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
+    name, store = child.key.name, child.spec.store
+    if not facts.cluster or users.record_key(child) not in users.stored_records(facts.cluster):
+        text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
+        return Access(problem=text)
+    return _access(name, store, wanted, facts)
+
+
+def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
+    """Return the connection details for an account, with the keys of its root user."""
+    record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
+    if child.spec.root_user.skip_create:
+        return Access(problem="it has no root user; remove rootUser.skipCreate")
+    if not (record and record.finished):
+        return Access(problem="the account is not there yet; `orchestrator run` makes it")
+    return _access(record.words[2], child.spec.store, wanted, facts)
+
+
+def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
+    described = (child for child in wanted.of(planning.KIND) if child.key.name == store)
+    endpoint = next((_endpoint(child, facts) for child in described), "")
+    if not endpoint:
+        text = f"no RGW of object store {store} runs; `orchestrator run` starts them"
+        return Access(problem=text)
+    example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
+    realm = foreign_gateways.realm_input(store, facts)
+    return Access(
+        user=name, store=store, realm=realm, values={"endpoint": endpoint}, example=example
+    )
+
+
+def _endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
+    """Return the store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
+    store, spec = child.key.name, child.spec
+    if spec.gateway.external_rgw_endpoints:
+        return secrets.endpoint(child)
+    if url := addresses.advertised(spec) or addresses.virtual(child, facts):
+        return url
+    for adopted in foreign_gateways.find_gateways(facts):
+        if adopted.zone == store and adopted.daemon.running:
+            scheme = "https" if adopted.has_only_tls else "http"
+            return addresses.url(
+                scheme, adopted.bound_address or addresses.of_host(adopted.host), adopted.ports[0]
+            )
+    hosts = (host for host, gateway in gateways.existing_gateways(store, facts) if gateway.running)
+    return next((addresses.of_gateway(host, spec) for host in hosts), "")

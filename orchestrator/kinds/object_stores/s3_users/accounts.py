@@ -1,0 +1,255 @@
+"""Plans the work for CephObjectStoreAccounts, and their removal."""
+
+import hashlib
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import immutable, sites, takeover, user_secrets
+from orchestrator.kinds.object_stores import contents, planning
+from orchestrator.kinds.object_stores.planning import Usability
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
+from orchestrator.kinds.object_stores.s3_users import secrets
+from orchestrator.kinds.object_stores.s3_users.account_spec import AccountSpec
+from orchestrator.kinds.sites import SiteRecord
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.model import deltas
+from orchestrator.model.applications import losses
+from orchestrator.model.deltas import Delta
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
+from orchestrator.planning.options.config_hashes import config_hash
+from orchestrator.shared import kube_names
+
+KIND = "CephObjectStoreAccount"
+ROLE = "object_users"
+UNKNOWN = Reason(
+    code="ObjectUsersUnknown",
+    message="Ceph did not tell which accounts there are, so none is made or changed",
+    transient=True,
+)
+_LONGEST_DISPLAY_NAME = 64
+
+Account = Child[AccountSpec]
+
+
+def qualified_name(account: Account) -> str:
+    return f"{account.spec.store}/{account.key.name}"
+
+
+@derived
+def records(cluster: Cluster | None) -> Mapping[str, SiteRecord]:
+    """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
+
+    Each entry has three parts: a config hash, the account's id, and the root user's id.
+    """
+    return {
+        name: SiteRecord(tuple(text.split("/")), taken=taken)
+        for name, text, taken in sites.records_in_stores(KIND, cluster)
+    }
+
+
+def ids(account: Account, facts: Facts) -> tuple[str, str]:
+    """Return the id of an account and the id of its root user.
+
+    In Kubernetes, we choose the ids in the same way as Rook.
+    """
+    if record := records(facts.cluster).get(qualified_name(account)):
+        return record.words[1], record.words[2]
+    if facts.platform.stores_objects and account.uid:
+        digits, root = account.uid[-12:] + account.uid[:2], account.uid
+    else:
+        digits = hashlib.sha256(qualified_name(account).encode()).hexdigest()[:14]
+        root = f"root-{account.key.name}"
+    return account.spec.account_id or f"RGW{int(digits, 16):017d}", root
+
+
+def plan(wanted: Objects, view: View) -> ObjectPlan:
+    """Return the plan for all CephObjectStoreAccounts."""
+    usable = planning.usability_by_store(wanted, view)
+    children = [account for account in wanted.of(KIND) if not account.deleting]
+    blocked = {
+        account.key: about(account.key, blocking_reasons(account, usable, view))
+        for account in children
+    }
+    changes: list[Change] = []
+    variables: dict[str, list[Any]] = {}
+    for account in (child for child in children if not blocked[child.key]):
+        account_changes, account_variables = _plan_account(account, wanted, view)
+        changes += about(account.key, account_changes)
+        for name in filter(account_variables.get, account_variables):
+            variables.setdefault(name, []).extend(account_variables[name])
+    return ObjectPlan(
+        changes=tuple(changes),
+        roles={ROLE: variables} if variables else {},
+        blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+        notices=tuple(
+            replace(notice, object=account.key)
+            for account in children
+            for notice in contents.suspension_notices(
+                ids(account, view)[1], account.spec.store, view
+            )
+        ),
+    )
+
+
+def blocking_reasons(
+    account: Account, usable: Mapping[str, Usability], facts: Facts
+) -> Iterator[Reason]:
+    spec, subject = account.spec, f"account {account.key.name}"
+    if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
+        yield UNKNOWN
+    elif spec.store not in usable:
+        remedy = immutable.remedy_for_typo("store", facts.platform)
+        text = f"{subject}: no manifest describes its object store {spec.store}; {remedy}"
+        yield Reason(code="ObjectUserImpossible", message=text, dangling=True)
+    elif usable[spec.store] is not Usability.USABLE:
+        text = f"{subject} waits for its object store {spec.store}"
+        yield Reason(
+            code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
+        )
+    elif spec.account_id not in {None, known := ids(account, facts)[0]}:
+        text = f"{subject} has the id {known}, which cannot change; write it in spec.accountID"
+        yield Reason(code="ObjectUserImpossible", message=text)
+
+
+def _plan_account(
+    account: Account, wanted: Objects, facts: Facts
+) -> tuple[list[Change], dict[str, list[Any]]]:
+    place = {"store": account.spec.store}
+    place |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
+    entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
+    changes = list(_changes(account, entry, facts))
+    secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
+    shown = secret.entries and entry["root_display_name"]
+    return [*changes, *secret.changes], {
+        "object_users_accounts": [entry] if changes else [],
+        "object_users_secrets": list(secret.entries),
+        "object_users_shown": [{"name": entry["root_user"], **place}] if shown else [],
+    }
+
+
+def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
+    name, root = account.key.name, account.spec.root_user
+    number, user = ids(account, facts)
+    shown = root.display_name or f"root-{name}"[:_LONGEST_DISPLAY_NAME]
+    values = {
+        "display_name": account.spec.name or name,
+        "root_display_name": "" if root.skip_create else shown,
+    }
+    record = f"{config_hash(**values)}/{number}/{user}"
+    return {"name": name, "id": number, "root_user": user, **values, "record": record}
+
+
+def _subject(account: Account) -> Subject:
+    return Subject(Noun.ACCOUNT, account.key.name, Subject(Noun.OBJECT_STORE, account.spec.store))
+
+
+def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterator[Change]:
+    stored = records(facts.cluster).get(qualified_name(account))
+    if not (stored and stored.finished):
+        reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
+        yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
+    elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
+        again = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
+        yield losses.mark(again, contents.NEW_KEYS)
+    elif stored.text != entry["record"]:
+        differs = _edits(entry, facts)
+        reason = deltas.text(differs) or contents.NOT_APPLIED
+        yield Change(
+            action=Action.UPDATE, subject=_subject(account), reason=reason, differs=differs
+        )
+    elif reason := "; ".join(_drift(entry, facts, taken=stored.taken)):
+        yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+
+
+def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
+    store = contents.of_store(entry["store"], facts)
+    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    both = (
+        Delta("name", entry["display_name"], account.name if account else None),
+        Delta(
+            "rootUser.displayName", entry["root_display_name"], root.display_name if root else ""
+        ),
+    )
+    return tuple(delta for delta in both if delta.wanted != delta.was)
+
+
+def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:
+    store = contents.of_store(entry["store"], facts)
+    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    if account and account.name != entry["display_name"]:
+        yield contents.differs(["name"])
+    if not entry["root_display_name"]:
+        return
+    if contents.is_gone(entry["root_user"], store.users):
+        yield "its root user is gone from Ceph, and comes back with new keys"
+    if root and root.display_name != entry["root_display_name"]:
+        yield contents.differs(["rootUser.displayName"])
+    if root and not root.keys and not taken:
+        yield "its root user has no key left, and gets a new one"
+
+
+def _secret_name(account: Account) -> str:
+    return f"rook-ceph-object-root-user-{account.key.name}"
+
+
+def _plan_secret(
+    account: Account, wanted: Objects, facts: Facts, *, renewed: bool
+) -> SecretChanges:
+    store = sites.find(planning.KIND, account.spec.store, wanted)
+    if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
+        return user_secrets.plan_removal(account, facts)
+    user = ids(account, facts)[1]
+    secret = Wanted(
+        name=_secret_name(account),
+        texts=secrets.public_values(store),
+        keys=secrets.key_names(store.key.name, user),
+        digests=secrets.key_digests(account, user, facts),
+        labels={
+            "cephObjectStoreAccountName": kube_names.label_value(account.key.name),
+            "cephObjectStoreName": kube_names.label_value(store.key.name),
+            "cephObjectStoreNamespace": store.key.namespace,
+        },
+    )
+    return user_secrets.plan_secret(account, secret, facts, renewed=renewed)
+
+
+def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
+    record = records(facts.cluster).get(qualified_name(account))
+    owned = user_secrets.owned_secrets(account, facts)
+    return {
+        **({"accountID": record.words[1]} if record else {}),
+        "rootAccountSecretName": _secret_name(account) if owned else "",
+    }
+
+
+def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
+    """Return the plan that removes an RGW account.
+
+    Later, the Ansible role refuses the removal if the account still has buckets or users.
+    """
+    cluster, store = facts.cluster, account.spec.store
+    if cluster is None or cluster.made is None or cluster.pools is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    if qualified_name(account) not in records(cluster):
+        revoke = "radosgw-admin user suspend --uid USER"
+        return takeover.leave_in_ceph(_subject(account), revoke=revoke)
+    number, user = ids(account, facts)
+    entry = {"name": account.key.name, "store": store, "id": number, "root_user": user}
+    entry |= foreign_gateways.realm_input(store, facts)
+    reason = "applications with the keys of its root user lose their access"
+    change = Change(action=Action.REMOVE, subject=_subject(account), reason=reason)
+    return ObjectPlan(changes=(change,), roles={ROLE: {"object_users_removed_accounts": [entry]}})
+
+
+def created_accounts(facts: Facts) -> Iterator[Account]:
+    for qualified, record in records(facts.cluster).items():
+        store, _, name = qualified.partition("/")
+        if not record.taken:
+            yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=AccountSpec(store=store))

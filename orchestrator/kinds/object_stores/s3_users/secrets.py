@@ -1,0 +1,95 @@
+"""Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import user_secrets
+from orchestrator.kinds.object_stores import contents, given_secrets, reported
+from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.kinds.object_stores.s3_users import user_context
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.model.facts import Facts, UserSecret
+from orchestrator.model.objects import Child
+from orchestrator.shared import kube_names
+
+
+def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
+    return user_context.secret_name(user.spec.store, user.key.name)
+
+
+def _present(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
+    return user_secrets.owned_secrets(owner, facts) or user_context.of(owner).delivered
+
+
+def key_names(store: str, user: str) -> dict[str, str]:
+    """Return the ids of a user's two keys. They name the store, as users are unique only there."""
+    return {"AccessKey": f"{store}/{user}/access_key", "SecretKey": f"{store}/{user}/secret_key"}
+
+
+def plan_secret(
+    user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
+) -> SecretChanges:
+    """Plan the changes to the Secret of a CephObjectStoreUser.
+
+    `renewed` is true if this run creates or changes the user.
+    """
+    if not facts.platform.has_secrets:
+        return SecretChanges()
+    name = user.key.name
+    secret = Wanted(
+        name=secret_name(user),
+        texts=public_values(store),
+        keys=key_names(user.spec.store, name),
+        digests=key_digests(user, name, facts),
+        labels={
+            "app": "rook-ceph-rgw",
+            "user": kube_names.label_value(name),
+            "rook_object_store": kube_names.label_value(store.key.name),
+        },
+    )
+    context = user_context.of(user)
+    planned = user_secrets.plan_secret(
+        user, secret, facts, renewed=renewed, elsewhere=context.delivered
+    )
+    place = {"namespace": context.tenant} if context.tenant else {}
+    return replace(planned, entries=tuple(entry | place for entry in planned.entries))
+
+
+def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
+    """Return the digest of the key that a Secret must have. Any valid key may stay there."""
+    present = contents.of_store(owner.spec.store, facts).users.get(user)
+    given = {secret.values.get("SecretKey") for secret in _present(owner, facts)}
+    if present and present.keys and given.isdisjoint(present.keys):
+        return {key_names(owner.spec.store, user)["SecretKey"]: present.keys[0]}
+    return {}
+
+
+def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
+    """Return the non-secret fields of a user's Secret. These fields describe the object store."""
+    certificate = options.certificate_secret_name(store.spec)
+    return {
+        "Endpoint": endpoint(store),
+        **({"SSLCertSecretName": certificate} if certificate else {}),
+    }
+
+
+def endpoint(store: Child[ObjectStoreSpec]) -> str:
+    """Return the store's URL for applications.
+
+    Prefer `advertiseEndpoint`, then HTTPS, then HTTP.
+    """
+    plain, secure = reported.endpoints(store)
+    advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    ordered = (*plain, *secure) if advertised and not advertised.use_tls else (*secure, *plain)
+    return next(iter(ordered), "")
+
+
+def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
+    """Return the fields of the status that only CephObjectStoreUsers have."""
+    name = secret_name(user)
+    exists = any(secret.name == name for secret in _present(user, facts))
+    keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
+    return {"info": {"secretName": name} if exists else {}, "keys": keys}

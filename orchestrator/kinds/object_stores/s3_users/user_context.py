@@ -1,0 +1,87 @@
+"""What a CephObjectStoreUser needs to know of the Secrets in its namespace."""
+
+import base64
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import Any
+
+from orchestrator.kinds.object_stores import contents, given_secrets
+from orchestrator.model.facts import UserSecret
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at, texts_at, value_at
+from orchestrator.model.manifest.surroundings import Surroundings
+from orchestrator.model.objects import Child
+
+MOST_KEYS = 16
+"""The most items in `spec.keys`. Each key costs the operator two requests in every pass."""
+MOST_FIELDS = 64
+"""The most fields that we read of a Secret. A tenant could add thousands to fill our memory."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Context:
+    """The Secrets that concern a CephObjectStoreUser in Kubernetes. Empty on hosts.
+
+    - `given`: the values of `spec.keys`, by the Secret's name and key
+    - `tenant`: the user's namespace, if it is not the cluster's
+    - `delivered`: a tenant's Secret. The facts have only those of the cluster's namespace.
+    """
+
+    given: Mapping[tuple[str, str], given_secrets.SecretDigests] = field(default_factory=dict)
+    tenant: str = ""
+    delivered: tuple[UserSecret, ...] = ()
+
+
+def of(user: Child[Any]) -> Context:
+    return user.context or Context()
+
+
+def secret_name(store: str, user: str) -> str:
+    return f"rook-ceph-object-user-{store}-{user}"
+
+
+def cluster_namespace(raw: Raw, _around: Surroundings) -> str:
+    return text_at(raw, "spec", "clusterNamespace") or text_at(raw, "metadata", "namespace")
+
+
+def read(raw: Raw, around: Surroundings) -> Context:
+    pairs = _items(raw, "spec", "keys")[:MOST_KEYS]
+    sources = (mapping_at(pair, f"{part}KeyRef") for pair in pairs for part in ("access", "secret"))
+    given = {
+        (secret_value.secret, text_at(source, "key")): secret_value
+        for source in sources
+        if (secret_value := given_secrets.read(raw, source, around))
+    }
+    namespace = text_at(raw, "metadata", "namespace")
+    if not around.platform.has_tenants or namespace == cluster_namespace(raw, around):
+        return Context(given=given)
+    return Context(given=given, tenant=namespace, delivered=_delivered(raw, around))
+
+
+def _items(raw: Raw | None, *path: str) -> list[Raw]:
+    listed = value_at(raw, *path)
+    return list(listed) if isinstance(listed, list | tuple) else []
+
+
+def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
+    name = secret_name(text_at(user, "spec", "store"), text_at(user, "metadata", "name"))
+    secret, uid = (
+        given_secrets.secret_in_same_namespace(user, name, around),
+        text_at(user, "metadata", "uid"),
+    )
+    if uid not in (
+        text_at(owner, "uid") for owner in _items(secret, "metadata", "ownerReferences")
+    ):
+        return ()
+    fields = islice(texts_at(secret, "data").items(), MOST_FIELDS)
+    values = {key: contents.digest_of_data(text) for key, text in fields}
+    written_digest = text_at(secret, "metadata", "annotations", "orchestrator.ceph.io/record")
+    intact = written_digest == _digest(texts_at(secret, "data"))
+    return (UserSecret(name=name, owner=uid, values=values, intact=intact),)
+
+
+def _digest(data: Mapping[str, str]) -> str:
+    """Return the digest that the module `ceph_kubernetes_secret` notes on each of its Secrets."""
+    texts = {key: base64.b64decode(text).decode(errors="replace") for key, text in data.items()}
+    return contents.digest(json.dumps(texts, sort_keys=True))

@@ -1,0 +1,86 @@
+"""Keeps the S3 users of different namespaces apart. In a store, all share one list of names."""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.kinds import known, sites
+from orchestrator.kinds.object_stores.s3_users import user_context
+from orchestrator.kinds.object_stores.s3_users.user_keys import User
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.shared.stored import NEW_MARK, OBC_USER_PREFIXES
+
+KIND = "CephObjectStoreUser"
+TRUSTED = "ceph-orchestrator/trusted-namespaces"
+"""An annotation of a store. Users in these namespaces may do all that the cluster's own may."""
+RESERVED = frozenset({"rgw-admin-ops-user", "anonymous", "dashboard", "dashboard-admin", "cosi"})
+
+
+def _name(user: User) -> str:
+    return f"{user.spec.store}/{user.key.name}"
+
+
+@derived
+def _owners(cluster: Cluster | None) -> Mapping[str, str]:
+    """Return the tenant of each user that we manage; "" stands for the cluster's namespace."""
+    tenants = known.records("UserNamespace", cluster)
+    return {
+        name: tenants.get(name, "")
+        for name, text, _ in sites.records_in_stores(KIND, cluster)
+        if text != NEW_MARK or name not in tenants  # anybody may have made it since
+    }
+
+
+def is_owner(user: User, cluster: Cluster | None) -> bool:
+    return _owners(cluster).get(_name(user)) == user_context.of(user).tenant
+
+
+def is_restricted(user: User, store: Child[ObjectStoreSpec]) -> bool:
+    trusted = store.annotations.get(TRUSTED, "").replace(",", " ").split()
+    return user_context.of(user).tenant not in {"", *trusted}
+
+
+def _is_allowed(user: User, store: Child[ObjectStoreSpec]) -> bool:
+    allowed = {store.key.namespace, *store.spec.allow_users_in_namespaces}
+    return not allowed.isdisjoint({user.key.namespace, "*"})
+
+
+def _is_first(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts) -> bool:
+    if facts.platform.has_tenants and _name(user) in _owners(facts.cluster):
+        return is_owner(user, facts.cluster)
+    named = wanted.named(KIND, user.key.name)
+    rivals = [rival for rival in named if _name(rival) == _name(user) and _is_allowed(rival, store)]
+
+    def rank(rival: User) -> tuple[bool, bool, str]:
+        namespace = rival.key.namespace
+        return namespace != store.key.namespace, not user_context.of(rival).delivered, namespace
+
+    return min(rivals, key=rank, default=user).key == user.key
+
+
+def blockers(
+    user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts
+) -> Iterator[str]:
+    if not _is_allowed(user, store):
+        yield (
+            f"object store {store.key.name} takes no users from the namespace "
+            f"{user.key.namespace}; add it to allowUsersInNamespaces of the store"
+        )
+    elif not _is_first(user, store, wanted, facts):
+        yield "another namespace has a user of this name in the store; choose another name"
+    elif is_restricted(user, store) and (powers := ", ".join(_powers(user))):
+        yield (
+            f"with {powers} it could reach the data of others. Change that, or let an admin add "
+            f"{user.key.namespace} to the annotation {TRUSTED} of the store"
+        )
+
+
+def _powers(user: User) -> Iterator[str]:
+    name = user.key.name
+    if name in RESERVED or name.startswith(OBC_USER_PREFIXES) or name.endswith("-system-user"):
+        yield "this name"
+    if user.spec.capabilities.model_dump(exclude_none=True):
+        yield "spec.capabilities"
+    if user.spec.account_ref:
+        yield "spec.accountRef"

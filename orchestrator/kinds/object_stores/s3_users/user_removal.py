@@ -1,0 +1,56 @@
+"""Plans the removal of the RGW user of a deleted CephObjectStoreUser."""
+
+import shlex
+from collections.abc import Iterator
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.object_stores.rgw import foreign_gateways
+from orchestrator.kinds.object_stores.s3_users import user_context, user_namespaces, users
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
+
+
+def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
+    """Return the plan that removes the user from the object store.
+
+    The Ansible role refuses to remove a user who has buckets. Nothing changes if the store no
+    longer exists.
+    """
+    cluster = facts.cluster
+    if cluster is None or cluster.made is None or cluster.pools is None:
+        return ObjectPlan(blocked=(users.UNKNOWN,))
+    name, store = child.key.name, child.spec.store
+    subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))
+    if not user_namespaces.is_owner(child, cluster):
+        zone = foreign_gateways.realm_input(store, facts).get("zone", store)
+        revoke = f"radosgw-admin user suspend --uid {name} --rgw-zone {shlex.quote(zone)}"
+        return takeover.leave_in_ceph(subject, revoke=revoke)
+    change = Change(
+        action=Action.REMOVE,
+        subject=subject,
+        reason="applications with its keys lose their access",
+    )
+    entry = {"name": name, "store": store, **foreign_gateways.realm_input(store, facts)}
+    return ObjectPlan(changes=(change,), roles={"object_users": {"object_users_removed": [entry]}})
+
+
+def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
+    """Return `<store>/<user>`, with `<tenant>:` in front for a user of another namespace.
+
+    Without the prefix, a tenant's resource could keep another namespace's user from being deleted.
+    """
+    name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
+    return f"{tenant}:{name}" if tenant else name
+
+
+def created_users(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
+    """Yield a CephObjectStoreUser for each RGW user that we created."""
+    for name in users.stored_records(facts.cluster) if facts.cluster else ():
+        store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
+        key = ObjectKey(users.KIND, facts.namespace, user)
+        if not takeover.was_taken_over(name, facts.cluster):
+            yield Child(key=key, spec=ObjectStoreUserSpec(store=store))

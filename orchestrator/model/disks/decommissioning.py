@@ -1,0 +1,90 @@
+"""Reads from the stored requests which OSDs and hosts are taken out of service."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from orchestrator.model.facts import Facts, Outage
+from orchestrator.model.names import HostName
+from orchestrator.model.stored_requests.retirements import (
+    HostGoal,
+    HostRequest,
+    OsdRequest,
+    Request,
+)
+from orchestrator.model.view import View
+
+DESTROYED = "00000000-0000-0000-0000-000000000000"
+"""The uuid that the OSD map shows for a destroyed OSD."""
+
+
+def osd_requests(facts: Facts) -> tuple[OsdRequest, ...]:
+    return tuple(sorted(facts.requests.osds.values(), key=lambda request: request.id))
+
+
+def host_requests(facts: Facts) -> tuple[HostRequest, ...]:
+    return tuple(facts.requests.hosts.values())
+
+
+def host_request(facts: Facts, host: HostName) -> HostRequest | None:
+    return facts.requests.hosts.get(host)
+
+
+def are_requests_unknown(facts: Facts) -> bool:
+    """Return whether some stored OSD or host requests could not be read.
+
+    If so, we do not know which hosts are drained or in maintenance, or which disks were
+    removed.
+    """
+    return are_requests_unanswered(facts) or bool(facts.requests.unreadable_keys)
+
+
+def are_requests_unanswered(facts: Facts) -> bool:
+    """Return whether the mons have a quorum, but did not list the stored requests."""
+    return bool(facts.cluster and not facts.cluster.requests.are_known and facts.cluster.errors)
+
+
+def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
+    return tuple(
+        request for request in host_requests(facts) if request.goal is HostGoal.MAINTENANCE
+    )
+
+
+def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:
+    """Return the outages of those mons that are known not to be in maintenance."""
+    if not facts.outages or are_requests_unknown(facts):
+        return {}
+    in_maintenance = {
+        mon
+        for request in maintenances(facts)
+        if request.host in facts.hosts
+        for mon in request.mons
+    }
+    return {name: outage for name, outage in facts.outages.items() if name not in in_maintenance}
+
+
+def is_drained(facts: Facts, host: HostName) -> bool:
+    request = host_request(facts, host)
+    return request is not None and request.goal is HostGoal.DRAIN
+
+
+def out_of_service_reason(facts: Facts, host: HostName) -> str:
+    """Return why the host must not get new daemons: it is drained, or in maintenance.
+
+    Return "" if the host is in service.
+    """
+    request = host_request(facts, host)
+    if request is None or request.goal is HostGoal.RETURN:
+        return ""
+    return "the host is drained" if request.goal is HostGoal.DRAIN else "the host is in maintenance"
+
+
+def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> View:
+    """Return a view with changed OSD and host requests. Nothing is saved.
+
+    - `stored`: the requests to add or replace
+    - `removed`: the keys of the requests to delete
+    """
+    documents = facts.requests.documents_after(stored, removed)
+    return replace(
+        View.of(facts), cluster=facts.cluster and replace(facts.cluster, intents=documents)
+    )

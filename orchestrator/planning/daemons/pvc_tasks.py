@@ -1,0 +1,58 @@
+"""What the plans for mons and OSDs on PersistentVolumeClaims have in common."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from orchestrator.model.disks.volume_claims import VolumeClaim
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, PvcStep
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared import wording
+
+ClaimChanges = tuple[tuple[Change, ...], dict[str, Any]]
+"""A pair: the changes to show in the plan, and the input that tells Ansible to make them.
+
+The input goes to the Ansible role `volume_claims`.
+"""
+
+
+def step(
+    phase: Phase, work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
+) -> Iterator[PvcStep]:
+    if entries := list(work):
+        yield PvcStep(
+            phase=phase,
+            changes=tuple(change for changes, _ in entries for change in changes),
+            fsid=fsid,
+            mons=(),
+            admin_host=admin_host,
+            roles={"volume_claims": {"volume_claims_orders": [request for _, request in entries]}},
+        )
+
+
+def discarding(claim: VolumeClaim) -> ClaimChanges:
+    why = "it never got a volume, and its template has changed"
+    subject = Subject(Noun.VOLUME_CLAIM, claim.name)
+    change = Change(action=Action.REMOVE, subject=subject, reason=why)
+    return (change,), {"action": "discard", "name": claim.name}
+
+
+def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
+    """Say which volumes these claims wait for, and what helps."""
+    names: dict[str, list[str]] = {}
+    for claim in claims:
+        size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
+        names.setdefault(f"{size} from the storage class {source}", []).append(claim.name)
+    asked = " and ".join(f"{', '.join(same)} ({request})" for request, same in names.items())
+    without_template = " ".join(claim.name for claim in claims if claim.template is None)
+    advice = (
+        f" and run `kubectl -n {namespace} delete pvc {without_template}`"
+        if without_template
+        else ""
+    )
+    return (
+        f"no volume is bound to the PVC {asked}. Check that the class exists and has such a "
+        "volume; one that is Released stays reserved until you remove its spec.claimRef. "
+        f"Or correct the count or the template{advice}"
+    )

@@ -1,0 +1,72 @@
+"""Plans the steps that take OSDs and hosts out of service."""
+
+import shlex
+from collections.abc import Iterator
+
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.decommissioning import (
+    host_steps,
+    kubernetes_requests,
+    leaving_osd,
+    osd_steps,
+    work,
+)
+from orchestrator.planning.inputs import Inputs, needs_admin_host
+from orchestrator.planning.proposals import NOTHING, Proposal
+
+POLL_SECONDS = 30.0
+AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk", "ReplacementWaits"})
+"""If the plan has a notice with one of these codes, we poll the cluster.
+
+For example, an OSD waits for a new disk. No event tells us when the disk arrives.
+"""
+
+
+@needs_admin_host
+def propose(inputs: Inputs, context: Context) -> Proposal:
+    """Propose the steps that drain, remove and replace OSDs, and those for hosts."""
+    spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
+    cluster = facts.cluster
+    if cluster is None or "osds" in cluster.unanswered:
+        return NOTHING
+    osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
+    reused = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
+    new_requests = tuple(work.steps(layout, kubernetes_requests.work(spec, facts, cluster, osds)))
+    notices = (
+        *kubernetes_requests.notices(spec, facts, cluster, osds),
+        *osd_steps.notices(osds, reused),
+        *host_steps.notices(facts, cluster),
+    )
+    away = (notice.host for notice in notices if notice.code == "HostInMaintenance")
+    return Proposal(
+        steps=(
+            *work.steps(layout, host_steps.flag_work(facts, cluster)),
+            *(new_requests or osd_steps.steps(layout, facts, osds, reused)),
+            *host_steps.drain_steps(layout, facts, cluster),
+        ),
+        blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),
+        leads=True,
+        explains=frozenset(("HostUnreachable", host) for host in away),
+        notices=notices,
+        again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
+    )
+
+
+def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+    consequence = "no daemon is added or replaced, and no mon or OSD restarts"
+    if decommissioning.are_requests_unanswered(facts):
+        why = "; ".join(cluster.errors)
+        text = (
+            "the stored requests cannot be read, so stopped daemons stay stopped, "
+            f"{consequence}: {why}"
+        )
+        yield Reason(code="RequestUnreadable", message=text, transient=True)
+    for key in facts.requests.unreadable_keys:
+        text = (
+            f"the stored request {key} is not understood, so {consequence}; remove it with "
+            f"`orchestrator dismiss {shlex.quote(key)}`"
+        )
+        yield Reason(code="RequestUnreadable", message=text)

@@ -1,0 +1,78 @@
+"""Keeps the daemon planners away from hosts in maintenance, and from decommissioned OSDs."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model.daemons import inventory_groups
+from orchestrator.model.daemons.directive import Directive, Suspension
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal
+from orchestrator.model.view import Directives, View
+from orchestrator.planning.decommissioning import host_steps, leaving_osd
+
+
+def directives(view: View) -> Directives:
+    """Return the directives that suspend the daemons of a host until its maintenance ends."""
+    return {
+        (host.name, daemon.name): Directive(held=view.directive(host, daemon).held, rest=why)
+        for host, daemon, why in _suspended_daemons(view)
+    }
+
+
+def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]]:
+    # This is common: just after an admin stops a mon, Ceph often answers too late.
+    for host in facts.hosts.values() if decommissioning.are_requests_unanswered(facts) else ():
+        yield from (
+            (host, daemon, Suspension.UNKNOWN) for daemon in host.daemons if not daemon.running
+        )
+    for request in decommissioning.maintenances(facts):
+        if request.host in facts.hosts and not host_steps.is_back(request, facts):
+            host = facts.hosts[request.host]
+            yield from ((host, daemon, Suspension.MAINTENANCE) for daemon in host.daemons)
+
+
+def without_decommissioned(facts: Facts) -> View:
+    """Return the facts without the OSDs and hosts that only this package still plans for.
+
+    These are OSDs that have stopped for good, and drained hosts that are unreachable.
+    """
+    return _without_lost_hosts(_without_stopped_osds(View.of(facts)))
+
+
+def _without_stopped_osds(view: View) -> View:
+    osds = [osd for osd in leaving_osd.find_all(view) if osd.request.goal is not OsdGoal.KEEP]
+    if not osds:
+        return view
+    hosts = dict(view.hosts)
+    for owner, unit in (osd.unit for osd in osds if osd.unit and not osd.should_run):
+        host = hosts[owner.name]
+        hosts[host.name] = replace(
+            host,
+            daemons=tuple(daemon for daemon in host.daemons if daemon is not unit),
+            stranded=tuple(daemon for daemon in host.stranded if daemon is not unit),
+        )
+    return view.with_hosts(hosts)
+
+
+def _without_lost_hosts(view: View) -> View:
+    for request in decommissioning.host_requests(view):
+        host = view.hosts.get(request.host)
+        if host and request.goal is HostGoal.DRAIN and _is_lost(host, view):
+            others = {name: other for name, other in view.hosts.items() if other is not host}
+            view = view.with_hosts(others)
+    return view
+
+
+def _is_lost(host: Host, facts: Facts) -> bool:
+    """Return whether the host is unreachable and may be left out of the facts.
+
+    The last host of an inventory group such as `osds` always stays in the facts. Otherwise the
+    group would disappear, and the planner would allow OSDs on every host.
+    """
+    others = inventory_groups.group_names(
+        other for other in facts.hosts.values() if other is not host
+    )
+    exclusive_groups = frozenset(host.groups) - others
+    last = any(inventory_groups.allowed_groups(kind, exclusive_groups) for kind in DaemonType)
+    return not host.reachable and not host.failed_in_run and not last

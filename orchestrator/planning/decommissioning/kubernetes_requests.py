@@ -1,0 +1,174 @@
+"""Starts the replacement or removal of OSDs in response to changes in Kubernetes.
+
+An OSD is replaced if it has Rook's annotation for a replacement. An OSD is removed if
+its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
+from orchestrator.model.plan import Action, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.decommissioning import leaving_osd, osd_requests, succession
+from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
+from orchestrator.planning.decommissioning.work import DecommissionChange, OnHost, store_task
+from orchestrator.shared.well_known import REPLACE_OSD
+
+ANNOTATION = REPLACE_OSD
+
+
+def work(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
+) -> Iterator[DecommissionChange]:
+    """Yield the work that stores new OSD requests, and cancels obsolete ones.
+
+    A request is obsolete if its annotation was removed, or if its Node exists again.
+    """
+    if facts.platform.stores_objects and cluster.requests.are_known:
+        yield from _annotations(spec, facts, cluster, osds)
+        if spec.remove_osds_if_out_and_safe_to_remove:
+            yield from _deleted_node_changes(facts, cluster, osds)
+
+
+def _annotations(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
+) -> Iterator[DecommissionChange]:
+    known = {osd.uuid: osd for osd in cluster.osds}
+    stored = {retiring.request.uuid: retiring.request for retiring in osds}
+    for new, blocker in _new_replacements(spec, facts, cluster, osds):
+        if not blocker:
+            yield _store(new, f"its Deployment has the annotation {ANNOTATION}")
+    for host, daemon in leaving_osd.osd_units(facts):
+        osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
+        if osd is None or daemon.left_alone:
+            continue
+        asked = _is_asked(daemon)
+        replacing = request is not None and request.goal is OsdGoal.REPLACE
+        if asked and not (request and request.destroys):
+            continue
+        if not asked and request and replacing and request.source is Source.ANNOTATION:
+            yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
+        elif daemon.replace_stage and not replacing:
+            subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
+            reset: OnHost = {"deployments": {"id": daemon.id, "stage": "none"}}
+            yield DecommissionChange(
+                Action.UNSET, subject, host.name, "it is not replaced", {}, reset
+            )
+
+
+def _is_asked(daemon: Daemon) -> bool:
+    return daemon.replace_request == _confirmation(daemon) and not daemon.claim
+
+
+def _new_replacements(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
+) -> Iterator[tuple[OsdRequest, str]]:
+    """Yield the request for each new annotation, with its blocker or "" if it may begin."""
+    daemons = (daemon for _, daemon in leaving_osd.osd_units(facts) if not daemon.left_alone)
+    stored = {retiring.request.uuid: retiring.request for retiring in osds}
+    asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
+    asked -= {uuid for uuid, request in stored.items() if request.destroys}
+    for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.requests.are_known):
+        request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
+        request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
+        successors = succession.successors(spec, facts, [request])
+        blocker = next((why for new in successors for why in new.obstacles()), "")
+        yield request, blocker or _capacity_blocker(cluster, request)
+
+
+def _capacity_blocker(cluster: Cluster, request: OsdRequest) -> str:
+    why = cluster.forecast.blocker(request.key) if cluster.forecast else ""
+    return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
+
+
+def _deleted_node_changes(
+    facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
+) -> Iterator[DecommissionChange]:
+    """Yield the work that requests the removal of a deleted Node's OSDs.
+
+    The removal is requested only after Ceph has rebuilt the OSD's data on other OSDs. It is
+    cancelled if the Node comes back.
+    """
+    for osd in _without_node(facts, cluster, osds):
+        if osd.id in (cluster.safe_to_destroy or ()):
+            request = osd_requests.new_request(facts, cluster, osd)
+            request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
+            yield _store(request, "its node is gone, and Ceph has restored its data elsewhere")
+    for retiring in osds:
+        if (
+            retiring.request.source is Source.NODE_GONE
+            and retiring.request.destroys
+            and retiring.old
+            and retiring.host
+        ):
+            yield _store(
+                replace(retiring.request, goal=OsdGoal.KEEP, was_in=True), "its node is back"
+            )
+
+
+def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]) -> list[Osd]:
+    """Return the OSDs that are down and whose Kubernetes Node was deleted.
+
+    An OSD is skipped if its drain, removal or replacement was already requested.
+
+    Somebody may have moved such an OSD's disk to another Node. So we must be able to check all
+    other Nodes. While one of them is NotReady, the result is empty.
+    """
+    hosts = facts.hosts.values()
+    stranded = {
+        daemon.osd_uuid for host in hosts for daemon in host.stranded if not daemon.left_alone
+    }
+    stranded -= {retiring.request.uuid for retiring in osds}
+    if not stranded or not all(host.reachable for host in hosts):
+        return []
+    stranded -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
+    owned = {*Buckets(facts=facts).known.values()}
+    owned |= {request.bucket for request in decommissioning.host_requests(facts)}
+    return [
+        osd for osd in cluster.osds if osd.uuid in stranded and not osd.up and osd.host not in owned
+    ]
+
+
+def _store(request: OsdRequest, why: str) -> DecommissionChange:
+    subject, in_ceph = request.name.part("request", f"to {request.goal}"), store_task(request)
+    drain = {"key": request.key, "osd": request.id, "reweight": 0}
+    moves = (drain,) if request.goal is OsdGoal.REPLACE else ()
+    return DecommissionChange(Action.CREATE, subject, request.host, why, in_ceph, moves=moves)
+
+
+def _confirmation(daemon: Daemon) -> str:
+    return f"yes-really-replace-osd-{daemon.id}"
+
+
+def notices(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
+) -> Iterator[Reason]:
+    for request, blocker in _new_replacements(spec, facts, cluster, osds):
+        if blocker:
+            text = f"{request.name} is not replaced yet: {blocker}"
+            yield Reason(code="ReplacementWaits", host=request.host, message=text)
+    for host, daemon in leaving_osd.osd_units(facts):
+        if daemon.replace_request and daemon.claim:
+            text = (
+                f"{daemon.name} is not replaced, because it is on a PVC; use `orchestrator osd "
+                f"remove {daemon.id}`, and then delete the PVC {daemon.claim}"
+            )
+            yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
+        elif daemon.replace_request and daemon.replace_request != _confirmation(daemon):
+            text = (
+                f"{daemon.name} is not replaced: the annotation {ANNOTATION} of its Deployment is "
+                f"{daemon.replace_request!r}, and must be {_confirmation(daemon)}"
+            )
+            yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
+    for osd in _without_node(facts, cluster, osds):
+        text = (
+            f"the node {osd.host} of osd.{osd.id} is gone; if it does not come back, use "
+            f"`orchestrator host drain {osd.host}`. With spec.removeOSDsIfOutAndSafeToRemove, the "
+            "OSD is purged once Ceph has restored its data"
+        )
+        yield Reason(code="NodeGone", message=text)

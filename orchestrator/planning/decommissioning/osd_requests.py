@@ -1,0 +1,276 @@
+"""Checks the commands of `orchestrator osd`, and says what each will do."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.disks.decommissioning import DESTROYED
+from orchestrator.model.facts import Cluster, Facts, Host, Osd
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.decommissioning import leaving_osd, room
+from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
+from orchestrator.planning.decommissioning.request_change import (
+    NotFoundError,
+    RefusedError,
+    RequestChange,
+    require_cluster,
+)
+from orchestrator.planning.disks import retired_disks
+from orchestrator.planning.disks.unusable_devices import Tree
+from orchestrator.shared import wording
+from orchestrator.shared.well_known import REPLACE_OSD
+
+SHOWN = 20
+
+
+def decommission(
+    facts: Facts, ids: Sequence[OsdId], goal: OsdGoal, *, zap: bool = False, force: bool = False
+) -> RequestChange:
+    """Build the requests to drain, remove or replace OSDs.
+
+    `goal` selects the operation. If an earlier command has stored a request for an OSD,
+    that request is updated.
+    """
+    cluster = require_cluster(facts)
+    osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
+    requests = [_changed(osd.request, goal, zap=zap, force=force) for osd in osds]
+    for osd in osds if zap or goal is OsdGoal.REPLACE else ():
+        _refuse_if_on_pvc(facts, osd.request)
+    leaving = [osd.old for osd in osds if osd.old]
+    if not force:
+        _check_domains(cluster, leaving, goal)
+    described = (_lines(new, osd) for new, osd in zip(requests, osds, strict=True))
+    return RequestChange(
+        lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
+    )
+
+
+def pvc_of(facts: Facts, uuid: str) -> str:
+    return next((pvc.name for pvc in facts.claims or () if pvc.osd and pvc.osd.uuid == uuid), "")
+
+
+def _refuse_if_on_pvc(facts: Facts, request: OsdRequest) -> None:
+    if pvc := pvc_of(facts, request.uuid):
+        raise RefusedError(
+            f"{request.name} is on the PVC {pvc}, which cannot be wiped or replaced here; use "
+            f"`orchestrator osd remove {request.id}`, and then delete the PVC"
+        )
+
+
+def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> LeavingOsd:
+    stored = [retiring for retiring in leaving_osd.find_all(facts) if retiring.request.id == osd_id]
+    entry = next((osd for osd in cluster.osds if osd.id == osd_id), None)
+    for retiring in stored:
+        same = retiring.request.goal is goal is OsdGoal.REPLACE
+        if retiring.old or (not retiring.request.done and (same or not retiring.successor)):
+            return _require_possible(retiring, goal)
+    if entry:
+        request = new_request(facts, cluster, entry)
+        return _require_possible(LeavingOsd(request=request, facts=facts, cluster=cluster), goal)
+    removed = [retiring for retiring in stored if retiring.request.goal is goal is OsdGoal.REMOVE]
+    if removed:
+        return min(removed, key=lambda retiring: retiring.request.zap)
+    known = wording.join_limited([str(osd.id) for osd in cluster.osds], SHOWN) or "none"
+    raise NotFoundError(f"the cluster has no osd.{osd_id}; its OSDs are: {known}")
+
+
+def _require_possible(osd: LeavingOsd, goal: OsdGoal) -> LeavingOsd:
+    request = osd.request
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.old is None:
+        raise RefusedError(
+            f"{request.name} is destroyed already, and its data cannot come back; "
+            f"`orchestrator osd remove {request.id}` gives up its id"
+        )
+    if goal is not OsdGoal.REMOVE and decommissioning.is_drained(osd.facts, request.host):
+        raise RefusedError(
+            f"{request.name} is on the drained host {request.host}; "
+            f"use `orchestrator host return {request.host}` first"
+        )
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.unit and osd.unit.daemon.replace_request:
+        raise RefusedError(
+            f"an annotation asks to replace {request.name}; remove it with "
+            f"`kubectl -n {osd.facts.namespace} annotate deployment "
+            f"rook-ceph-osd-{request.id} {REPLACE_OSD}-`"
+        )
+    if goal is OsdGoal.REPLACE and osd.host is None:
+        raise RefusedError(
+            f"the new disk for {request.name} must be in {request.host or 'its host'}, which is "
+            f"unreachable; bring the host back, or use `orchestrator osd remove {request.id}`"
+        )
+    return osd
+
+
+def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
+    """Update an OSD's stored request after a new command, such as `orchestrator osd remove`.
+
+    `goal` is the new operation: drain, remove or replace. The flags `--zap` and `--force` come
+    from the new command only. The result is a copy of `request`.
+    """
+    source = request.source if request.goal is goal else Source.COMMAND
+    wiped = request.wiped and (request.zap or not zap)
+    return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
+
+
+def _check_domains(cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal) -> None:
+    if why := room.lacking_domains(cluster, {osd.id for osd in leaving}):
+        names = ", ".join(f"osd.{osd.id}" for osd in leaving)
+        raise RefusedError(
+            f"the data of {names} has no place to go: {why}. {_remedy(leaving, goal)}"
+        )
+
+
+def _remedy(leaving: Sequence[Osd], goal: OsdGoal) -> str:
+    if goal is OsdGoal.DRAIN:
+        return "Add disks"
+    if any(osd.up for osd in leaving):
+        return "Add disks, or accept fewer replicas with --force"
+    return (
+        "For a dead disk, --force is the normal way: its replicas are missing already, and Ceph "
+        "restores them on the new disk. All data must still be available"
+    )
+
+
+def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
+    """Return a new `OsdRequest` with the OSD's present host, disks and CRUSH weight.
+
+    The caller must set its `goal` to the operation: drain, remove or replace.
+    """
+    host = host_of(facts, osd) or Host(name=HostName(osd.host))
+    tree = Tree(host=host)
+    holding = retired_disks.data_devices(host, osd.uuid)
+    volumes = next((volume for volume in host.osds_lvm if volume.uuid == osd.uuid), None)
+    unknown = (
+        not holding and osd.uuid != DESTROYED and any(disk.type == "lvm" for disk in host.devices)
+    )
+    tagged = bool(volumes.db or volumes.wal) if volumes else unknown
+    return OsdRequest(
+        id=osd.id,
+        uuid=osd.uuid,
+        goal=OsdGoal.KEEP,
+        host=host.name,
+        bucket=osd.host,
+        weight=cluster.crush_weights.get(osd.id, 0.0),
+        was_in=osd.in_,
+        was_up=osd.up,
+        disks=retired_disks.identities(holding),
+        size=next((disk.size for disk in holding if disk.osd), 0),
+        database=tagged or bool(retired_disks.database_devices(host, osd.uuid)),
+        database_mb=_database_bytes(osd, tree) >> 20,
+    )
+
+
+def _database_bytes(osd: Osd, tree: Tree) -> int:
+    for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
+        labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
+        if labelled or any(served.uuid == osd.uuid for served in tree.served(volume)):
+            return volume.size
+    return 0
+
+
+def host_of(facts: Facts, osd: Osd) -> Host | None:
+    """Return the OSD's host, or None if it is unknown.
+
+    First look for the host that has the OSD's systemd unit or Deployment. If that fails, use the
+    OSD's position in the CRUSH map.
+    """
+    hosts = facts.hosts.values()
+    for host in hosts:
+        if any(daemon.osd_uuid == osd.uuid for daemon in host.daemons):
+            return host
+    buckets = Buckets(facts=facts).known
+    return next((host for host in hosts if buckets.get(host.name) == osd.host), None)
+
+
+def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
+    pvc = pvc_of(osd.facts, request.uuid)
+    disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
+    yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
+    stages = (*(_emptying(request) if osd.old else ()), *_ending(request, pvc))
+    yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
+
+
+def _emptying(request: OsdRequest) -> Iterator[str]:
+    yield "move its data to other OSDs, and mark it out"
+    if request.force:
+        yield "wait only until all data is available without it; REPLICAS WILL BE MISSING (--force)"
+    else:
+        yield "wait until Ceph says that it is safe to destroy"
+    if request.destroys:
+        yield "stop it"
+
+
+def _ending(request: OsdRequest, pvc: str) -> Iterator[str]:
+    if request.goal is OsdGoal.DRAIN:
+        yield "keep it, empty and out"
+        return
+    replaced = request.goal is OsdGoal.REPLACE
+    if replaced:
+        yield "destroy it in Ceph, but keep its id and its place; there is no way back from here"
+    elif not request.done:
+        yield "purge it from Ceph; there is no way back from here"
+    if request.zap:
+        yield f"WIPE its data{' and its database' if request.database else ''} (--zap)"
+    elif request.needs_wipe:
+        yield "DELETE its database; your own volume or partition stays. The data disk is not wiped"
+    else:
+        yield "wipe nothing"
+    if replaced:
+        same = ", which may be the wiped one" if request.zap else ""
+        yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
+    elif pvc:
+        yield "keep its PVCs until you delete them"
+    else:
+        yield f"leave the disk unused until `orchestrator osd forget {request.id}`"
+
+
+def cancel(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
+    """Build the `RequestChange` that cancels the drain, removal or replacement of these OSDs.
+
+    Raise RefusedError if one of the OSDs is already destroyed.
+    """
+    cluster = require_cluster(facts)
+    open_ = {
+        retiring.request.id: retiring
+        for retiring in leaving_osd.find_all(facts)
+        if not retiring.request.done
+    }
+    if unknown := set(ids) - set(open_) - {osd.id for osd in cluster.osds}:
+        raise NotFoundError(f"the cluster has no osd.{unknown.pop()}, and no open request for it")
+    requests = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
+    idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in open_)
+    kept = keep(requests)
+    return replace(kept, lines=(*idle, *kept.lines))
+
+
+def keep(requests: Sequence[OsdRequest]) -> RequestChange:
+    return RequestChange(
+        lines=tuple(
+            f"keep {request.name} on {request.host}: "
+            f"{'in' if request.was_in else 'out'}, as before the request"
+            for request in requests
+        ),
+        stored=tuple(replace(request, goal=OsdGoal.KEEP) for request in requests),
+    )
+
+
+def forget(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
+    """Build the `RequestChange` for `orchestrator osd forget`, which frees the disks of old OSDs.
+
+    After an OSD is removed or replaced, its stored request stays and prevents the reuse of its
+    disks. The command deletes this request.
+    """
+    require_cluster(facts)
+    done = [request for request in decommissioning.osd_requests(facts) if request.done]
+    if unknown := set(ids) - {request.id for request in done}:
+        known = wording.join_limited([str(request.id) for request in done], SHOWN) or "none"
+        raise NotFoundError(f"no removed osd.{unknown.pop()} is remembered; these are: {known}")
+    forgotten = [request for request in done if request.id in ids]
+    lines = (
+        f"forget the old {request.name} on {request.host}: "
+        f"{', '.join(request.disks) or 'its disk'} becomes an "
+        "OSD if it is blank and the manifest selects it"
+        for request in forgotten
+    )
+    return RequestChange(lines=tuple(lines), forgotten=tuple(forgotten))

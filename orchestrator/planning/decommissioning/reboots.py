@@ -1,0 +1,255 @@
+"""Plans a rolling reboot: which hosts go together, in which order, and when they are back.
+
+Each host that is not done has a `RebootRequest` in the mons' config-key store. Just before the
+host reboots, its boot id and its running daemons are saved there. So a command that was
+interrupted can be run again, and can tell whether the host has rebooted and is fully back.
+"""
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from orchestrator.model.daemons import roster, survival
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.requests import RebootRequest
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import ok_to_stop
+from orchestrator.planning.decommissioning import host_requests, work
+from orchestrator.planning.decommissioning.request_change import (
+    NotFoundError,
+    RefusedError,
+    require_cluster,
+)
+from orchestrator.planning.decommissioning.work import DecommissionChange, InCeph
+from orchestrator.planning.upgrades import releases
+from orchestrator.shared.removal_arguments import RetirementOrder
+from orchestrator.shared.wording import format_duration, join_limited, pluralize
+
+_UNSETTLED_PG_STATE = re.compile("recover|peering|activating|stale|unknown")
+
+Group = tuple[HostName, ...]
+"""The hosts that reboot at the same time."""
+
+
+def reboot_requests(facts: Facts) -> dict[HostName, RebootRequest]:
+    return {HostName(name): request for name, request in facts.requests.reboots.items()}
+
+
+def boot_marker(host: Host) -> str:
+    """Return a text that identifies the host's current boot, and changes with each reboot."""
+    return f"{host.boot_id} {host.boot_ticks}"
+
+
+def has_begun(facts: Facts, name: HostName) -> bool:
+    """Return whether the host's reboot has begun: it is unreachable, or has booted again."""
+    boot_before, host = facts.requests.reboots.get(name, RebootRequest()).boot, facts.hosts[name]
+    return bool(boot_before) and (not host.reachable or boot_before != boot_marker(host))
+
+
+def foreign_request_reason(facts: Facts, name: HostName) -> str:
+    """Return a message if somebody else has drained the host or put it into maintenance, or "".
+
+    A maintenance counts as ours if it is marked `for_reboot`. If the reboot request does not
+    say that its maintenance is marked, any maintenance counts as ours.
+    """
+    request = decommissioning.host_request(facts, name)
+    is_ours = request and request.for_reboot
+    reboot = facts.requests.reboots.get(name, RebootRequest())
+    is_unmarked = not reboot.marks_maintenance and not decommissioning.is_drained(facts, name)
+    why = "" if is_ours or is_unmarked else decommissioning.out_of_service_reason(facts, name)
+    return why and f"{name}: {why}; see `orchestrator host return`"
+
+
+def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> list[HostName]:
+    """Return the hosts to reboot.
+
+    If an earlier reboot is unfinished, these are its remaining hosts. Otherwise they are the
+    hosts in `names`, or without names all hosts with daemons that are not drained. For a new
+    reboot, `only_asking` keeps only the hosts whose operating system asks for a reboot.
+    """
+    require_cluster(facts)
+    if unknown := [name for name in names if name not in facts.hosts]:
+        raise NotFoundError(
+            f"the cluster has no host {unknown[0]}; it has {join_limited([*facts.hosts])}"
+        )
+    if remaining := [name for name in facts.hosts if name in facts.requests.reboots]:
+        earlier_names = facts.requests.reboots[remaining[0]].names
+        if names and {*names} != {*remaining} and tuple(sorted(names)) != earlier_names:
+            raise RefusedError(
+                f"an earlier reboot has not ended for {join_limited(remaining)}; go on with "
+                "--all, or give it up with --cancel"
+            )
+        if why := next(
+            filter(None, (foreign_request_reason(facts, name) for name in remaining)), ""
+        ):
+            raise RefusedError(why)
+        return remaining
+    in_use = (
+        host.name
+        for host in facts.hosts.values()
+        if host.daemons or host.addons or not host.reachable
+    )
+    chosen = [*dict.fromkeys(names)] or [
+        name for name in in_use if not decommissioning.is_drained(facts, name)
+    ]
+    for host in (facts.hosts[name] for name in chosen):
+        if not host.reachable:
+            raise RefusedError(f"{host.name} is unreachable; bring it back, or name the others")
+        if why := foreign_request_reason(facts, host.name):
+            raise RefusedError(why)
+    return [name for name in chosen if facts.hosts[name].wants_reboot or not only_asking]
+
+
+def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
+    """Split the hosts into the groups that reboot together, in their order.
+
+    Hosts of one CRUSH failure domain go together. But two hosts that both have a mon, or any
+    other type of daemon except OSDs, go in different groups.
+
+    Hosts whose reboot has begun come first, and then those in maintenance. The hosts of the
+    active mgr and MDS come last, so that these fail over only once.
+    """
+    cluster, rows = require_cluster(facts), roster.rows(facts)
+    domain_type = next(
+        (
+            bucket_type
+            for bucket_type in survival.levels(cluster)
+            if bucket_type in cluster.failure_domains
+        ),
+        "host",
+    )
+    daemon_types: dict[HostName, set[str]] = {name: set() for name in names}
+    for row in (*rows, *roster.addons(facts)):
+        if (
+            row.host
+            and row.host in daemon_types
+            and row.type in {*DaemonType, "keepalived"} - {"osd"}
+        ):
+            daemon_types[row.host].add(row.type)
+    begun = tuple(name for name in names if has_begun(facts, name))
+    others = (facts.hosts[name] for name in names if name not in begun)
+    ordered: list[Group] = []
+    for hosts in grouped(
+        others, lambda host: survival.location(host, cluster).get(domain_type, host.name)
+    ).values():
+        domain_groups: list[list[HostName]] = [[] for _ in hosts]
+        for host in hosts:
+            without_conflict = (
+                group
+                for group in domain_groups
+                if not any(daemon_types[member] & daemon_types[host.name] for member in group)
+            )
+            next(without_conflict).append(host.name)
+        ordered += map(tuple, filter(None, domain_groups))
+    in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
+    ordered.sort(
+        key=lambda group: (in_maintenance.isdisjoint(group), len(active_daemons(facts, group)))
+    )
+    return [begun, *ordered] if begun else ordered
+
+
+def active_daemons(facts: Facts, group: Group) -> list[str]:
+    return [row.name for row in roster.rows(facts) if row.host in group and row.detail == "active"]
+
+
+def serving_daemons(facts: Facts, group: Group) -> list[str]:
+    """Return the names of the daemons and add-ons that are in service on these hosts."""
+    return [
+        row.name
+        for row in (*roster.rows(facts), *roster.addons(facts))
+        if row.host in group and row.serves
+    ]
+
+
+def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
+    """Yield the text that shows the user each group, its warnings and the estimated time."""
+    rows = [row for row in roster.rows(facts) if row.serves]
+    for number, group in enumerate(order, start=1):
+        names = ", ".join(group)
+        if has_begun(facts, group[0]):
+            yield f"{number}. {names}: has begun its reboot; wait until it is back"
+            continue
+        yield f"{number}. {names}: {join_limited(serving_daemons(facts, group)) or 'no daemons'}"
+        served_elsewhere = {row.set_name for row in rows if row.host not in group}
+        for service in sorted({row.set_name for row in rows} - served_elsewhere):
+            yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
+        for name in (
+            container for host in group for container in facts.hosts[host].containers.unmanaged
+        ):
+            yield f"   warning: {name} of cephadm stops with the host"
+    seconds = last.seconds if (last := require_cluster(facts).requests.last_reboot) else 0
+    time = f"about {format_duration(seconds * len(order))}" if seconds else "not known yet"
+    yield f"{pluralize(len(order), 'round')}; time by the last reboot in this cluster: {time}"
+
+
+def unsettled_reasons(facts: Facts) -> Iterator[str]:
+    """Yield why the next group must wait: Ceph has not recovered from the last reboot yet."""
+    if not (cluster := facts.cluster) or not cluster.requests.are_known or cluster.unanswered:
+        yield "Ceph does not answer"
+        return
+    if not cluster.mgr.available:
+        yield "no mgr is active"
+    for filesystem in cluster.filesystems or ():
+        if len(filesystem.active) < filesystem.ranks:
+            yield f"the filesystem {filesystem.name} lacks an active MDS"
+    for state in ok_to_stop.pgmap(cluster).get("pgs_by_state") or ():
+        if _UNSETTLED_PG_STATE.search(state["state_name"]):
+            yield f"PGs are {state['state_name']}"
+
+
+def version_change_reasons(host: Host) -> Iterator[str]:
+    """Yield a message for each daemon that a reboot would start with another Ceph version."""
+    installed = releases.parse_version(host.ceph_version)
+    for daemon in host.daemons:
+        if daemon.version and installed and releases.parse_version(daemon.version) != installed:
+            yield (
+                f"{daemon.name} runs Ceph {daemon.version}, and would come back with "
+                f"{host.ceph_version}; use --cancel, and let `orchestrator run` upgrade in order"
+            )
+
+
+def not_back_reasons(facts: Facts, before: Mapping[HostName, RebootRequest]) -> Iterator[str]:
+    """Yield why hosts are not back from their reboot.
+
+    `before` has their requests as they were read earlier, because the mons may be down now.
+    """
+    for name, request in before.items():
+        if not (host := facts.hosts.get(name)) or not host.reachable:
+            yield f"{name} is unreachable"
+        elif boot_marker(host) == request.boot:
+            yield f"{name} has not gone down yet"
+        elif not_back := sorted({*request.daemons} - {*serving_daemons(facts, (name,))}):
+            yield f"{name} is up without {join_limited(not_back)}"
+
+
+def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[DecommissionChange]:
+    """Yield the changes that put these hosts into maintenance.
+
+    Ceph's `ok-to-stop` checks run later, when the request is stored, unless `force` is set.
+    """
+    for name in group:
+        (request,) = host_requests.maintenance(facts, name, force=True, for_reboot=True).stored
+        in_ceph = work.store_task(replace(request, force=force))
+        yield _host_change(Action.SET, name, "maintenance", in_ceph)
+
+
+def hand_over(facts: Facts, group: Group) -> Iterator[DecommissionChange]:
+    """Yield the change that makes the active daemons of these hosts fail over to standbys."""
+    key = StoredRequests.hosts.key(group[0])
+    task = RetirementOrder(key=key, action="hand_over", users=serving_daemons(facts, group))
+    yield _host_change(Action.RELEASE, group[0], "standbys take over", {"orders": task})
+
+
+def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[DecommissionChange]:
+    for name in (name for name in group if not foreign_request_reason(facts, name)):
+        task = RetirementOrder(key=StoredRequests.hosts.key(name), action="return")
+        yield _host_change(Action.RELEASE, name, "it returns to service", {"orders": task})
+
+
+def _host_change(action: Action, host: HostName, why: str, in_ceph: InCeph) -> DecommissionChange:
+    return DecommissionChange(action, Subject(Noun.HOST, host), host, why, in_ceph)

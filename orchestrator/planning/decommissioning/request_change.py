@@ -1,0 +1,149 @@
+"""Describes what a command such as `osd remove` will do, and checks whether it has finished.
+
+Such a command stores requests in the cluster. An example of a request is "drain osd.3". Each
+request has a target (an OSD or a host) and a `goal`, such as drain or remove.
+"""
+
+from dataclasses import dataclass
+
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.plan import Action, DecommissionStep, Plan
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, OsdRequest, Request
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.decommissioning import leaving_osd, osd_steps, work
+from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
+from orchestrator.planning.decommissioning.work import DecommissionChange
+from orchestrator.shared.removal_arguments import RetirementAction, RetirementOrder
+
+
+class NotFoundError(Exception):
+    """The OSD or host in the user's command does not exist in the cluster."""
+
+
+class RefusedError(Exception):
+    """The request is not safe, or not possible now. The error message says what to do."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RequestChange:
+    """What a command such as `osd remove` will change.
+
+    Such a command stores or deletes requests in the cluster, for example "remove osd.3".
+
+    - `lines`: text that explains the changes to the user
+    - `stored`: the OSD and host requests to store
+    - `forgotten`: the requests to delete
+    """
+
+    lines: tuple[str, ...]
+    stored: tuple[Request, ...] = ()
+    forgotten: tuple[Request, ...] = ()
+
+    def predict_facts(self, facts: Facts) -> Facts:
+        return decommissioning.with_requests(
+            facts, self.stored, (request.key for request in self.forgotten)
+        )
+
+    def blocker(self, plan: Plan) -> str:
+        """Return why the data of these OSDs cannot move, or "" if it can.
+
+        `plan` must be the plan for the result of `predict_facts`.
+        """
+        if not (forecast := plan.forecast):
+            return ""
+        osds = {request.id for request in self.stored if isinstance(request, OsdRequest)}
+        keys = {
+            edit["key"]
+            for edit in forecast.asked
+            if edit.get("osd") in osds and not edit.get("forced")
+        }
+        codes = {"ClientsTooOld"} if keys else set()
+        if any(map(forecast.blocker, keys)):
+            codes |= {"OsdDataCannotMove", "ConsequencesUnknown"}
+        return "; ".join(reason.message for reason in plan.blocked if reason.code in codes)
+
+    def step(self, plan: Plan, facts: Facts) -> DecommissionStep | None:
+        """Return the step that saves this proposal in the cluster and marks OSDs `out` or `in`.
+
+        Return None if there is nothing to change.
+        """
+        known = (*decommissioning.osd_requests(facts), *decommissioning.host_requests(facts))
+        new = [request for request in self.stored if request not in known]
+        osds = [
+            osd for osd in leaving_osd.find_all(self.predict_facts(facts)) if osd.request in new
+        ]
+        works = (
+            *(_work(Action.CREATE, "store", request) for request in new),
+            *(_work(Action.REMOVE, "forget", request) for request in self.forgotten),
+            *(
+                item
+                for osd in osds
+                for item in osd_steps.out_or_in_work(osd)
+                if item.change in plan.changes
+            ),
+        )
+        return next(work.steps(plan.layout, works), None)
+
+    def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
+        """Return whether the orchestrator and Ceph have done all they can for this command."""
+        cluster = facts.cluster
+        if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
+            return False
+        move, keys = cluster.move, {request.key for request in self.stored}
+        is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
+        requests = (*self.stored, *self.forgotten)
+        if is_moving and any(isinstance(request, OsdRequest) for request in requests):
+            return False  # the throttled move must end, and restore the options that it changed
+        hosts = (request for request in decommissioning.host_requests(facts) if request.key in keys)
+        osds = (osd for osd in leaving_osd.find_all(facts) if osd.request.key in keys)
+        return all(
+            request.done or request.goal is HostGoal.MAINTENANCE for request in hosts
+        ) and all(_has_nothing_left_to_do(osd, plan) for osd in osds)
+
+    def is_overruled(self, facts: Facts) -> bool:
+        """Return whether somebody has canceled or changed an operation that this command began.
+
+        For example, a later command may have turned an OSD's drain into a removal.
+        """
+        lasting = (
+            request
+            for request in self.stored
+            if request.goal not in {OsdGoal.KEEP, HostGoal.RETURN}
+        )
+        return facts.requests.are_known and not all(map(facts.requests.has_goal_of, lasting))
+
+
+def _has_nothing_left_to_do(osd: LeavingOsd, plan: Plan) -> bool:
+    request = osd.request
+    if request.goal is OsdGoal.DRAIN:
+        return not osd.is_moving
+    if osd.awaits_disk:
+        return not any(_is_new_disk(decision, request) for decision in plan.devices)
+    return request.done and not (request.needs_wipe and osd.host)
+
+
+def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
+    """Return whether the disk gets the new OSD, or only its metadata device prevents that."""
+    if decision.wanted:
+        return request.id in decision.wanted.osd_ids
+    is_blocked = decision.mistaken and decision.code.startswith("Metadata")
+    return is_blocked and decision.host == request.host
+
+
+def _work(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
+    task: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
+    name = request.name if isinstance(request, OsdRequest) else request.host
+    subject = Subject(Noun.PART, f"request for {name}")
+    return DecommissionChange(action, subject, request.host, request.goal, {"orders": task})
+
+
+def require_cluster(facts: Facts) -> Cluster:
+    """Return `facts.cluster`, or raise RefusedError if its OSDs or requests are unknown."""
+    cluster = facts.cluster
+    if cluster is None:
+        raise RefusedError("the mons do not answer; `orchestrator plan` says why")
+    if not cluster.requests.are_known or "osds" in cluster.unanswered:
+        raise RefusedError(f"Ceph did not answer: {'; '.join(cluster.errors)}; try again")
+    return cluster

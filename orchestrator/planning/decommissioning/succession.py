@@ -1,0 +1,192 @@
+"""Checks that the new OSD can be created, before `osd replace` touches the old one.
+
+The new disk is usually not there yet. But the manifest already says whether its host may get OSDs,
+and where its database must go. These devices are evaluated as they will be after the wipe.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from orchestrator.model.disks import decommissioning, logical_volumes
+from orchestrator.model.disks.decisions import Mode
+from orchestrator.model.facts import Device, Facts, Host
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
+from orchestrator.planning.decommissioning.request_change import (
+    RefusedError,
+    RequestChange,
+    require_cluster,
+)
+from orchestrator.planning.disks import metadata, retired_disks
+from orchestrator.planning.disks.disk_inventory import DiskInventory
+from orchestrator.planning.disks.osd_settings import OsdSettings
+from orchestrator.planning.disks.selectors import Request, device_names, find_device
+from orchestrator.planning.disks.unusable_devices import Tree, request_refusals
+from orchestrator.planning.hosts import host_names
+from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.shared import lvm_layout
+
+MIB = 1 << 20
+_PLAIN_DISK = Device(name="", path="", by_id="", type="disk", size=0)
+
+
+def checked(spec: CephClusterSpec, facts: Facts, proposal: RequestChange) -> RequestChange:
+    """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
+    requests = [request for request in proposal.stored if isinstance(request, OsdRequest)]
+    spec = host_names.resolve_in_spec(spec, facts)
+    notes: list[str] = []
+    for successor in successors(spec, facts, requests):
+        name = successor.request.name
+        if why := next(successor.obstacles(), ""):
+            raise RefusedError(f"no new {name} could follow: {why}")
+        notes += (f"note on the new {name}: {text}" for text in successor.notes())
+    return replace(proposal, lines=(*proposal.lines, *notes))
+
+
+def successors(
+    spec: CephClusterSpec, facts: Facts, requests: Sequence[OsdRequest]
+) -> Iterator["Successor"]:
+    """Yield the new OSD for each of the `requests` that replaces an OSD that still exists."""
+    cluster = require_cluster(facts)
+    alive = {osd.uuid for osd in cluster.osds} - {decommissioning.DESTROYED}
+    ending = (request.key for request in decommissioning.maintenances(facts))
+    inventory = DiskInventory(
+        spec=spec, facts=decommissioning.with_requests(facts, (), ending), fsid=cluster.fsid
+    )
+    for request in requests:
+        host = facts.hosts.get(request.host)
+        if request.goal is OsdGoal.REPLACE and request.uuid in alive and host and host.reachable:
+            yield Successor(disk_inventory=inventory, host=host, request=request)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Successor:
+    """The OSD that will get the id of a replaced OSD."""
+
+    disk_inventory: DiskInventory
+    host: Host
+    request: OsdRequest
+
+    def obstacles(self) -> Iterator[str]:
+        """Yield the blockers that remain whichever disk is inserted, each with its remedy."""
+        if why := self.disk_inventory.exclusion(self.host):
+            yield (
+                f"{self.host.name} gets no new OSDs: {why}. Change that, or use "
+                f"`orchestrator osd remove {self.request.id}`"
+            )
+        fault = known_versions.RAW_OSD_ID
+        is_raw = not self._databases and self._settings.mode(_PLAIN_DISK) is Mode.RAW
+        if releases.parse_version(self.host.ceph_version) in fault and is_raw:
+            yield f"Ceph {self.host.ceph_version} {fault.effect}. Upgrade it first"
+        if self.request.database and not self._databases:
+            return  # it is unknown what the wipe will free
+        for key, name in self._settings.other_devices.items():
+            disk = find_device(name, self._wiped.host.devices)
+            if disk and not disk.error:
+                yield from self._device_blockers(key, name, disk)
+
+    def notes(self) -> Iterator[str]:
+        """Yield notes on what the admin must still do, or may not expect."""
+        yield from retired_disks.partition_warnings(self.host, self.request.uuid)
+        others, selector = self._settings.other_devices, self.disk_inventory.selector(self.host)
+        if self._databases and not others and not (selector and selector.filters):
+            yield (
+                "the manifest names no metadataDevice for it, so its database will be on its data "
+                f"device; the old OSD uses {', '.join(map(_name, self._databases))}"
+            )
+        for key, name in others.items():
+            disk = find_device(name, self.host.devices)
+            if disk is None or disk.error:
+                yield f"it waits for its {key} {name}, which is missing or cannot be read"
+        for disk, asked in self._selected_data:
+            if self.request.zap:
+                if asked.name.startswith(logical_volumes.PV_LINK):
+                    yield f"the wipe deletes the link {asked.name}; name {_name(disk)} instead"
+                for _, why in request_refusals(disk, self.host, asked):
+                    yield f"it cannot use {_name(disk)} again: {why}"
+            elif disk.type in metadata.PARTS and asked.name:
+                yield f"create {asked.name} on the new disk, or use the old one again with --zap"
+
+    def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
+        settings, tree = self._settings, self._wiped
+        kept = (old for old in self._databases if old.name in disk.children)
+        if volume_names := " or ".join(map(_name, kept)):
+            yield (
+                f"{key} {name} is divided into volumes or partitions of your own. "
+                f"Name {volume_names} as {key} in the entry of this OSD in `devices`"
+            )
+        if name.startswith(logical_volumes.PV_LINK) and not disk.children:
+            yield f"the wipe deletes the link {name}. Name {_name(disk)} as {key}"
+        for _, why in metadata.device_problems(key, disk, settings, tree, self.disk_inventory.fsid):
+            yield f"{why}. Name another {key} in the manifest"
+        if disk.type in metadata.PARTS and settings.osds_per_device > 1:
+            yield f"{key} {name} can serve only one OSD. Name a whole disk, or unset osdsPerDevice"
+        field, wanted = ("databaseSizeMB", settings.database_size_mb)
+        if key == "walDevice":
+            field, wanted = ("walSizeMB", settings.wal_size_mb)
+        free = max(0, disk.size - sum(volume.size for volume in tree.children(disk))) // MIB
+        if disk.type != "lvm" and free < wanted * lvm_layout.ENOUGH:
+            yield f"{key} {name} will have {free} MiB free. Set a smaller {field} than {wanted}"
+
+    @cached_property
+    def _databases(self) -> list[Device]:
+        return retired_disks.database_devices(self.host, self.request.uuid)
+
+    @cached_property
+    def _selected_data(self) -> list[tuple[Device, Request]]:
+        """The old OSD's data devices that the manifest selects and that outlast a wipe."""
+        selector = self.disk_inventory.selector(self.host)
+        disks = retired_disks.data_devices(self.host, self.request.uuid)
+        lasting = (disk for disk in disks if disk.type != "crypt" and not _is_generated(disk))
+        return [(disk, asked) for disk in lasting if selector and (asked := selector.request(disk))]
+
+    @cached_property
+    def _settings(self) -> OsdSettings:
+        """The manifest's settings for the old OSD.
+
+        If its data disk is gone, they come from the entry that names its database device.
+        """
+        selector = self.disk_inventory.selector(self.host)
+        if selector is None or self._selected_data:
+            return next((asked.settings for _, asked in self._selected_data), OsdSettings())
+        parents = filter(None, map(Tree(host=self.host).parent, self._databases))
+        sharing = (
+            entry.settings
+            for disk in (*self._databases, *parents)
+            for entry in selector.entries.values()
+            if set(device_names(disk)) & set(entry.settings.other_devices.values())
+        )
+        return next(sharing, selector.settings)
+
+    @cached_property
+    def _wiped(self) -> Tree:
+        """The host's devices after the old database and WAL are wiped."""
+        deleted = {disk.name for disk in self._databases if _is_generated(disk)}
+        devices = (
+            _blank(disk) if disk in self._databases else _without_volumes(disk, deleted)
+            for disk in self.host.devices
+            if disk.name not in deleted
+        )
+        return Tree(host=replace(self.host, devices=tuple(devices)))
+
+
+def _is_generated(disk: Device) -> bool:
+    return any(map(lvm_layout.is_generated, device_names(disk)))
+
+
+def _name(disk: Device) -> str:
+    """Return the name that an admin knows. For a logical volume, that is /dev/GROUP/NAME."""
+    links = (link for link in disk.links if link.split("/")[2] not in {"block", "disk", "mapper"})
+    return (
+        next(links, disk.stable_path) if disk.type == "lvm" else logical_volumes.lasting_name(disk)
+    )
+
+
+def _blank(disk: Device) -> Device:
+    return replace(disk, osd=None, filesystem="", signatures=(), children=(), holders=())
+
+
+def _without_volumes(disk: Device, deleted: set[str]) -> Device:
+    left = tuple(name for name in disk.children if name not in deleted)
+    return _blank(disk) if disk.children and not left else replace(disk, children=left)

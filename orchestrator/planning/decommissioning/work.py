@@ -1,0 +1,96 @@
+"""Combines changes, such as marking an OSD out, into one step of the plan.
+
+The Ansible role `retirement` runs this step.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any, TypedDict
+
+from orchestrator.model.disks.forecast import Edit
+from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, DecommissionStep, Layout
+from orchestrator.model.stored_requests.retirements import Request
+from orchestrator.model.subjects import Subject
+from orchestrator.shared.removal_arguments import RemovedId, ReplacedOsd, RetirementOrder, WipedOsd
+
+
+class InCeph(TypedDict, total=False):
+    """What a change does in Ceph. The check in `checked` runs before any OSD stops."""
+
+    checked: RetirementOrder
+    orders: RetirementOrder
+
+
+class OnHost(TypedDict, total=False):
+    """What a change does to an OSD's unit, Deployment or devices."""
+
+    units: RemovedId
+    deployments: ReplacedOsd
+    wiped: WipedOsd
+
+
+@dataclass(frozen=True, slots=True)
+class DecommissionChange:
+    """One change that the Ansible role `retirement` makes, such as marking an OSD out.
+
+    The plan shows the change as one line. The dicts `in_ceph` and `on_host` are the input for the
+    role. For example, `{"NAME": value}` appends `value` to the list variable `retirement_NAME`.
+    """
+
+    action: Action
+    subject: Subject
+    host: HostName | None
+    reason: str
+    in_ceph: InCeph = field(default_factory=InCeph)
+    on_host: OnHost = field(default_factory=OnHost)
+    ends: str = ""
+    moves: tuple[Edit, ...] = ()
+
+    @property
+    def change(self) -> Change:
+        return Change(
+            action=self.action,
+            subject=self.subject,
+            host=self.host,
+            reason=self.reason,
+            ends=self.ends,
+            moves=self.moves,
+        )
+
+
+def store_task(request: Request) -> InCeph:
+    """Return the value of `DecommissionChange.in_ceph` that stores a request."""
+    document = request.document
+    return {"orders": {"key": request.key, "action": "store", "request": document}}
+
+
+def steps(
+    layout: Layout,
+    works: Iterable[DecommissionChange],
+    kind: type[DecommissionStep] = DecommissionStep,
+    phase: Phase = Phase.RETIREMENT,
+) -> Iterator[DecommissionStep]:
+    """Yield one step that does all of `works`, unless that is empty."""
+    listed = list(works)
+    hosts = dict.fromkeys(work.host for work in listed if work.host and work.on_host)
+    if listed and layout.admin_host:
+        yield kind(
+            phase=phase,
+            changes=tuple(work.change for work in listed),
+            fsid=layout.fsid,
+            mons=layout.mons,
+            admin_host=layout.admin_host,
+            roles={"retirement": _lists(work.in_ceph for work in listed)},
+            hosts={
+                host: _lists(work.on_host for work in listed if work.host == host) for host in hosts
+            },
+        )
+
+
+def _lists(items: Iterable[Mapping[str, Any]]) -> dict[str, list[Any]]:
+    variables: dict[str, list[Any]] = {}
+    for name, item in (pair for entries in items for pair in entries.items()):
+        variables.setdefault(f"retirement_{name}", []).append(item)
+    return variables

@@ -1,0 +1,32 @@
+"""Decides whether the PersistentVolumeClaims of mons and OSDs are deleted with the cluster.
+
+The PVCs stay unless the manifest confirms that data may be destroyed. Even then, a
+PVC is deleted only if it is known to hold data of this cluster.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import Fsid
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, PvcStep
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons import pvc_tasks
+from orchestrator.planning.osds import pvc_steps
+
+_DELETED = "the cluster is deleted"
+
+
+def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[PvcStep]:
+    pvcs = facts.claims or ()
+    work = [pvc_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
+    work += [pvc_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
+    for pvc in pvcs:
+        if destroy and pvc.fsid == fsid and not pvc.deleting:
+            why = "confirmed by cleanupPolicy"
+            subject = Subject(Noun.VOLUME_CLAIM, pvc.name)
+            change = Change(action=Action.DESTROY, subject=subject, reason=why)
+            work.append(((change,), {"action": "delete", "name": pvc.name}))
+    if work:
+        host = next(host for host in facts.hosts.values() if host.claims is not None)
+        yield from pvc_tasks.step(Phase.REMOVAL, work, fsid, host.name)

@@ -1,0 +1,82 @@
+"""Decides what happens to a mon whose PersistentVolumeClaim is deleted, gone or without a volume.
+
+A mon that has lost its PVC gets a new one on the same node, and copies the data of the others.
+That needs their quorum: mons with empty stores could elect each other, and begin an empty cluster.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks.volume_claims import VolumeClaim
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import PvcStep, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import deleted_pvcs, pvc_tasks
+
+
+def _claim_of(facts: Facts, mon: str) -> VolumeClaim | None:
+    return next((claim for claim in facts.claims or () if claim.mon == mon), None)
+
+
+def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
+    """Return the names of the mons that can only start with a new store."""
+    mons = view.daemons(DaemonType.MON) if view.claims is not None else ()
+    return frozenset(mon.id for host, mon in mons if _lacks_store(spec, view, host, mon))
+
+
+def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
+    if mon.running:
+        return not view.directive(host, mon).rest and bool(deleted_pvcs.lost_by(view, mon))
+    # Its Deployment is gone, so only the manifest says where the store belongs.
+    claim = _claim_of(view, mon.id)
+    return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
+
+
+def forbids_new_pod(facts: Facts, mon: str) -> bool:
+    """Return whether a new pod could not start, because the PVC is deleted or has no volume."""
+    claim = _claim_of(facts, mon)
+    return claim is not None and (claim.deleting or claim.unbound)
+
+
+def steps(context: Context) -> Iterator[PvcStep]:
+    """Delete the unbound PVCs whose template has changed. The mon's own step creates new ones."""
+    outdated = (
+        claim
+        for mon in context.mons
+        if mon.host and (claim := _claim_of(context.view, mon.name))
+        if claim_templates.is_outdated(
+            claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
+        )
+    )
+    work = map(pvc_tasks.discarding, outdated)
+    yield from pvc_tasks.step(Phase.MONS, work, context.fsid, context.admin_host)
+
+
+def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
+    facts = context.view
+    claims = (_claim_of(facts, mon.name) for mon in context.mons)
+    if unbound := [claim for claim in claims if claim and claim.unbound]:
+        text = pvc_tasks.describe_unbound(unbound, facts.namespace)
+        yield Reason(code="ClaimPreparing", message=text)
+    if facts.cluster or forming:
+        return
+    for name in sorted(without_store(context.spec, facts)):
+        text = (
+            f"mon.{name} has no store on a PVC rook-ceph-mon-{name}, and gets a new one only "
+            "while the other mons have a quorum. Bind its volume to a PVC of that name again. "
+            "If its store is in a folder of the node, remove volumeClaimTemplate until it runs"
+        )
+        yield Reason(code="ClaimLost", message=text)
+
+
+def notices(context: Context) -> Iterator[Reason]:
+    members = {mon.name for mon in context.view.cluster.mons} if context.view.cluster else set()
+    for name in sorted(members & without_store(context.spec, context.view)):
+        text = (
+            f"mon.{name} has no store on a PVC rook-ceph-mon-{name}. It gets a new store, and "
+            "copies the data of the other mons"
+        )
+        yield Reason(code="ClaimLost", message=text)

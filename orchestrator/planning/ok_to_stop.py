@@ -1,0 +1,208 @@
+"""Decides when a running OSD may stop. Usually all its placement groups must stay active.
+
+That is checked during fact gathering, on a mon's host, because the reports of placement groups are
+too large for facts (`stoppable.py`). The answer is a batch of OSDs inside one failure domain. Until
+it is there, all OSDs keep running. The manifest can also require healthy placement groups.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from types import MappingProxyType
+from typing import cast
+
+from orchestrator.model.facts import Cluster, StopAnswer
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.names import OsdId
+from orchestrator.model.spec import CephClusterSpec, patterns
+from orchestrator.shared.gate_facts import PgCount, PgMap
+
+HEALTHY_PGS = (
+    r"^(active\+clean|active\+clean\+scrubbing|active\+clean\+scrubbing\+deep"
+    r"|active\+clean\+snaptrim|active\+clean\+snaptrim_wait)$"
+)
+"""The states of healthy placement groups, as in Rook. Scrubbing and snaptrim count as healthy."""
+
+STATES_LACKING_REPLICAS = ("degraded", "undersized", "stale", "down", "incomplete")
+"""A placement group in one of these states has too few copies.
+
+The states for creating or moving a placement group are left out. No copy is missing then, so a
+node drain can continue.
+"""
+
+SHOWN_STATES = 5
+
+MIN_OSDS_FOR_OK_TO_STOP = 3
+"""The minimum number of OSDs for which `ceph osd ok-to-stop` is checked.
+
+With fewer OSDs the check almost always fails, so it is skipped, as in Rook.
+"""
+
+
+def pgmap(cluster: Cluster | None) -> PgMap:
+    """Return what Ceph's status says about placement groups.
+
+    The result is empty if that is unknown.
+    """
+    return cast("PgMap", mapping_at(cluster.status, "pgmap")) if cluster else {}
+
+
+def is_whole(cluster: Cluster) -> bool:
+    """Return whether all placement groups have all their copies.
+
+    This is also true if Ceph does not list any placement groups.
+    """
+    return have_all_copies(pgmap(cluster))
+
+
+def have_all_copies(pgmap: PgMap) -> bool:
+    return not any(
+        word in name for name, _ in _pgs_by_state(pgmap) for word in STATES_LACKING_REPLICAS
+    )
+
+
+def are_pgs_healthy(pgmap: PgMap, pattern: str = "") -> bool:
+    """Return whether the state of every placement group matches `pattern`.
+
+    If `pattern` is empty, Rook's default is used.
+    """
+    states = _pgs_by_state(pgmap)
+    healthy = sum(n for name, n in states if patterns.search(pattern or HEALTHY_PGS, name))
+    return healthy == _total(pgmap)
+
+
+def _total(pgmap: PgMap) -> int | None:
+    total: int | None = pgmap.get("num_pgs")
+    return total if isinstance(total, int) else None
+
+
+def _pgs_by_state(pgmap: PgMap) -> list[tuple[str, int]]:
+    """Return each state with its number of placement groups. An unreadable number counts as 0."""
+    states: list[PgCount] | None = pgmap.get("pgs_by_state")
+    listed = states if isinstance(states, list) else []
+    return [_state(entry) for entry in listed if isinstance(entry, Mapping)]
+
+
+def _state(entry: PgCount) -> tuple[str, int]:
+    name: str = entry.get("state_name", "")
+    count: int | None = entry.get("count")
+    return str(name), count if isinstance(count, int) else 0
+
+
+def pg_wait_message(spec: CephClusterSpec, pgmap: PgMap) -> str:
+    """Return the reason why OSD restarts must wait for healthy placement groups.
+
+    Return "" if the restarts can go ahead. As in Rook, this check runs only if the manifest
+    sets `upgradeOSDRequiresHealthyPGs`. By default it is enough that they stay active.
+    """
+    if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
+        return ""
+    if are_pgs_healthy(pgmap, spec.disruption_management.pg_healthy_regex):
+        return ""
+    return f"placement groups are not clean ({_states(pgmap)})"
+
+
+def _states(pgmap: PgMap) -> str:
+    if _total(pgmap) is None:
+        return "Ceph did not tell their states"
+    states = _pgs_by_state(pgmap)
+    listed = ", ".join(f"{count} {name}" for name, count in states[:SHOWN_STATES] if name)
+    return f"{listed or 'no state known'}, of {pgmap['num_pgs']}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RestartPolicy:
+    """The rules for restarts of OSDs.
+
+    - `asked`: whether `ceph osd ok-to-stop` is checked first
+    - `patience`: after this many seconds of refusals, one OSD restarts anyway; None means never
+    - `most`: the maximum number of OSDs that restart in parallel
+    """
+
+    asked: bool = True
+    patience: float | None = None
+    most: int = 1
+
+
+def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolicy:
+    """Read the rules for OSD restarts from the manifest.
+
+    `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
+    """
+    few = osd_count is not None and osd_count < MIN_OSDS_FOR_OK_TO_STOP
+    continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
+    return RestartPolicy(
+        asked=not (spec.skip_upgrade_checks or few),
+        patience=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes if continues_anyway else None,
+        most=spec.storage.osd_max_updates_in_parallel,
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Batch:
+    """The OSDs that restart now.
+
+    - `consented`: whether the count of copies and `ceph osd ok-to-stop` allow them to stop
+    - `asks`: whether that check must still run
+    - `refused`: the reason for each OSD that failed the check
+    - `unanswered`: the error that ended the check early, such as a timeout
+    """
+
+    osds: tuple[OsdId, ...] = ()
+    consented: bool = False
+    asks: bool = False
+    refused: Mapping[OsdId, str] = field(default_factory=lambda: MappingProxyType({}))
+    unanswered: str = ""
+
+
+EMPTY_BATCH = Batch()
+
+
+def next_batch(
+    waiting: Sequence[OsdId],
+    answers: Sequence[StopAnswer] | None,
+    policy: RestartPolicy,
+    refused_seconds: float = 0.0,
+) -> Batch:
+    """Choose the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
+
+    OSDs that failed the check are skipped. If all OSDs failed, the batch is empty. The
+    manifest can set a time limit for this wait. After that limit, one OSD restarts anyway.
+    A check without an answer is no refusal, so it never leads to such a restart.
+    """
+    if not waiting or not policy.asked:
+        return Batch(osds=tuple(waiting[:1]))
+    relevant = [answer for answer in answers or () if answer.osd in waiting]
+    if not relevant:
+        return Batch(asks=True)
+    refused = {
+        answer.osd: answer.reason for answer in relevant if answer.answered and not answer.ok
+    }
+    allowed = next((answer for answer in relevant if answer.ok), None)
+    if allowed:
+        osds = _restart_group(allowed, waiting, policy.most)
+        return Batch(osds=osds, consented=True, refused=refused)
+    if errors := [answer.reason for answer in relevant if not answer.answered]:
+        return Batch(refused=refused, unanswered=errors[0])
+    has_timed_out = policy.patience is not None and refused_seconds >= policy.patience
+    forced = (relevant[0].osd,) if has_timed_out else ()
+    return Batch(osds=forced, refused=refused)
+
+
+def _restart_group(
+    allowed: StopAnswer, waiting: Sequence[OsdId], max_parallel: int
+) -> tuple[OsdId, ...]:
+    others = (osd for osd in waiting if osd in allowed.osds and osd != allowed.osd)
+    return (allowed.osd, *others)[: max(1, max_parallel)]
+
+
+def sort_for_ok_to_stop(
+    waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None, last_order: Sequence[OsdId] = ()
+) -> list[OsdId]:
+    """Sort the waiting OSDs for the next check.
+
+    OSDs that failed the last check go to the end of the queue. So each OSD is checked eventually,
+    even if one fact gathering has time for only some of them.
+    """
+    refused = {answer.osd for answer in answers or () if answer.answered and not answer.ok}
+    places = {osd: place for place, osd in enumerate(last_order)}
+    return sorted(waiting, key=lambda osd: (osd in refused, places.get(osd, len(places))))

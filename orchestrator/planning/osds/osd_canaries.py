@@ -1,0 +1,121 @@
+"""Tests new startup options on one canary OSD. More OSDs restart only if the canary comes up.
+
+Suppose that a new memory limit is too small for any OSD to start. `ceph osd ok-to-stop`
+would still allow restarts as long as the data has enough copies. Without a canary, one
+host after another would lose its OSDs.
+
+The test stores no extra state. Each OSD already has a hash of the configuration that it
+started with, and Ceph reports which OSDs are up.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.formats.numbers import is_whole
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import drained_nodes
+from orchestrator.planning.daemons.daemon_repair import did_not_come_back
+from orchestrator.planning.upgrades import parts
+from orchestrator.shared.wording import pluralize
+
+
+def startup_options_hash(record: str) -> str:
+    """Return the part after the dot in an OSD's configuration hash.
+
+    This part covers the options that an OSD reads only when it starts.
+    """
+    return record.partition(".")[2]
+
+
+def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
+    """Return whether the running OSD must restart, for new start options or for an upgrade."""
+    known, wanted = map(startup_options_hash, (daemon.record, expected))
+    changed = bool(directive.upgrade_to or directive.renewal) or (
+        bool(daemon.record) and known != wanted
+    )
+    return daemon.running and changed
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CanaryResults:
+    """The results of restarting OSDs with new startup options.
+
+    - `wanted`: the startup options that each OSD should have
+    - `proven`: options that are known to work, because an OSD is up with them
+    - `lost`: OSDs that got their new options and did not come up
+    """
+
+    wanted: Mapping[OsdId, str]
+    proven: frozenset[str]
+    lost: tuple[tuple[OsdId, Host], ...]
+
+    def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
+        """Return the OSDs in `batch` that may restart now.
+
+        Startup options are "proven" if some OSD is already up with them. If the first OSD in
+        `batch` will get proven options, return all OSDs that will get proven options. Otherwise,
+        return only the first OSD, as a canary.
+        """
+        proven = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
+        return proven if proven and proven[0] == batch[0] else tuple(batch[:1])
+
+    def obstacle(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
+        """Check whether all restarted OSDs are up again.
+
+        If one is still down, return the reason why further restarts must wait.
+        """
+        if not self.lost:
+            return None
+        osd, host = self.lost[0]
+        more = (
+            f", and {pluralize(len(self.lost) - 1, 'more is', 'more are')} not either"
+            if len(self.lost) > 1
+            else ""
+        )
+        log = supervisor.log_command(host, DaemonType.OSD, str(osd), namespace)
+        where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
+        text = (
+            f"osd.{osd} was started with its new description and is not up{more}; "
+            f"{len(waiting)} running OSDs are not restarted until it is. `{log}`{where} says why"
+        )
+        return Reason(code="OsdNotBack", host=host.name, message=text, transient=True)
+
+
+def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> CanaryResults:
+    """Find the startup options that work, and the OSDs that stayed down after a restart.
+
+    The callback `expected` returns the configuration hash that an OSD should have. Hosts that
+    failed in this run are included, because their OSDs may be down.
+    """
+    known = context.known_osds or {}
+    wanted: dict[OsdId, str] = {}
+    proven: set[str] = set()
+    lost: dict[OsdId, HostName] = {}
+    for host, daemon in context.view.daemons(DaemonType.OSD):
+        osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
+        directive = context.view.directive(host, daemon)
+        if osd is None or osd.uuid != daemon.osd_uuid or directive.rest:
+            continue
+        if parts.died_before_upgrade(osd, context.view) or drained_nodes.waits(host, daemon):
+            continue  # it says nothing about its settings
+        expected_hash = expected(host, daemon)
+        wanted[osd.id] = startup_options_hash(expected_hash)
+        tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
+        upgrade = context.view.upgrade
+        if directive.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
+            tried = False  # it proves nothing about the new programs
+        if tried and osd.up:
+            proven.add(wanted[osd.id])
+        elif not osd.up and (tried or did_not_come_back(daemon, expected_hash, directive)):
+            lost[osd.id] = host.name
+    hosts = context.view.hosts
+    return CanaryResults(
+        wanted=wanted,
+        proven=frozenset(proven),
+        lost=tuple((osd, hosts[name]) for osd, name in sorted(lost.items())),
+    )

@@ -1,0 +1,148 @@
+"""Groups the PersistentVolumeClaims of device sets by OSD.
+
+Claims with the same device set and the same index belong to one OSD.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from orchestrator.model.disks.volume_claims import (
+    DATA,
+    ClaimedOsd,
+    JobState,
+    PrepareJob,
+    VolumeClaim,
+)
+from orchestrator.model.mons.mon_zones import TOPOLOGY_LABELS
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.planning.context import Context
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import crush_name
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    """The PersistentVolumeClaims of one OSD, by their role.
+
+    - `wanted`: the device set of the claims; None if it was removed from the manifest
+    - `osd`: the OSD on the claims; None until a Job has created the OSD
+    - `foreign`: the fsid of another cluster, if the claims hold data of that cluster
+    - `surplus`: the claims have no OSD and get none, because the set has enough without them
+    """
+
+    device_set: str
+    index: int
+    claims: Mapping[str, VolumeClaim]
+    wanted: StorageClassDeviceSet | None
+    osd: ClaimedOsd | None = None
+    foreign: str = ""
+    surplus: bool = False
+
+    @property
+    def taken(self) -> bool:
+        """Whether the claims hold an OSD or a part of one, or a Job is writing one."""
+        writes = self.job is not None and self.job.state in {JobState.RUNNING, JobState.DONE}
+        return bool(self.osd or writes or any(claim.fsid for claim in self.claims.values()))
+
+    @property
+    def unbound(self) -> tuple[VolumeClaim, ...]:
+        return tuple(claim for _, claim in sorted(self.claims.items()) if claim.unbound)
+
+    @property
+    def job(self) -> PrepareJob | None:
+        return self.claims[DATA].job if DATA in self.claims else None
+
+    @property
+    def deleting(self) -> bool:
+        return any(claim.deleting for claim in self.claims.values())
+
+    @property
+    def names(self) -> str:
+        return " ".join(claim.name for _, claim in sorted(self.claims.items()))
+
+    @property
+    def used(self) -> tuple[VolumeClaim, ...]:
+        """The PersistentVolumeClaims that the OSD uses."""
+        names = self.osd.volumes.values() if self.osd else ()
+        return tuple(claim for _, claim in sorted(self.claims.items()) if claim.name in names)
+
+
+def find(context: Context) -> list[Group]:
+    claims_by_osd: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
+    for claim in context.view.claims or ():
+        if claim.device_set:
+            claims_by_osd.setdefault((claim.device_set, claim.index), {})[claim.role] = claim
+    groups = [_group(context, *key, claims) for key, claims in claims_by_osd.items()]
+    return sorted(_mark_surplus(groups), key=lambda group: (group.device_set, group.index))
+
+
+def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
+    """Mark the groups that exceed their set's `count`. Those closest to having an OSD are kept."""
+
+    def distance(group: Group) -> tuple[bool, bool, bool, int]:
+        return not group.taken, group.deleting, bool(group.unbound), group.index
+
+    filled: Counter[str] = Counter()
+    for group in sorted(groups, key=distance):
+        filled[group.device_set] += 1
+        count = group.wanted.count if group.wanted else 0
+        yield replace(group, surplus=not group.taken and filled[group.device_set] > count)
+
+
+def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
+    sets = context.spec.storage.storage_class_device_sets
+    wanted, data = (
+        next((device_set for device_set in sets if device_set.name == name), None),
+        claims.get(DATA),
+    )
+    foreign = next(
+        (claim.fsid for claim in claims.values() if claim.fsid not in {"", context.fsid}), ""
+    )
+    osd = (data.osd or _new_osd(context, data, wanted)) if data and not foreign else None
+    return Group(
+        device_set=name, index=index, claims=claims, wanted=wanted, osd=osd, foreign=foreign
+    )
+
+
+def _new_osd(
+    context: Context, claim: VolumeClaim, device_set: StorageClassDeviceSet | None
+) -> ClaimedOsd | None:
+    """Return the OSD that a Job has created on this PersistentVolumeClaim, or None.
+
+    The OSD's CRUSH location comes from the Kubernetes node that ran the Job.
+
+    A portable OSD can move between nodes. Its CRUSH host bucket is named after the claim,
+    not after the node, so that Ceph does not rebalance data when the OSD moves.
+    """
+    job = claim.job
+    host = context.view.hosts.get(HostName(job.node)) if job else None
+    if job is None or job.state is not JobState.DONE or host is None:
+        return None
+    if host.name in context.disk_inventory.conflicts:
+        return None
+    portable = bool(device_set and device_set.portable)
+    bucket = crush_name(claim.name) if portable else ""
+    labels = [
+        f"{key}={host.labels[key]}" for key in TOPOLOGY_LABELS.values() if host.labels.get(key)
+    ]
+    return ClaimedOsd(
+        id=OsdId(job.osd_id),
+        uuid=job.osd_uuid,
+        node=host.name,
+        location=topology.location(context.spec, context.disk_inventory.buckets, host, bucket),
+        volumes=job.volumes,
+        key_store=job.key_store,
+        portable=portable,
+        affinity=labels[-1] if portable and labels else "",
+    )
+
+
+def is_purged(context: Context, osd: ClaimedOsd) -> bool:
+    """Return whether the OSD was purged, which means that Ceph no longer lists it.
+
+    Return False if Ceph's list of OSDs is unknown.
+    """
+    known = context.known_osds
+    return known is not None and (osd.id not in known or known[osd.id].uuid != osd.uuid)

@@ -1,0 +1,205 @@
+"""Decides which OSDs on PersistentVolumeClaims need a Deployment, a repair or a restart.
+
+These OSDs follow the same restart rules as all other OSDs: `ceph osd ok-to-stop` must
+allow each restart.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model.deltas import Description
+from orchestrator.model.disks import claim_templates, key_stores
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
+from orchestrator.model.subjects import Subject
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.options import config_hashes
+from orchestrator.planning.options.config_hashes import config_hash, describe
+from orchestrator.planning.osds import osd_canaries, osd_keys, osd_removal, pvc_groups, pvc_settings
+from orchestrator.planning.osds.pvc_groups import Group
+from orchestrator.planning.placement import device_sets
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wanted:
+    """The desired state of an OSD on PersistentVolumeClaims.
+
+    `restart_on` is a text with the network options and the size of the volumes. The OSD reads
+    these values only at startup. So it must restart when the text changes.
+    """
+
+    group: Group
+    osd: ClaimedOsd
+    settings: Mapping[str, Any]
+    restart_on: str
+    key_store: Mapping[str, Any]
+
+    @property
+    def record(self) -> str:
+        keys = {"key_store": self.key_store} if self.key_store else {}
+        at_start = config_hash(restart_on=self.restart_on, **keys, **self.settings)
+        affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
+        record = describe(type="osd", primary_affinity=affinity)
+        # Messages never show the settings of a key store.
+        shown = {"start": self.restart_on, "secret store": str(keys or ""), **self.settings}
+        return Description(
+            f"{record}.{at_start}", {**record.settings, **config_hashes.as_texts(shown)}
+        )
+
+    def annotation(self, name: str) -> str:
+        return claim_templates.annotation(self.group.wanted, name) if self.group.wanted else ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Need:
+    """The change that one OSD needs.
+
+    `renewed` is true if the OSD restarts only to read its new key.
+    """
+
+    wanted: Wanted
+    host: Host
+    change: Change
+    restarts: bool = False
+    renewed: bool = False
+
+
+def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict[str, Wanted]:
+    """Return the desired state of each OSD on PersistentVolumeClaims, by the OSD's uuid.
+
+    `network` has the network options that all OSDs read when they start.
+    """
+    return {
+        group.osd.uuid: Wanted(
+            group=group,
+            osd=group.osd,
+            settings=pvc_settings.for_existing_osd(context.spec, group.wanted, group.osd),
+            # If a volume has grown, the OSD must restart to use the new space.
+            restart_on=f"{network} bytes={sum(claim.capacity for claim in group.used)}".strip(),
+            key_store=key_stores.for_osd(context.spec, group.osd.key_store),
+        )
+        for group in groups
+        if group.osd
+    }
+
+
+def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
+    """Yield the changes that OSDs on PersistentVolumeClaims need, such as a repair.
+
+    An OSD is skipped if one of its claims was deleted, because a new pod could not start.
+    """
+    hosts = context.view.hosts.values()
+    deployed_ids = {
+        daemon.id for host in hosts for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded)
+    }
+    deployed = {
+        daemon.osd_uuid: (host, daemon) for host, daemon in context.view.daemons(DaemonType.OSD)
+    }
+    for uuid, wanted in osds.items():
+        has_all_pvcs = (
+            len(wanted.group.used) == len(wanted.osd.volumes) and not wanted.group.deleting
+        )
+        if not has_all_pvcs or not wanted.osd.plain or pvc_groups.is_purged(context, wanted.osd):
+            continue
+        if uuid in deployed:
+            yield from _repair(context, wanted, *deployed[uuid])
+        elif str(wanted.osd.id) not in deployed_ids and context.known_osds is not None:
+            yield from _activation(context, wanted)
+
+
+def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
+    return host.reachable and bool(osd_removal.needed_osds(context, host, {osd.id: osd.uuid}))
+
+
+def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
+    osd = wanted.osd
+    host = context.view.hosts.get(context.admin_host if osd.portable else osd.node)
+    if host and _should_run(context, host, osd):
+        change = Change(
+            action=Action.ACTIVATE,
+            subject=Subject(DaemonType.OSD, osd.id),
+            host=None if osd.portable else host.name,
+            reason=f"it is on the PVC {osd.volumes[DATA]}, and has no Deployment",
+        )
+        yield Need(wanted=wanted, host=host, change=change)
+
+
+def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
+    directive = context.view.directive(host, daemon)
+    if directive.held or directive.rest or not _should_run(context, host, wanted.osd):
+        return
+    restarts = osd_canaries.needs_restart(daemon, directive, wanted.record)
+    if restarts and not wanted.settings and not directive.upgrade_to:
+        return  # Rook made it, and its set has left the manifest: its placement is unknown
+    if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
+        stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
+        change = osd_keys.change(host, daemon)
+        yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
+        return
+    repair = needed_repair(
+        host, daemon, directive, record=wanted.record, fsid=context.fsid, mons=context.mons
+    )
+    if repair and not repair.conf_only:
+        yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
+
+
+def step(context: Context, work: Sequence[Need]) -> OsdStep:
+    names = dict.fromkeys(need.host.name for need in work)
+    return OsdStep(
+        phase=Phase.OSDS,
+        changes=tuple(need.change for need in work),
+        fsid=context.fsid,
+        mons=context.mons,
+        admin_host=context.admin_host,
+        hosts=tuple(_host([need for need in work if need.host.name == name]) for name in names),
+    )
+
+
+def _host(work: Sequence[Need]) -> OsdHost:
+    return OsdHost(
+        host=work[0].host.name,
+        crush_location="",
+        record="",
+        osds=tuple(need.wanted.osd.id for need in work),
+        restarts=tuple(need.wanted.osd.id for need in work if need.restarts),
+        renewed=tuple(need.wanted.osd.id for need in work if need.renewed),
+        claimed=tuple(map(_variables, work)),
+    )
+
+
+def _variables(need: Need) -> dict[str, Any]:
+    wanted, osd = need.wanted, need.wanted.osd
+    return {
+        "id": osd.id,
+        "uuid": osd.uuid,
+        "path": f"/var/lib/ceph/osd/ceph-{osd.id}/block",
+        "mode": "raw",
+        **dict.fromkeys(("metadata_device", "wal_device", "device_type", "initial_weight"), ""),
+        **dict.fromkeys(("encrypted", "new"), False),
+        "device_class": wanted.annotation(claim_templates.DEVICE_CLASS),
+        "primary_affinity": wanted.annotation(claim_templates.PRIMARY_AFFINITY),
+        "running": need.change.action is not Action.ACTIVATE,
+        "record": wanted.record,
+        "claim": _claim_variables(wanted, need.host),
+    }
+
+
+def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
+    osd, fields = wanted.osd, wanted.settings.get("scheduling", {})
+    return {
+        "device_set": wanted.group.device_set,
+        "volumes": dict(osd.volumes),
+        "size": str(wanted.group.claims[DATA].requested),
+        "node": str(osd.node or host.name),
+        "portable": osd.portable,
+        "location": osd.location,
+        "affinity": osd.affinity,
+        "restart_on": wanted.restart_on,
+        "settings": dict(wanted.settings),
+        "key_store": dict(wanted.key_store),
+        "scheduling": device_sets.portable(fields, osd.affinity) if osd.portable else fields,
+    }

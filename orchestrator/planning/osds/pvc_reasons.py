@@ -1,0 +1,168 @@
+"""Builds messages about the PersistentVolumeClaims of OSDs.
+
+Some messages explain why an OSD cannot be created. Others report a difference from the
+manifest that we do not correct.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd, JobState, PrepareJob
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import pvc_tasks
+from orchestrator.planning.osds import pvc_groups, pvc_steps
+from orchestrator.planning.osds.pvc_groups import Group
+from orchestrator.shared import wording
+
+JOB_START_TIMEOUT_SECONDS = 120.0
+"""Seconds that a Job may wait to start before we report it as stuck.
+
+A Job waits, for example, if no volume is free.
+"""
+
+
+def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    needed = [group for group in groups if not group.surplus]
+    yield from _volume_reasons(context.view.namespace, list(filter(_lacks_volume, needed)))
+    for group in (group for group in needed if not _lacks_volume(group)):
+        if group.foreign and group.wanted:
+            text = (
+                f"the PVC {group.names} holds data of the cluster {group.foreign}, and is not "
+                "used; delete it if that data is of no use, or rename the device set"
+            )
+            yield Reason(code="ClaimNotBlank", message=text)
+        elif group.osd:
+            yield from _osd_reasons(context, group, group.osd)
+        elif group.job and not group.deleting:
+            yield _job_reason(group, group.job)
+        elif group.deleting and group.wanted:
+            text = f"the PVC {group.names} is being deleted; then its set gets a new one"
+            yield Reason(code="ClaimPreparing", message=text)
+
+
+def _lacks_volume(group: Group) -> bool:
+    waits = group.job is not None and group.job.state is JobState.WAITING
+    return waits and bool(group.unbound) and not (group.taken or group.deleting)
+
+
+def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]:
+    """Yield one reason for each set, because the scheduler says the same of all its Jobs."""
+    for name in dict.fromkeys(group.device_set for group in groups):
+        of_set = [group for group in groups if group.device_set == name]
+        oldest = max((group.job for group in of_set if group.job), key=lambda job: job.seconds)
+        unbound = [claim for group in of_set for claim in group.unbound]
+        text = pvc_tasks.describe_unbound(unbound, namespace)
+        yield Reason(
+            code="ClaimPreparing",
+            message=f"{text}. The Job {oldest.name} waits: {oldest.message}",
+            transient=oldest.seconds <= JOB_START_TIMEOUT_SECONDS,
+        )
+
+
+def _job_reason(group: Group, job: PrepareJob) -> Reason:
+    start = f"no OSD is made on the PVC {group.names}"
+    if job.state is JobState.REFUSED:
+        text = (
+            f"{start}: {job.message}. Nothing was written. Clear the volume if its data is of no "
+            "use. Deleting the PVC may destroy that data"
+        )
+        return Reason(code="ClaimNotBlank", message=text)
+    if job.state is JobState.FAILED:
+        text = f"{start}: the Job {job.name} failed: {job.message}. Delete it to try again now"
+        return Reason(code="ClaimJobFailed", message=text)
+    waits = job.state is not JobState.RUNNING
+    text = f"the Job {job.name} {f'waits: {job.message}' if job.message else 'makes an OSD'}"
+    late = waits and job.seconds > JOB_START_TIMEOUT_SECONDS
+    return Reason(code="ClaimPreparing", message=text, transient=not late)
+
+
+def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Reason]:
+    if not osd.plain:
+        text = (
+            f"Rook made osd.{osd.id} on {group.names} with encryption or LVM. It keeps running, "
+            "but its Deployment is not changed; remove the OSD, or let Rook keep the cluster"
+        )
+        yield Reason(code="NotBuiltYet", message=text)
+    others = (
+        daemon for _, daemon in context.view.daemons(DaemonType.OSD) if daemon.osd_uuid != osd.uuid
+    )
+    if any(daemon.id == str(osd.id) for daemon in others) and not pvc_groups.is_purged(
+        context, osd
+    ):
+        text = (
+            f"osd.{osd.id} on {group.names} cannot start: the Deployment rook-ceph-osd-{osd.id} "
+            "belongs to an OSD that Ceph no longer has; delete that Deployment"
+        )
+        yield Reason(code="ClaimPreparing", message=text)
+
+
+def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    if context.view.claims is None:
+        return
+    yield from (Reason(code="ClaimUnused", message=text) for text in _unused(context, groups))
+    yield from (Reason(code="ClaimDiffers", message=text) for text in _differences(context, groups))
+
+
+def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    delete = f"kubectl -n {context.view.namespace} delete pvc"
+    for group in groups:
+        command = f"`{delete} {group.names}`"
+        if group.osd and pvc_groups.is_purged(context, group.osd):
+            yield (
+                f"Ceph no longer has osd.{group.osd.id}, but its PVCs stay and count for "
+                f"{group.device_set}; {command} removes them"
+            )
+        elif group.taken and DATA not in group.claims:
+            yield (
+                f"the data PVC beside {group.names} is gone; once its OSD is removed, {command} "
+                f"frees their place in {group.device_set}"
+            )
+        elif not group.osd and not group.wanted:
+            yield f"the manifest has no device set {group.device_set}; {command} removes its PVCs"
+        elif group.surplus and group.wanted and not group.deleting:
+            yield (
+                f"the device set {group.device_set} has more PVCs than its count of "
+                f"{group.wanted.count}; {command} removes what gets no OSD"
+            )
+    mons = {mon.name for mon in context.mons}
+    for claim in context.view.claims or ():
+        if claim.mon and claim.mon not in mons:
+            yield f"mon.{claim.mon} is gone; `{delete} {claim.name}` removes its store"
+
+
+def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    yield from _surplus(context, groups)
+    for group in groups:
+        osd, wanted = group.osd, group.wanted
+        roles = set(claim_templates.by_role(wanted)) if wanted else set()
+        if osd and wanted and (osd.portable, set(osd.volumes)) != (wanted.portable, roles):
+            yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other PVCs"
+        if osd and wanted and osd.plain and bool(osd.key_store) != wanted.encrypted:
+            state = "encrypted" if osd.key_store else "without encryption"
+            yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
+    for claim, template in pvc_steps.claims_with_templates(context, groups):
+        if 0 < claim_templates.size(template) < claim.requested:
+            yield f"the PVC {claim.name} is larger than its template, and cannot shrink"
+        elif 0 < claim.capacity < claim.requested:
+            size = wording.format_bytes(claim.requested)
+            yield f"the volume of the PVC {claim.name} has not grown to {size} yet"
+    for host, mon in context.view.daemons(DaemonType.MON):
+        wants_claim = claim_templates.for_mon(context.spec, host.labels) is not None
+        if mon.running and bool(mon.claim) != wants_claim:
+            store = "on its PVC" if mon.claim else "in a folder of its node"
+            yield f"{mon.name} keeps its store {store}: only new mons follow volumeClaimTemplate"
+
+
+def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    used = [group for group in groups if group.osd and not pvc_groups.is_purged(context, group.osd)]
+    for name in dict.fromkeys(group.device_set for group in used):
+        of_set = [group for group in used if group.device_set == name]
+        count = of_set[0].wanted.count if of_set[0].wanted else 0
+        if len(of_set) > count:
+            yield (
+                f"the device set {name} has {wording.pluralize(len(of_set), 'OSD')}, "
+                f"and the manifest asks for {count}; "
+                "all stay until `orchestrator osd remove` takes them out"
+            )

@@ -1,0 +1,208 @@
+"""Decides which PersistentVolumeClaims are created or enlarged, and which get a Job.
+
+The Job creates the OSD on the claims. A claim that has a volume is never deleted here. If `count`
+is lowered, or a device set is removed from the manifest, only Jobs that do not run are ended.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from orchestrator.model.disks import claim_templates, key_stores
+from orchestrator.model.disks.volume_claims import DATA, JobState, PrepareJob, Rotation, VolumeClaim
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, PvcStep
+from orchestrator.model.spec.kube import VolumeClaimTemplate
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import pvc_tasks
+from orchestrator.planning.daemons.pvc_tasks import ClaimChanges
+from orchestrator.planning.options.config_hashes import config_hash
+from orchestrator.planning.osds import pvc_settings
+from orchestrator.planning.osds.pvc_groups import Group
+from orchestrator.planning.placement import device_sets
+from orchestrator.shared import wording
+
+
+def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
+    """Yield the steps that create and enlarge PersistentVolumeClaims and manage their Jobs.
+
+    Enlarging is a separate step, because a storage class may refuse to enlarge a claim.
+    """
+    if context.view.claims is None:
+        return
+    work = (
+        *_mon_pvc_annotations(context),
+        *(changes for group in groups for changes in _group_work(context, group)),
+        *(
+            changes
+            for device_set in _device_sets(context)
+            for changes in _new_groups(context, device_set, groups)
+        ),
+    )
+    yield from pvc_tasks.step(Phase.OSDS, work, context.fsid, context.admin_host)
+    yield from pvc_tasks.step(
+        Phase.OSDS, _growth(context, groups), context.fsid, context.admin_host
+    )
+
+
+def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
+    """Return the device sets that may get new OSDs now.
+
+    The result is empty while the mons are being upgraded, because no OSD may have a newer
+    Ceph version than the mons.
+    """
+    upgrade = context.view.upgrade
+    are_mons_upgrading = upgrade and upgrade.current is DaemonType.MON
+    return () if are_mons_upgrading else context.spec.storage.storage_class_device_sets
+
+
+def _new_groups(
+    context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
+) -> Iterator[ClaimChanges]:
+    indexes = [group.index for group in groups if group.device_set == device_set.name]
+    first = max(indexes, default=-1) + 1
+    for index in range(first, first + device_set.count - len(indexes)):
+        group = Group(device_set=device_set.name, index=index, claims={}, wanted=device_set)
+        yield _preparation(context, device_set, group)
+
+
+def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
+    if group.osd and not group.deleting:
+        yield from _osd_pvc_annotations(group)
+    if group.job and (why := _why_job_ends(context, group, group.job)):
+        yield job_removal(group.job, why)
+    outdated = outdated_claims(group)
+    yield from map(pvc_tasks.discarding, outdated)
+    is_new = not (group.taken or group.job or group.deleting or group.surplus or outdated)
+    if is_new and group.wanted and group.wanted in _device_sets(context):
+        yield _preparation(context, group.wanted, group)
+
+
+def outdated_claims(group: Group) -> list[VolumeClaim]:
+    if group.wanted is None or group.taken or group.surplus:
+        return []
+    templates = claim_templates.by_role(group.wanted)
+    return [
+        claim
+        for claim in group.unbound
+        if claim_templates.is_outdated(claim, templates.get(claim.role))
+    ]
+
+
+def _job_config_hash(context: Context, device_set: StorageClassDeviceSet) -> str:
+    settings = pvc_settings.for_job(context.spec, device_set)
+    roles = sorted(claim_templates.by_role(device_set))
+    return config_hash(image=context.spec.ceph_version.image, roles=roles, **settings)
+
+
+def _why_job_ends(context: Context, group: Group, job: PrepareJob) -> str:
+    if job.state is JobState.RUNNING:
+        return ""
+    if group.deleting:
+        return "its PVC is deleted"
+    if group.osd:
+        return f"it has made osd.{group.osd.id}"
+    if job.state is JobState.DONE:
+        return ""
+    if group.wanted is None or group.surplus:
+        return "the manifest no longer asks for its OSD"
+    same = job.record == _job_config_hash(context, group.wanted) and not outdated_claims(group)
+    return "" if same else "its settings have changed"
+
+
+def job_removal(job: PrepareJob, why: str) -> ClaimChanges:
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.JOB, job.name), reason=why)
+    return (change,), {"action": "remove_job", "name": job.name}
+
+
+def rotation_removal(rotation: Rotation, why: str) -> ClaimChanges:
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.CRON_JOB, rotation.name), reason=why)
+    return (change,), {"action": "remove_rotation", "name": rotation.name}
+
+
+def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> ClaimChanges:
+    templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
+    changes = [
+        Change(
+            action=Action.CREATE,
+            subject=Subject(Noun.DEVICE, name).part(f"{role} claim"),
+            reason=claim_templates.describe(template),
+        )
+        for role, template in templates.items()
+        if role not in group.claims
+    ]
+    why = f"the device set has count {device_set.count}; its volumes must be blank"
+    if device_set.encrypted:
+        store = key_stores.describe(key_stores.from_spec(context.spec))
+        why += f"; encrypted, with the key in {store}"
+    return (
+        *changes,
+        Change(
+            action=Action.PREPARE, subject=Subject(Noun.DEVICE, name).part("osd", "on"), reason=why
+        ),
+    ), {
+        "action": "prepare",
+        "index": group.index,
+        "templates": {
+            role: device_sets.as_written(template) for role, template in templates.items()
+        },
+        "job": {
+            **pvc_settings.for_job(context.spec, device_set),
+            "record": _job_config_hash(context, device_set),
+        },
+    }
+
+
+def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
+    for claim in group.used:
+        if group.osd and not claim.fsid:
+            kept = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
+            yield _annotate(claim, f"osd.{group.osd.id}", kept)
+
+
+def _mon_pvc_annotations(context: Context) -> Iterator[ClaimChanges]:
+    cluster = context.view.cluster
+    members = cluster.quorum_names if cluster else ()
+    used = {mon.claim for _, mon in context.view.daemons(DaemonType.MON) if mon.id in members}
+    for claim in context.view.claims or ():
+        if claim.name in used and not claim.fsid and not claim.deleting:
+            yield _annotate(claim, f"mon.{claim.mon}", {})
+
+
+def _annotate(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChanges:
+    why = f"an annotation says that it holds {daemon}"
+    subject = Subject(Noun.VOLUME_CLAIM, claim.name)
+    change = Change(action=Action.UPDATE, subject=subject, reason=why)
+    return (change,), {"action": "note", "name": claim.name, "osd": osd}
+
+
+def _growth(context: Context, groups: Sequence[Group]) -> Iterator[ClaimChanges]:
+    for claim, template in claims_with_templates(context, groups):
+        size = claim_templates.size(template)
+        if size > max(claim.requested, claim.capacity) and claim.capacity and not claim.deleting:
+            why = f"from {wording.format_bytes(claim.capacity)} to {wording.format_bytes(size)}"
+            subject = Subject(Noun.VOLUME_CLAIM, claim.name).part("size")
+            change = Change(action=Action.SET, subject=subject, reason=why)
+            text = str(template.spec.resources.requests["storage"])
+            yield (change,), {"action": "grow", "name": claim.name, "size": text}
+
+
+def claims_with_templates(
+    context: Context, groups: Sequence[Group]
+) -> Iterator[tuple[VolumeClaim, VolumeClaimTemplate]]:
+    """Yield each PersistentVolumeClaim of a mon or OSD, together with its template.
+
+    A claim is skipped if the manifest no longer has its template.
+    """
+    for group in groups:
+        templates = claim_templates.by_role(group.wanted) if group.wanted else {}
+        yield from (
+            (claim, templates[claim.role]) for claim in group.used if claim.role in templates
+        )
+    claims = {claim.name: claim for claim in context.view.claims or ()}
+    for host, mon in context.view.daemons(DaemonType.MON):
+        if mon.claim in claims and (template := claim_templates.for_mon(context.spec, host.labels)):
+            yield claims[mon.claim], template

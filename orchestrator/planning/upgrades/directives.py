@@ -1,0 +1,161 @@
+"""Decides which daemons may be upgraded now, and which must keep their version.
+
+An upgrade has no plan steps of its own. This module only gives each daemon a directive.
+The planner of each daemon type then restarts those that may upgrade, with its usual checks: mons
+must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import replace
+from types import MappingProxyType
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
+from orchestrator.planning.upgrades import multisite, parts, releases, target, upgrade_blockers
+from orchestrator.planning.upgrades.releases import Version
+
+CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+
+
+def mark_daemons_for_upgrade(
+    spec: CephClusterSpec,
+    facts: Facts,
+    annotations: Mapping[str, str] = MappingProxyType({}),
+    lenient_zones: Collection[str] = (),
+    passed: Collection[str] = (),
+) -> View:
+    """Return a view of the facts with the pending upgrade, if any, and each daemon's directive.
+
+    `lenient_zones` are the zones whose manifests accept the signatures of older gateways. Later
+    types of daemons do not wait for the daemons in `passed`.
+    """
+    view = View.of(facts)
+    cluster, wanted = facts.cluster, target.desired_version(spec, facts)
+    if wanted is None and facts.platform.has_one_image:
+        return _with_directives(view, _pin_for_unknown_image)
+    if wanted is None:
+        return view
+    if cluster is None:
+        return _with_directives(
+            view, lambda host, daemon: _pin_without_quorum(host, daemon, wanted)
+        )
+    progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
+    if not any(_is_unfinished(part, facts, wanted) for part in progress):
+        return view
+    if spec.skip_upgrade_checks:
+        progress = [replace(part, absent=0) for part in progress]
+    unfinished = [part for part in progress if part.left or part.absent]
+    pending = (
+        part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed}
+    )
+    current = next(pending, unfinished[0])
+    of_gateways = multisite.obstacles(spec, cluster, wanted, lenient_zones)
+    upgrade = Upgrade(
+        sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
+        target=releases.format_version(wanted),
+        parts=tuple(part for part in progress if part.total),
+        current=current.type,
+        obstacles=(
+            *upgrade_blockers.pause_blockers(annotations, cluster, current.type),
+            *upgrade_blockers.safety_blockers(
+                spec, cluster, current, begun=bool(progress[0].upgraded)
+            ),
+            *(of_gateways if current.type is DaemonType.RGW else ()),
+        ),
+        osd_release=_osd_release(cluster, wanted),
+    )
+    view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
+    return replace(view, upgrade=upgrade)
+
+
+def is_image_ahead(facts: Facts) -> bool:
+    """Return whether any mon, mgr or OSD runs a Ceph version that differs from the image's."""
+    image = target.image_version(facts)
+    running = {
+        version
+        for kind in CORE
+        for version in releases.count_daemons_by_version(facts.cluster, kind)
+    }
+    return image is not None and bool(running - {image})
+
+
+def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
+    """Return whether daemons of this type still need the upgrade.
+
+    The result is True if we found an outdated daemon on a host.
+
+    Sometimes only Ceph reports an outdated daemon. This is often harmless: with an image tag
+    such as `v20`, pods may run different patch releases. So Ceph's report counts only in
+    these cases:
+    - Ceph reports an older major version.
+    - A host is unreachable.
+    - One of our daemons on a bare host did not report its version.
+    """
+    older = any(
+        version[0] < wanted[0]
+        for version in releases.count_daemons_by_version(facts.cluster, part.type)
+    )
+    has_unreachable = not all(host.reachable for host in facts.hosts.values())
+    unknown = parts.without_version(part.type, facts)
+    return bool(part.waiting or (part.unseen and (older or has_unreachable or unknown)))
+
+
+def _with_directives(view: View, decide: Callable[[Host, Daemon], Directive]) -> View:
+    placed = ((host, daemon) for host in view.hosts.values() for daemon in host.daemons)
+    return view.with_directives(
+        {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
+    )
+
+
+def _pin_for_unknown_image(_host: Host, daemon: Daemon) -> Directive:
+    """Forbid the restart of an MDS or gateway while the image's Ceph version is unknown.
+
+    These daemons are reconciled separately from the cluster. Without this rule, they could
+    be upgraded too early, while the new image is still being pulled.
+    """
+    return Directive(held=bool(daemon.version) and daemon.type not in CORE)
+
+
+def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directive:
+    """Forbid the restart of a working daemon if the restart would upgrade it.
+
+    This rule applies while Ceph does not answer, because the safe order of upgrades is then
+    unknown. A broken daemon may still restart, so that it can be repaired.
+    """
+    works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
+    changes = (
+        parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
+    )
+    return Directive(held=works and changes)
+
+
+def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Directive:
+    if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
+        return Directive()
+    if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
+        return Directive()  # nothing would give it the new version
+    down = supervisor.awaits_process(host, daemon)
+    if down and (daemon.drifted or not daemon.keyring):
+        return Directive()  # its repair cannot wait
+    # Bad cluster health does not block the upgrade of a daemon that is already down, because the
+    # new version may fix that daemon.
+    stopped = any(not (down and blocker.transient) for blocker in upgrade.obstacles)
+    if daemon.type is upgrade.current and not stopped:
+        return Directive(upgrade_to=upgrade.target)
+    return Directive(held=True)
+
+
+def _versions(facts: Facts) -> Iterator[Version]:
+    for kind in ORDER:
+        yield from releases.count_daemons_by_version(facts.cluster, kind)
+        managed = (daemon for host, daemon in facts.daemons(kind) if parts.is_managed(host, daemon))
+        yield from filter(None, (releases.parse_version(daemon.version) for daemon in managed))
+
+
+def _osd_release(cluster: Cluster, wanted: Version) -> str:
+    name = releases.NAMES.get(wanted[0], "")
+    return name if name > cluster.required_osd_release else ""

@@ -1,0 +1,56 @@
+"""Finds what blocks the upgrade of the next daemon: a pause, bad health, or a lost daemon."""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, Part, UpgradeBlocker
+from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import health_checks, mds_ranks
+from orchestrator.shared import wording
+
+
+def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[tuple[str, str]]:
+    """Yield for each pause the type of daemon before which it stops, and how to end it.
+
+    A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
+    `orchestrator upgrade pause`. A plain pause has the type "", and stops the whole upgrade.
+    """
+    if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
+        yield value if value in ORDER else "", f"remove the annotation {PAUSE_ANNOTATION}"
+    if cluster and (pause := cluster.requests.upgrade_pause):
+        yield pause.before, "run `orchestrator upgrade resume`"
+
+
+def pause_blockers(
+    annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
+) -> Iterator[UpgradeBlocker]:
+    """Yield a blocker for each pause that stops the upgrade of this daemon type."""
+    for before, remedy in pauses(annotations, cluster):
+        if before not in ORDER[ORDER.index(kind) + 1 :]:
+            text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
+            yield UpgradeBlocker(code="UpgradePaused", message=text, transient=False)
+
+
+def safety_blockers(
+    spec: CephClusterSpec, cluster: Cluster, part: Part, *, begun: bool
+) -> Iterator[UpgradeBlocker]:
+    """Yield the reasons why it is not safe to restart the next daemon for the upgrade.
+
+    `part` is the progress of the daemon type that is upgraded now. `begun` is true if at least
+    one mon already has the new version.
+    """
+    if not cluster.requests.are_known or not cluster.versions:
+        text = "Ceph did not tell which versions run, or whether the upgrade is paused"
+        yield UpgradeBlocker(code="UpgradeWaits", message=text)
+        return
+    if not begun and (why := health_checks.reason_not_to_start(spec, cluster)):
+        text = f"the cluster is not upgraded while {why}; {health_checks.REMEDY}"
+        yield UpgradeBlocker(code="UpgradeRefused", message=text)
+    for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
+        text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
+        yield UpgradeBlocker(code="UpgradeUnhealthy", message=text)
+    yield from mds_ranks.health_blockers(spec, cluster, part)
+    if part.absent:
+        daemons = wording.pluralize(part.absent, f"{part.type} daemon")
+        text = f"the upgrade waits until Ceph lists {daemons} again, with the new version"
+        yield UpgradeBlocker(code="UpgradeWaits", message=text)

@@ -1,0 +1,147 @@
+"""Gathers the hosts' facts, drafts the files, and plans with them. It keeps no state."""
+
+import json
+import tempfile
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from importlib.resources import files as package_files
+from pathlib import Path
+
+import jinja2
+import yaml
+
+from orchestrator.ansible.passwords import Passwords
+from orchestrator.ansible.results.facts import parse_host
+from orchestrator.console.progress import ProgressView
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import Device, Facts, Host
+from orchestrator.model.manifest import parse_files
+from orchestrator.planning.disks import unusable_devices
+from orchestrator.reconcile import one_round
+from orchestrator.shared import wording
+from orchestrator.stores import files
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.init import INVENTORY, MANIFESTS, checks
+from orchestrator.workstation.init.checks import Check
+from orchestrator.workstation.procedures import mon_playbooks
+from orchestrator.workstation.shells import ssh_shell
+
+_TOO_SMALL = f"is too small: an OSD needs {wording.format_bytes(unusable_devices.MINIMUM_BYTES)}"
+
+Variables = Mapping[str, object]
+Disks = Mapping[str, Sequence[tuple[Device, str]]]
+"""The disks of each host, and why each is not taken."""
+
+
+def examine(
+    name: str, logins: Sequence[Variables], shared: Variables, view: ProgressView, given: Passwords
+) -> tuple[dict[str, str], list[Check]]:
+    """Return the texts of the files by path, if there can be any, and what was checked."""
+    by_word = {
+        str(login["ansible_host"])
+        + (f"-{login['ansible_port']}" if login["ansible_port"] else ""): login
+        for login in logins
+    }
+    with tempfile.TemporaryDirectory() as scratch:
+        first = _build_workstation(Path(scratch), _texts(name, by_word, shared, {}), view, given)
+        hosts = list(_gather_facts(first).hosts.values())
+        if hopeless := list(checks.fatal_checks(hosts)):
+            return {}, hopeless
+        by_name = {checks.short_name(host): by_word[host.name] for host in hosts}
+        disks = {checks.short_name(host): _disks(host) for host in hosts}
+        texts = _texts(name, by_name, shared, disks, checks.shared_networks(hosts))
+        workstation = _build_workstation(Path(scratch), texts, view, given)
+        facts = _gather_facts(workstation)
+        with ssh_shell.opened(workstation) as shell:
+            shell.connect(facts.hosts)
+            return texts, list(checks.of_plan(workstation.plan()[0], facts, shell))
+
+
+def _build_workstation(
+    folder: Path, texts: Mapping[str, str], view: ProgressView, given: Passwords
+) -> on_hosts.Workstation:
+    (folder / INVENTORY).write_text(texts[INVENTORY], encoding="utf-8")
+    manifests = {path: text for path, text in texts.items() if path != INVENTORY}
+    manifest = parse_files(manifests, source=MANIFESTS, kinds=CHILDREN)
+    home = files.Home(folder / "state")
+    return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
+
+
+def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
+    with workstation.interruption.noticed():
+        facts, gathering = one_round.get_or_gather_facts(
+            workstation.cluster.key, workstation.world, None
+        )
+    mon_playbooks.require_facts(workstation, gathering)
+    # A run refuses a machine that has another name than in the inventory. We ask for its name.
+    reports = gathering.reports if gathering else {}
+    hosts = {
+        name: replace(
+            parse_host(name, reports[name]["host"]), allow_loop_devices=host.allow_loop_devices
+        )
+        for name, host in facts.hosts.items()
+        if host.refusal == "HostnameMismatch"
+    }
+    return replace(facts, hosts={**facts.hosts, **hosts})
+
+
+def _disks(host: Host) -> list[tuple[Device, str]]:
+    """Return the host's whole disks, each with the reason why it is not used, or "".
+
+    Partitions and volumes are left out: even an empty one was made for some purpose.
+    """
+    tree, types = (
+        unusable_devices.Tree(host=host),
+        {"disk", "mpath", "loop" if host.allow_loop_devices else "disk"},
+    )
+    return [
+        (disk, next((text for _, text in unusable_devices.refusals(disk, tree, None)), small))
+        for disk in host.devices
+        for small in [_TOO_SMALL if disk.size < unusable_devices.MINIMUM_BYTES else ""]
+        if disk.type in types and disk.size
+    ]
+
+
+def _texts(
+    name: str,
+    hosts: Mapping[str, Variables],
+    shared: Variables,
+    disks: Disks,
+    networks: Sequence[str] = (),
+) -> dict[str, str]:
+    def filled(variables: Variables) -> Variables:
+        return {key: value for key, value in variables.items() if value}
+
+    inventory = {
+        "vars": filled(shared),
+        "hosts": {host: filled(variables) for host, variables in hosts.items()},
+    }
+    counts = [sum(not why for _, why in listed) for listed in disks.values()]
+    values = {
+        "name": name,
+        "inventory": yaml.safe_dump({"all": inventory}, sort_keys=False, width=1000),
+        "hosts": len(hosts),
+        "disks": disks,
+        "networks": networks,
+        "domain": "host" if sum(map(bool, counts)) >= checks.COPIES else "osd",
+    }
+    paths = [INVENTORY, f"{MANIFESTS}/cluster.yaml"]
+    paths += [f"{MANIFESTS}/storage.yaml"] if sum(counts) >= checks.COPIES else []
+    return {path: _render(Path(path).name, values) for path in paths}
+
+
+def _render(file: str, values: Variables) -> str:
+    source = (package_files(__package__) / f"{file}.j2").read_text("utf-8")
+    template = jinja2.Template(source, trim_blocks=True, keep_trailing_newline=True)
+    return str(template.render(values, quoted=json.dumps, about=_about))
+
+
+def _about(disk: Device, why: str) -> str:
+    """Describe a disk for a YAML comment, without line breaks, which would end the comment."""
+    parts = (
+        wording.format_bytes(disk.size),
+        "HDD" if disk.rotational else "flash",
+        disk.model,
+        why,
+    )
+    return "".join(filter(str.isprintable, ", ".join(filter(None, parts))))

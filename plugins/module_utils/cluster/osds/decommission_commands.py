@@ -1,0 +1,207 @@
+"""Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
+
+Each such task is stored as a "request" in the config-key store, and takes several steps.
+
+The request and the OSD map are read again before each step, so that no OSD is destroyed by
+mistake. For example, the user may have cancelled the request, or a new OSD may have reused the id.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from .. import commands, hand_over, intents
+from . import decommission_checks
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from ...ceph.ceph_client import CephClient
+    from ...shared.removal_arguments import RetirementAction, RetirementOrder
+
+_DESTROYING = ("remove", "replace")
+
+
+class DecommissionCommand:
+    """One step of a stored request for an OSD or a host, such as marking the OSD out.
+
+    `done` lists the Ceph commands that were sent.
+    """
+
+    def __init__(self, client: CephClient, order: RetirementOrder, *, check: bool) -> None:
+        self._client, self._order, self._check = client, order, check
+        self._key = order["key"]
+        self._users: list[str] = order.get("users") or []
+        requests = intents.read_all(client)
+        self._checks = decommission_checks.Checks(client, requests, client.command("osd dump"))
+        self._request = requests.get(self._key, {})
+        self._old_osd = self._checks.old_osd(self._request)
+        self.done: list[str] = []
+
+    def objection(self) -> str:
+        """Return why the OSD must not be stopped and destroyed now, or an empty text."""
+        if self._request.get("goal") not in _DESTROYING or not self._old_osd:
+            return f"{self._key}: the request or its OSD is gone"
+        why = self._checks.objection_to_destroying(self._request)
+        return why and f"osd.{self._request['id']}: {why}"
+
+    def store(self) -> None:
+        request = self._order["request"]
+        if request["goal"] == "maintenance":
+            self._begin_maintenance(request)
+        elif request["goal"] == "keep" and not self._checks.old_osd(request):
+            raise RefusedError(f"osd.{request['id']} is destroyed already")
+        elif request["goal"] == "drain" and self._request.get("noout"):
+            # The maintenance is over. If the host dies now, Ceph must be free to restore its data.
+            self._unset_noout()
+            self._put({**request, "noout": False})
+        else:
+            self._put(request)
+
+    def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
+        why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
+        if why:
+            others = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
+            others -= {request.get("host"), ""}
+            remedy = (
+                f"First end the maintenance of {', '.join(sorted(others))}"
+                if others
+                else "Wait until the cluster has recovered, add the daemons that it lacks "
+                "(for an MDS: activeStandby), or use --force"
+            )
+            raise RefusedError(f"{why}. {remedy}")
+        ours = bool(self._request.get("noout"))
+        self._put({**request, "epoch": self._checks.dump["epoch"], "noout": ours})
+        self.set_noout()
+
+    def forget(self) -> None:
+        if self._request:
+            self._send("config-key rm", key=f"{intents.PREFIX}{self._key}")
+
+    def mark_out(self) -> None:
+        if self._old_osd and self._request["goal"] != "keep":
+            self._set_weight()
+            if self._old_osd["in"]:
+                self._send("osd out", ids=[str(self._request["id"])])
+
+    def restore(self) -> None:
+        if self._old_osd and self._request["goal"] != "keep":
+            return
+        if self._old_osd:
+            self._set_weight()
+            if self._request["was_in"] and not self._old_osd["in"]:
+                self._send("osd in", ids=[str(self._request["id"])])
+        self.forget()
+
+    def destroy(self) -> None:
+        """Purge an OSD that is being removed. Mark it as destroyed if it is being replaced.
+
+        This method does not check that the data is safe, because Ceph cannot check a stopped OSD
+        while data is moving. The caller must do that check first, and then stop the OSD.
+        """
+        request = self._request
+        if request.get("goal") not in _DESTROYING or request["done"]:
+            return
+        if self._old_osd and self._old_osd["in"]:
+            raise RefusedError(f"osd.{request['id']} was marked in again, so it is not destroyed")
+        if self._old_osd and self._old_osd["up"]:
+            self._send("osd down", ids=[str(request["id"])])
+        if request["goal"] == "remove":
+            self._purge()
+        elif self._old_osd:
+            self._send("osd destroy-actual", id=request["id"], yes_i_really_mean_it=True)
+
+    def _purge(self) -> None:
+        osd = self._request["id"]
+        if self._old_osd or "destroyed" in self._checks.osds.get(osd, {}).get("state", ()):
+            self._send("osd purge-actual", id=osd, yes_i_really_mean_it=True)
+        if self._request["source"] == "node gone":
+            self._remove_empty_bucket()
+        self._set_flag("done")
+
+    def note_wipe(self) -> None:
+        self._set_flag("wiped")
+
+    def finish_replacement(self) -> None:
+        new = self._checks.osds.get(self._request.get("id"))
+        if new and new["up"] and not self._old_osd and not self._request["done"]:
+            self._set_weight()
+            self._set_flag("done")
+
+    def set_noout(self) -> None:
+        """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.
+
+        First, note in the stored maintenance request that we are setting the flag. The note
+        survives an interrupted run. After the maintenance, the note tells us to remove the flag.
+        An admin's own `noout` has no note, so it stays.
+        """
+        bucket = self._request.get("bucket")
+        if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):
+            self._set_flag("noout")
+            self._send("osd set-group", flags="noout", who=[bucket])
+
+    def hand_over(self) -> None:
+        for command in hand_over.commands(self._client, self._users):
+            self._send(command.prefix, **command.arguments)
+
+    def return_host(self) -> None:
+        if self._request.get("goal") in ("maintenance", "return"):
+            self._unset_noout()
+            self.forget()
+
+    def finish_drain(self) -> None:
+        if self._request.get("goal") == "drain" and not self._request["done"]:
+            self._unset_noout()
+            self._remove_empty_bucket()
+            for user in self._users:
+                self._send("auth rm", entity=user)
+            self._set_flag("done")
+
+    def _unset_noout(self) -> None:
+        if self._request["noout"] and self._checks.has_noout(self._request["bucket"]):
+            self._send("osd unset-group", flags="noout", who=[self._request["bucket"]])
+
+    def _remove_empty_bucket(self) -> None:
+        for node in self._client.command("osd tree")["nodes"]:
+            if node["name"] == self._request["bucket"] and node.get("children") == []:
+                self._send("osd crush remove", name=node["name"])
+
+    def _set_weight(self) -> None:
+        weight: float | None = self._order.get("weight")
+        if weight is not None:
+            self._send("osd crush reweight", name=f"osd.{self._request['id']}", weight=weight)
+
+    def _set_flag(self, field: str) -> None:
+        if self._request:
+            self._put({**self._request, field: True})
+
+    def _put(self, request: Mapping[str, Any]) -> None:
+        if request != self._request:
+            self.done.append(f"config-key set {intents.PREFIX}{self._key}")
+            if not self._check:
+                intents.put(self._client, self._key, request)
+            self._request = dict(request)
+
+    def _send(self, prefix: str, **arguments: Any) -> None:  # noqa: ANN401 - JSON
+        self.done.append(commands.Command(prefix, arguments).shown)
+        if not self._check:
+            self._client.command(prefix, **arguments)
+
+
+ACTIONS: Mapping[RetirementAction, Callable[[DecommissionCommand], None]] = {
+    "store": DecommissionCommand.store,
+    "forget": DecommissionCommand.forget,
+    "out": DecommissionCommand.mark_out,
+    "restore": DecommissionCommand.restore,
+    "destroy": DecommissionCommand.destroy,
+    "wiped": DecommissionCommand.note_wipe,
+    "finish": DecommissionCommand.finish_replacement,
+    "noout": DecommissionCommand.set_noout,
+    "hand_over": DecommissionCommand.hand_over,
+    "return": DecommissionCommand.return_host,
+    "drained": DecommissionCommand.finish_drain,
+}
+
+
+class RefusedError(Exception):
+    """A step of a request is not safe now."""

@@ -1,0 +1,61 @@
+"""Defines the stored state of throttled rebalancing. Each change is stored before it is made."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+
+@dataclass
+class MoveState:
+    """The stored state of a move. The names of its fields are the stored keys.
+
+    Sets of numbers are packed, because an entry of the store holds only 64 KiB.
+
+    - `share`, `hours`: the pace
+    - `known`: the OSDs that are not new, or whose weights are noted
+    - `weights`, `replaced`: the CRUSH weights that new OSDs will get; ids that come in again
+    - `entering`, `entered`: the OSDs that are getting, or have got, their `weight` or `reweight`
+    - `has_flag`: whether the move has set `norebalance`
+    - `sent`, `refused`: by pool, the PGs that have our upmap; those whose upmap the mons refused
+    - `options`: the former value of each option that the move has set, or None
+    - `most_bytes`: the most that was left to move
+    """
+
+    share: float = 1.0
+    hours: str = ""
+    known: str = "0"
+    weights: dict[str, float] = field(default_factory=dict)
+    replaced: list[int] = field(default_factory=list)
+    entering: dict[str, str] = field(default_factory=dict)
+    entered: dict[str, str] = field(default_factory=dict)
+    has_flag: bool = False
+    sent: dict[str, str] = field(default_factory=dict)
+    refused: dict[str, str] = field(default_factory=dict)
+    options: dict[str, str | None] = field(default_factory=dict)
+    most_bytes: int = 0
+
+
+def packed(numbers: Iterable[int]) -> str:
+    """Encode a set of numbers as a bitmap in hex."""
+    return f"{sum(1 << number for number in set(numbers)):x}"
+
+
+def unpacked(text: str) -> set[int]:
+    return {number for number, bit in enumerate(f"{int(text, 16):b}"[::-1]) if bit == "1"}
+
+
+def is_within(hours: str, now: datetime) -> bool:
+    """Return whether `now` is in the daily time window.
+
+    `hours` is empty, or such as `22:00-06:00 Europe/Berlin`.
+    """
+    span, __, zone = hours.partition(" ")
+    start, __, end = span.partition("-")
+    clock = f"{now.astimezone(ZoneInfo(zone) if zone else timezone.utc):%H:%M}"
+    return start <= clock < end if start < end else not end <= clock < start

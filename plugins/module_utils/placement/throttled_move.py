@@ -1,0 +1,359 @@
+"""Throttles rebalancing: upmaps let only a few PGs backfill at a time.
+
+A new OSD gets its full weight at once, and upmaps pin the PGs to their old OSDs until they may
+move. An OSD that leaves stays in, until upmaps have moved all its PGs away. Ceph ignores an upmap
+as soon as one of its OSDs is out. So it restores lost replicas on all OSDs, even between our runs.
+"""
+
+from __future__ import annotations
+
+import errno
+from copy import deepcopy
+from dataclasses import asdict
+from datetime import datetime, timezone
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import config_dump
+from ..ceph.ceph_client import CephError
+from ..cluster import commands, intents
+from ..shared.stored import MOVE_INTENT, MOVE_REQUEST
+from . import maps, move_state, upmaps
+from .crush_map import ONE
+from .future import Future
+from .move_state import MoveState, packed, unpacked
+from .pacing import Pacing, pinning_upmaps
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ..ceph.ceph_client import CephClient
+    from .pacing import PgRemap
+
+    Json = Mapping[str, Any]
+
+_MIN_REWEIGHT = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
+_INITIAL_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
+_FLAG = "norebalance"
+_OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
+
+
+class Move:
+    """One step of throttled rebalancing. With `check`, `done` lists commands, but none is sent."""
+
+    def __init__(self, client: CephClient, *, check: bool) -> None:
+        self._client, self._check, self.maps = client, check, maps.read(client)
+        stored = intents.read_all(client)
+        self._saved = stored.get(MOVE_INTENT)
+        self.record = (
+            MoveState(**deepcopy(self._saved))
+            if self._saved
+            else MoveState(known=packed(self.maps.osds))
+        )
+        self.requested_state = stored.get(MOVE_REQUEST, {}).get("wish", "") if self._saved else ""
+        self._has_requested_state = MOVE_REQUEST in stored
+        self._requests = {
+            request["id"]: request
+            for key, request in stored.items()
+            if key.startswith("osd/") and request["goal"] != "keep"
+            if self.maps.osds.get(request["id"], {}).get("uuid") == request["uuid"]
+        }
+        self._about_to_stop = [
+            request["host"]
+            for request in stored.values()
+            if request.get("goal") == "maintenance"
+            if any(self.maps.osds.get(osd, {}).get("up") for osd in request.get("osds", ()))
+        ]
+        options = (option for option in config_dump.read_options(client) if not option.get("mask"))
+        self._options = {
+            f"{option['section']}/{option['name']}": option["value"] for option in options
+        }
+        self.done: list[str] = []
+        self._pending_osds = self._note_new_osds()
+
+    def _note_new_osds(self) -> set[int]:
+        """Record the weights that new OSDs will get. Return the OSDs that cannot take data yet."""
+        record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
+        removed = {osd for osd, request in self._requests.items() if request["goal"] == "remove"}
+        known = unpacked(record.known) & osds.keys()
+        known -= {osd for osd in removed if not osds[osd]["in"]}  # its id will be given again
+        new = osds.keys() - known - self._requests.keys()
+        for osd in new & self.maps.sizes.keys() & weights.keys():
+            known.add(osd)
+            # An OSD works out its weight in the same way.
+            record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
+        record.known = packed(known)
+        record.weights = {
+            osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
+        }
+        record.replaced = [
+            osd for osd in record.replaced if osd in osds and self._is_kept_empty(osds[osd])
+        ]
+        marked_out = {str(osd) for osd in self._requests if not osds[osd]["in"]}
+        for fields in (record.entering, record.entered):
+            for name in [
+                osd_id for osd_id in fields if int(osd_id) not in weights or osd_id in marked_out
+            ]:
+                del fields[name]
+        coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
+        out = {osd for osd in coming if not osds[osd]["in"]}
+        return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
+
+    def _is_kept_empty(self, osd: Json) -> bool:
+        return bool({"destroyed", "new"} & {*osd["state"]}) or (
+            osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._requests
+        )
+
+    @property
+    def edits(self) -> list[Json]:
+        """The edits of the CRUSH map and the OSD map that the move has yet to make."""
+        return [*self._coming, *self._leaving]
+
+    @property
+    def _coming(self) -> list[Json]:
+        new = {int(osd): weight for osd, weight in self.record.weights.items()}
+        ready = {*new, *self.record.replaced} - self._requests.keys() - self._pending_osds
+        return [
+            {"osd": osd, "weight": new[osd]} if osd in new else {"osd": osd, "reweight": 1}
+            for osd in sorted(ready)
+        ]
+
+    @property
+    def _leaving(self) -> list[Json]:
+        osds = self.maps.osds
+        return [
+            {"osd": osd, "reweight": 0, **({"weight": 0} if request["goal"] == "remove" else {})}
+            for osd, request in self._requests.items()
+            if osds[osd]["up"] and osds[osd]["in"] and not request["force"]
+        ]
+
+    @property
+    def _ready_to_leave(self) -> list[Json]:
+        """The edits for the OSDs that may leave now. After `undo`, only new OSDs may."""
+        new = {*self.record.weights, *self.record.entered}
+        return [
+            edit
+            for edit in self._leaving
+            if self.requested_state != "undo" or str(edit["osd"]) in new
+        ]
+
+    @property
+    def sent(self) -> dict[int, set[int]]:
+        return _seeds(self.record.sent)
+
+    def hold(self, replaced: Sequence[int]) -> None:
+        """Let the OSDs that are made from now on start without data."""
+        self._require_upmaps()
+        if not any(name.endswith("/osd_crush_initial_weight") for name in self._options):
+            self._override_option(_INITIAL_WEIGHT)
+        for osd in replaced:
+            is_destroyed = "destroyed" in self.maps.osds[osd]["state"]
+            if is_destroyed or not self.maps.osds[osd]["in"]:
+                self.record.replaced = sorted({*self.record.replaced, osd})
+                self._send("osd reweight", id=osd, weight=_MIN_REWEIGHT)
+            if is_destroyed:  # a new OSD comes in with the reweight that its id went out with
+                self._send("osd out", ids=[str(osd)])
+        self._save()
+
+    def advance(self) -> dict[str, Any]:
+        """Take the next step of the rebalancing, and return the progress."""
+        self._require_upmaps()
+        coming, leaving = self._coming, self._ready_to_leave
+        is_entering = bool(coming or self.record.entering or self.record.has_flag)
+        target_edits = _without(self.record.entered) if self.requested_state == "undo" else coming
+        present = Future(self.maps)
+        end = Future(self.maps, [*target_edits, *leaving]) if target_edits or leaving else present
+        pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
+        is_time = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
+        self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
+        # A PG that is sent may serve with fewer replicas for a while, and then cannot spare one.
+        is_paused = not is_time or self.requested_state == "pause" or self._about_to_stop
+        remaps = pacing.next_remaps(0 if is_paused else self.record.share)
+        taken_in = map(int, (*self.record.entering, *self.record.entered))
+        progress = {
+            "osds": sorted({*(edit["osd"] for edit in self.edits), *taken_in}),
+            "unborn": sorted(self._pending_osds),
+            "waiting_pgs": len(pacing.waiting),
+            "stuck_pgs": sum(not remap.possible for remap in pacing.waiting),
+            "moving_pgs": pacing.moving,
+            "next_pgs": 0 if is_entering else len(remaps),
+            "bytes_left": pacing.bytes,
+            "most_bytes": self.record.most_bytes,
+            "recovered_bytes": pacing.recovered_bytes,
+            "is_time": is_time,
+            "maintenances": self._about_to_stop,
+        }
+        if remaps or (self.record.sent and (pacing.waiting or pacing.moving)):
+            self._override_option(_BALANCER)  # it would send the PGs back
+        if is_entering:
+            self._take_in(coming)
+        elif remaps:
+            self._dispatch(remaps)
+        elif not (pacing.waiting or pacing.moving):
+            self._apply(leaving, Future(self.maps, leaving) if target_edits else end)
+            self._finish()
+        elif not self._check:
+            self._save()
+        return {**progress, "due": bool(self.done)}
+
+    def _require_upmaps(self) -> None:
+        if why := upmap_blocker(self.maps.dump):
+            raise CephError(errno.EPERM, why)
+
+    def _take_in(self, coming: Sequence[Json]) -> None:
+        """Give new OSDs their weights, and pin the PGs to their present OSDs with upmaps.
+
+        The mons drop an upmap that changes nothing, so the weights must come first. For these
+        seconds `norebalance` is set. It does not hold back a PG that lacks a replica.
+        """
+        record, coming_ids = self.record, {str(edit["osd"]) for edit in coming}
+        weighed = {osd: field for osd, field in record.entering.items() if osd not in coming_ids}
+        after = Future(self.maps, coming)
+        kept = list(pinning_upmaps(Future(self.maps, _without(weighed)), after))
+        for edit in coming:
+            record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
+        if kept:
+            self._override_option(_BALANCER)
+        if kept and _FLAG not in self.maps.dump["flags_set"]:
+            record.has_flag = True
+            self._send("osd set", key=_FLAG)
+        self._apply(coming, after)
+        self._dispatch(kept)
+        if record.has_flag:
+            self._send("osd unset", key=_FLAG)
+        record.entered.update(record.entering)
+        record.entering, record.has_flag = {}, False
+        self._save()
+
+    def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
+        _add_pgs(self.record.sent, remaps)
+        self._send_all([_upmap("pg-upmap", remap.name, remap.osds) for remap in remaps])
+        swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
+        self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
+        if not self._check:
+            kept = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
+            _add_pgs(
+                self.record.refused,
+                [remap for remap in remaps if remap.osds and remap.name not in kept],
+            )
+            self._save()
+
+    def _apply(self, edits: Sequence[Json], end: Future) -> None:
+        if end.crush.compiled != self.maps.crush.compiled:  # all weights in one epoch
+            version = self.maps.dump["crush_version"]
+            self._send("osd setcrushmap", end.crush.compiled, prior_version=version)
+        if out := [str(edit["osd"]) for edit in edits if edit.get("reweight") == 0]:
+            self._send("osd out", ids=out)
+        new = (edit["osd"] for edit in edits if edit.get("reweight"))
+        self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in new])
+
+    def _finish(self) -> None:
+        """Remove our upmaps, restore the options, and delete the record, as far as each is done."""
+        if (
+            self.requested_state == "undo" and self.record.entered
+        ):  # the upmaps keep these OSDs empty
+            self._save()
+            return
+        ours = (
+            maps.pg_name(pool, seed)
+            for pool, seeds in self.sent.items()
+            for seed in seeds & upmaps.pg_upmaps(self.maps.dump, pool).keys()
+        )
+        self._send_all([_upmap("pg-upmap", name, None) for name in ours])
+        self.record.sent, self.record.refused, self.record.most_bytes = {}, {}, 0
+        self.record.entered = {}
+        self._restore_option(_BALANCER)
+        if not self._pending_osds:
+            self._restore_option(_INITIAL_WEIGHT)
+        if self._pending_osds or (self.requested_state == "undo" and self.edits):
+            self._save()
+        elif self._saved:
+            self._forget(MOVE_REQUEST)
+            self._forget(MOVE_INTENT)
+
+    def _override_option(self, option: str) -> None:
+        if self._options.get(option) != _OUR_VALUES[option]:
+            self.record.options[option] = self._options.get(option)
+            self._set(option, _OUR_VALUES[option])
+
+    def _restore_option(self, option: str) -> None:
+        # The balancer is on if a run was killed in here.
+        is_ours = self._options.get(option) in (_OUR_VALUES[option], "true")
+        if option in self.record.options and is_ours:
+            if option == _BALANCER:
+                # A running mgr does not notice that an option is removed. And `on` alone does
+                # nothing if the balancer has slept through the whole move.
+                self._send("balancer off", target="mgr")
+                self._send("balancer on", target="mgr")
+            self._set(option, self.record.options[option])
+        self.record.options.pop(option, None)
+
+    def _set(self, option: str, value: str | None) -> None:
+        who, __, name = option.partition("/")
+        if value is None:
+            self._send("config rm", who=who, name=name)
+        else:
+            self._send("config set", who=who, name=name, value=value, force=True)
+
+    def _save(self) -> None:
+        if self._has_requested_state and not self._saved:  # it came too late for an earlier move
+            self._forget(MOVE_REQUEST)
+        if asdict(self.record) != self._saved:
+            self._saved = asdict(self.record)
+            self.done.append(f"config-key set {intents.PREFIX}{MOVE_INTENT}")
+            if not self._check:
+                intents.put(self._client, MOVE_INTENT, self._saved)
+
+    def _forget(self, key: str) -> None:
+        self.done.append(f"config-key rm {intents.PREFIX}{key}")
+        if not self._check:
+            intents.remove(self._client, key)
+
+    def _send(self, prefix: str, content: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401 - JSON
+        self._save()
+        self.done.append(commands.Command(prefix, arguments).shown)
+        if not self._check:
+            self._client.command(prefix, content, **arguments)
+
+    def _send_all(self, batch: Sequence[tuple[str, Json]]) -> None:
+        """Send commands in one batch, and ignore ENOENT and EINVAL.
+
+        A PG may have merged meanwhile, or lack the OSDs for an upmap.
+        """
+        if batch:
+            self._save()
+        self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in batch]
+        for answer in () if self._check else self._client.together(batch):
+            if isinstance(answer, CephError) and answer.errno not in (errno.ENOENT, errno.EINVAL):
+                raise answer
+
+
+def upmap_blocker(dump: Json) -> str:
+    """Return why this cluster cannot have upmaps, or "". Release names sort alphabetically."""
+    oldest = dump["require_min_compat_client"]
+    if oldest >= "luminous" and oldest != "unknown":
+        return ""
+    return (
+        f"the cluster admits clients as old as {oldest}, which do not know upmaps. If `ceph "
+        "features` lists none, use `ceph osd set-require-min-compat-client luminous`"
+    )
+
+
+def _without(osds: Mapping[str, str]) -> list[Json]:
+    """Return the edits that take these OSDs' weights away again."""
+    return [{"osd": int(osd), field: 0} for osd, field in osds.items()]
+
+
+def _upmap(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]:
+    if osds:
+        return f"osd {kind}", {"pgid": name, "id": list(osds)}
+    return f"osd rm-{kind}", {"pgid": name}
+
+
+def _seeds(stored: Mapping[str, str]) -> dict[int, set[int]]:
+    return {int(pool): unpacked(text) for pool, text in stored.items()}
+
+
+def _add_pgs(stored: dict[str, str], remaps: Sequence[PgRemap]) -> None:
+    for pool in {remap.pool for remap in remaps}:
+        new = (remap.seed for remap in remaps if remap.pool == pool)
+        stored[str(pool)] = packed((*unpacked(stored.get(str(pool), "0")), *new))

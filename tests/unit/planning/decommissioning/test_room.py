@@ -1,0 +1,73 @@
+"""Test that the room for a drain is looked for where CRUSH can put the data."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import CrushRule, Osd, Pool
+from orchestrator.planning.decommissioning import room
+from tests.fakes import facts
+
+PLAIN = CrushRule(name="plain", root="default", failure_domain="host")
+SSD, HDD = (replace(PLAIN, name=kind, device_class=kind) for kind in ("ssd", "hdd"))
+STRETCHED = CrushRule(
+    name="s",
+    steps=("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type host", "emit"),
+)
+HYBRID = CrushRule(
+    name="h",
+    steps=(
+        "take default class ssd",
+        "chooseleaf firstn 1 type host",
+        "emit",
+        "take default class hdd",
+        "chooseleaf firstn 0 type host",
+        "emit",
+    ),
+)
+
+
+def cluster(*groups, rules=(PLAIN,), size=3):
+    """Each group is a host letter for each OSD, and their class."""
+    disks = dict(enumerate((host, kind) for hosts, kind in groups for host in hosts))
+    return facts.view(
+        osds=[
+            Osd(id=osd, uuid="", up=True, in_=True, host=host, device_class=kind)
+            for osd, (host, kind) in disks.items()
+        ],
+        crush_hosts={
+            host: {
+                "root": "other" if host.isupper() else "default",
+                "zone": "y" if host < "d" else "z",
+            }
+            for host, _ in disks.values()
+        },
+        crush_weights=dict.fromkeys(disks, 1.0),
+        crush_rules=rules,
+        pools=[Pool(id=1, name=rule.name, rule=rule.name, size=size) for rule in rules],
+    )
+
+
+@pytest.mark.parametrize(
+    ("ceph", "found"),
+    [
+        (cluster(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD, HDD)), 2),
+        (cluster(("abc", "hdd"), ("ABC", "hdd")), 2),
+        (cluster(("abdef", "hdd"), rules=(STRETCHED,), size=4), 3),
+        (cluster(("a", "ssd"), ("def", "hdd"), rules=(HYBRID,)), 0),
+    ],
+)
+def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
+    assert f"its rule finds {found} among" in room.lacking_domains(ceph, {0})
+
+
+def test_only_the_pools_of_the_osd_need_domains():
+    assert not room.lacking_domains(cluster(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0})
+
+
+def test_a_drain_is_stuck_only_if_an_osd_is_too_full():
+    def stuck(*checks):
+        return room.lacking_space(facts.view(status={"health": {"checks": dict.fromkeys(checks)}}))
+
+    assert stuck("PG_BACKFILL_FULL", "OSD_BACKFILLFULL")
+    assert not stuck("PG_BACKFILL_FULL")

@@ -1,0 +1,144 @@
+"""Test that `osd replace` begins only if a new OSD can follow."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.adoption import storage
+from orchestrator.model.disks.forecast import Move
+from orchestrator.model.facts import LvmOsd, OsdLabel
+from orchestrator.model.plan import Plan
+from orchestrator.model.stored_requests.retirements import OsdGoal
+from orchestrator.planning.decommissioning import host_requests, osd_requests, succession
+from orchestrator.planning.decommissioning.request_change import RefusedError
+from orchestrator.planning.disks import retired_disks
+from tests.fakes import facts
+from tests.fakes.plans import plan_for
+from tests.fakes.retirement import (
+    SPEC,
+    asked,
+    changes,
+    cluster,
+    destroyed,
+    in_ceph,
+    with_host,
+    with_osd,
+)
+
+OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.uuid(2)}"
+LABEL = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
+
+
+def with_database(path, *, kind="lvm", dead=False):
+    """Return a cluster whose osd.2 has its data on sdb, and its database in a part of sdc."""
+    fast = facts.disk("sdc", filesystem="LVM2_member", children=("db",))
+    database = facts.disk(
+        "db", type=kind, parent="sdc", links=(path,), osd=LABEL, filesystem="ceph_bluestore"
+    )
+    others = (fast, database, facts.disk("sdd", filesystem="xfs"))
+    if dead:
+        return with_host(cluster(), devices=others)
+    osd = LvmOsd(id=2, uuid=facts.uuid(2), fsid=facts.OURS, devices=("/dev/sdb",), db=path)
+    return with_host(cluster(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
+
+
+def notes(found, node="store-c", **config):
+    nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
+    proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
+    checked = succession.checked(facts.spec(storage={"nodes": nodes}), found, proposal)
+    return "".join(checked.lines[len(proposal.lines) :])
+
+
+@pytest.mark.parametrize("dead", [False, True])
+def test_an_admins_volume_must_be_named_itself(dead):
+    with pytest.raises(RefusedError, match=f"Name {OWN} as metadataDevice"):
+        notes(with_database(OWN, dead=dead), metadataDevice="sdc")
+    assert notes(with_database(OWN, dead=dead), metadataDevice=OWN, encryptedDevice="true") == ""
+
+
+def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
+    assert notes(with_database("/dev/sdc1", kind="part"), metadataDevice="/dev/sdc1") == ""
+    assert notes(with_database(GENERATED), metadataDevice="sdc", databaseSizeMB="10240") == ""
+
+
+@pytest.mark.parametrize(
+    ("given", "why"),
+    [
+        ({"node": "store-a"}, "store-c gets no new OSDs: this host is not in storage.nodes"),
+        ({"metadataDevice": "sdd"}, "metadataDevice sdd holds xfs"),
+        ({"metadataDevice": "sdc", "databaseSizeMB": "20480"}, "will have 10240 MiB free"),
+    ],
+)
+def test_what_no_new_disk_would_mend_is_refused(given, why):
+    with pytest.raises(RefusedError, match=why):
+        notes(with_database(GENERATED), **given)
+
+
+def test_a_link_that_the_wipe_deletes_is_not_relied_on():
+    link, lasting = "/dev/disk/by-id/lvm-pv-uuid-a", "/dev/disk/by-partuuid/b"
+    host = with_database(GENERATED).hosts["store-c"]
+    data, fast, *others = host.devices
+    fast = replace(fast, by_id=link, links=(link, lasting))
+    osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
+    found = with_host(cluster(), devices=(data, fast, *others), osds_lvm=(osd,))
+    with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
+        notes(found, metadataDevice=link)
+    (adopted,) = storage.build_storage(found, found.cluster)["nodes"][2]["devices"]
+    assert adopted["config"]["metadataDevice"] == lasting
+    assert list(retired_disks.identities([fast])) == ["/dev/sdc"]
+
+
+def test_what_can_end_well_gets_a_note():
+    assert "its database will be on its data device" in notes(with_database(OWN))
+    assert "waits for its metadataDevice sdx" in notes(with_database(OWN), metadataDevice="sdx")
+
+
+@pytest.mark.parametrize(
+    ("content", "told"),
+    [("crypto_LUKS", "is encrypted and closed"), ("xfs", "holds something else now")],
+)
+def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, told):
+    found = with_database("/dev/sdc1", kind="part")
+    data, fast, database, _ = found.hosts["store-c"].devices
+    found = with_host(found, devices=(data, fast, replace(database, osd=None, filesystem=content)))
+    assert f"/dev/db {told}" in notes(found, metadataDevice="/dev/sdc1")
+    found = destroyed(osd_requests.decommission(found, [2], OsdGoal.REPLACE).predict_facts(found))
+    steps = plan_for(facts.spec(**SPEC), found).steps
+    reasons = {change.subject: change.reason for step in steps for change in step.changes}
+    assert f"/dev/db {told}" in reasons["database of osd.2"]
+
+
+def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
+    found = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    assert notes(found) == ""
+
+
+def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
+    disk = facts.osd_disk("sdb", 2)
+    disk = replace(disk, osd=replace(disk.osd, uuid=facts.uuid(9)))
+    found = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
+    assert changes(found) == ["release request for osd.2"]
+
+
+@pytest.mark.parametrize("has_new_disk", [False, True])
+def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(has_new_disk):
+    proposal = osd_requests.decommission(cluster(), [2], OsdGoal.REPLACE)
+    found = destroyed(proposal.predict_facts(cluster()))
+    found = with_host(found, devices=(facts.disk("sdb"),) if has_new_disk else ())
+    storage = {**SPEC["storage"], "config": {"metadataDevice": "sdz"}}
+    plan = plan_for(facts.spec(storage=storage), found)
+    assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
+    assert proposal.is_carried_out(plan, found) is not has_new_disk
+
+
+def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
+    proposal, plan = osd_requests.cancel(asked("drain"), [2]), Plan()
+    assert proposal.is_carried_out(plan, cluster())
+    assert not proposal.is_carried_out(plan, in_ceph(cluster(), move=Move(due=True)))
+
+
+def test_a_release_that_would_give_the_new_osd_another_id_is_refused():
+    found = with_host(cluster(), ceph_version="19.2.0")
+    with pytest.raises(RefusedError, match=r"19\.2\.0 gives a new OSD without LVM another id"):
+        notes(found)
+    assert notes(found, encryptedDevice="true") == ""
