@@ -101,10 +101,8 @@ def _planners_and_passes(
 
     admit = (drop_failed_steps, gate.admit)
     if isinstance(memory.mode, Resources):
-        return (partial(all_resources.propose_alone, deleted=memory.mode.deleted),), (
-            _list_moves,
-            *admit,
-        )
+        resources = partial(all_resources.propose_alone, deleted=memory.mode.deleted)
+        return (resources,), (_list_moves, *admit)
     if objects.cluster.deleting:
         return (location.propose, deletion_order.propose), admit
     if memory.mode:
@@ -128,9 +126,8 @@ def _planners_of_task(
         case Adoption():
             return (*CLUSTER, *operations.PLANNERS, first_step.propose)
         case ObjectDeletion(objects=to_delete):
-            return cluster.require_admin_host, partial(
-                leaving.propose_deletion, to_delete=to_delete
-            )
+            deletion = partial(leaving.propose_deletion, to_delete=to_delete)
+            return cluster.require_admin_host, deletion
         case Release():
             return partial(cluster.require_admin_host, otherwise=release.NO_ANSWER), _release
         case Restarts():
