@@ -10,7 +10,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.stores.kubernetes.events import LONGEST_MESSAGE, NORMAL, WARNING
 
 ABOUT_THE_PLAN = frozenset({"NoQuorum", "RestartsFollow"})
-"""The only notes that get no Event. They say that the printed plan is not the whole work."""
+"""The only notices that get no Event: they just say that more work follows the printed plan."""
 
 EXPECTED = frozenset(
     {
@@ -34,14 +34,14 @@ class EventWriter(Protocol):
 
 
 def announce_plan(tell: EventWriter, raw: Raw, plan: Plan) -> None:
-    """Write Events for a plan. Transient blockers are left out while there are steps to run."""
+    """Write Events for a plan's notices and blockers. Skip transient blockers if it has steps."""
     notices = (notice for notice in plan.notices if notice.code not in ABOUT_THE_PLAN)
     blocked = (reason for reason in plan.blocked if not (reason.transient and plan.steps))
     announce(tell, raw, (*notices, *blocked))
 
 
 def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
-    """Keep one Event for each code and host, and more only if the texts do not fit into one."""
+    """Write one Event for each code and host. Split a text that is too long into several Events."""
     by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
     for (code, host), topic_reasons in by_topic.items():
         harmless = code in EXPECTED or all(reason.transient for reason in topic_reasons)

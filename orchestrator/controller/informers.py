@@ -93,7 +93,7 @@ class Version:
 
 @dataclass(slots=True)
 class CutEvents:
-    """The response of a watch, whose objects are cut before the client's informer keeps them."""
+    """Wraps the response of a watch, and trims each object with `cut` before it is cached."""
 
     response: Any
     cut: pages.Cut
@@ -156,7 +156,10 @@ class Source:
 
 @dataclass(slots=True)
 class Informer:
-    """Watches one kind of Kubernetes object, and reports each relevant change to a callback."""
+    """Watches one kind of Kubernetes object, and reports each relevant change to a callback.
+
+    `told` is that callback. `failed` is called with each error of a list or watch request.
+    """
 
     connection: Connection
     subject: Subject
@@ -221,8 +224,8 @@ class Informer:
 
         This is used if the kind is not installed, or if access to it is forbidden. A list request
         gets an empty list. A watch request waits until the next resync and then raises 410 Gone.
-        This error makes the informer send a new list request. A kind that was there is looked for
-        sooner, because its definition is probably about to be applied again.
+        This error makes the informer send a new list request. If the kind was installed earlier,
+        the wait is shorter, because its CRD is probably about to be applied again.
         """
         if watching:
             pause = LONGEST_PAUSE if self._was_served else self.resync_seconds
@@ -242,9 +245,9 @@ class Informer:
 
     def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
-        news = self._seen_objects.seen(raw)
-        if news is not ChangeType.NONE and (self.subject.announced or self.synced.is_set()):
-            self._report_change(news, raw)
+        change = self._seen_objects.seen(raw)
+        if change is not ChangeType.NONE and (self.subject.announced or self.synced.is_set()):
+            self._report_change(change, raw)
 
     def _on_deleted(self, raw: dict[str, Any]) -> None:
         if self._seen_objects.gone(raw) is not ChangeType.NONE:
@@ -273,7 +276,8 @@ class Informer:
             self._stopped.wait(_backoff_seconds(self._count_expiry() - 1))
             return
         self.failed(self.subject.kind, error)
-        # A server says 429 while it fills its cache for watches. Another list would slow it down.
+        # The server answers 429 while it fills its watch cache. Do not count that as a failure: the
+        # resulting list request would slow it down further.
         if _http_status(error) != HTTPStatus.TOO_MANY_REQUESTS:
             self._source.failures += 1
         self._stopped.wait(_backoff_seconds(max(1, self._source.failures)))

@@ -32,7 +32,7 @@ class ManagedCluster:
     stopped: threading.Event = field(default_factory=threading.Event)
     tenant_reads: TenantReads = field(default_factory=TenantReads)
     restarting: tuple[Token, frozenset[str]] = field(default_factory=lambda: (Token(), frozenset()))
-    """The pass whose last step restarts daemons, and their nodes."""
+    """The token of the pass that began the last step, and the nodes where it stops daemons."""
 
     @property
     def key(self) -> ClusterKey:
@@ -47,14 +47,14 @@ class ManagedCluster:
 
         For example, a change of the spec cancels the pass. Returns whether the pass was cancelled.
         """
-        read = self.source.latest
-        outdated = bool(read) and must_cancel_pass(cluster_view(read), cluster_view(raw))
+        last_read = self.source.latest
+        outdated = bool(last_read) and must_cancel_pass(cluster_view(last_read), cluster_view(raw))
         if outdated:
             self.cancellation.token.cancel("the CephCluster was edited")
         return outdated
 
     def cordoned(self, node: str) -> None:
-        """Cancel a step that restarts a pod on this node, which would not schedule it again."""
+        """Cancel a step that restarts a pod on this node: the new pod could not be scheduled."""
         token, nodes = self.restarting
         if node in nodes:
             token.cancel(f"the node {node} was cordoned")

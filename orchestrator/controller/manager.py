@@ -73,7 +73,7 @@ CustomResourceDefinition.
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN)
 
-_PARTS_OF_CLAIMS = tuple(
+_OBJECTS_OF_OBCS = tuple(
     Subject(
         kind=kind,
         view=object_changes.owned_view,
@@ -130,7 +130,8 @@ class ManagerInputs:
 class Manager:
     """Starts and stops the informers and the worker. Decides which changes trigger a reconcile.
 
-    Each informer reports its changes one after the other, but informers run in parallel.
+    Each informer reports its changes one after the other, but informers run in parallel. `lanes`
+    has one thread for each CephCluster (by uid), which reconciles its child resources.
     """
 
     inputs: ManagerInputs
@@ -167,11 +168,11 @@ class Manager:
             on_installed=self._on_drivers,
         )
         threading.Thread(target=drivers.run, args=(self._stopped,), name="csi", daemon=True).start()
-        keep_role = partial(self.discovery_role.run, self._stopped)
-        threading.Thread(target=keep_role, name="discovery's role", daemon=True).start()
+        run_role_loop = partial(self.discovery_role.run, self._stopped)
+        threading.Thread(target=run_role_loop, name="discovery's role", daemon=True).start()
         if self.inputs.backups:
-            keep = partial(self.inputs.backups.run, drivers.clusters, self._stopped)
-            threading.Thread(target=keep, name="backups", daemon=True).start()
+            run_backups = partial(self.inputs.backups.run, drivers.clusters, self._stopped)
+            threading.Thread(target=run_backups, name="backups", daemon=True).start()
 
     def stop(self, reason: str) -> bool:
         """Cancel all reconcile passes and stop all threads.
@@ -230,7 +231,7 @@ class Manager:
         if guard:
             guard.protect(managed)
         pass_result = self.inputs.make_pass(managed, token)
-        if guard:  # the pass may have made PVCs
+        if guard:  # the pass may have created PVCs
             guard.protect(managed)
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
         if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
@@ -287,7 +288,7 @@ class Manager:
                 namespace=self.inputs.namespace,
                 labels=labels,
                 metadata_only=True,
-                announced=True,  # no pass releases it if its cluster is gone
+                announced=True,  # handle earlier deletions: no pass does if the cluster is gone
                 optional=True,  # the Role of an earlier release does not allow the watch
             )
             for kind, labels in PROTECTED
@@ -317,7 +318,7 @@ class Manager:
                 self._informer(
                     subject, partial(self._wake_all_child_reconcilers, subject.kind.name)
                 )
-                for subject in _PARTS_OF_CLAIMS
+                for subject in _OBJECTS_OF_OBCS
             ),
         ]
 
@@ -364,9 +365,9 @@ class Manager:
             metrics=self.inputs.metrics,
         )
         monitor.start()
-        lane = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
-        self.lanes[managed.uid] = lane
-        lane.start()
+        resource_thread = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
+        self.lanes[managed.uid] = resource_thread
+        resource_thread.start()
 
     def _stop_managing(self, key: ClusterKey, uid: str) -> None:
         with self._lock:
@@ -451,8 +452,8 @@ class Manager:
 
     def _wake_child_reconcilers(self, namespace: str, only: affected_claims.Claims = None) -> None:
         for key, managed in tuple(self.managed_clusters.items()):
-            if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
-                lane.wake(only)
+            if key.namespace == namespace and (resource_thread := self.lanes.get(managed.uid)):
+                resource_thread.wake(only)
 
     def _on_child(self, kind: str, change: ChangeType, raw: Raw) -> None:
         """Handle a change of a child resource, such as a pool.
@@ -479,7 +480,7 @@ class Manager:
         self._wake_all_child_reconcilers(kind.name, change, raw)
         if change is not ChangeType.DELETED and is_being_deleted(raw):
             watched_namespace = self.inputs.namespace
-            with ExitStack() as releases:  # it calls all, also if one raises
+            with ExitStack() as releases:  # runs every callback, even if one raises
                 for namespace in (
                     {watched_namespace}
                     if watched_namespace
@@ -489,8 +490,8 @@ class Manager:
 
     def _wake_all_child_reconcilers(self, kind: str, change: ChangeType, raw: Raw) -> None:
         del change
-        for lane in tuple(self.lanes.values()):
-            lane.wake(affected_claims.claims_concerned(kind, raw))
+        for resource_thread in tuple(self.lanes.values()):
+            resource_thread.wake(affected_claims.claims_concerned(kind, raw))
 
     def _release_orphans(self, namespace: str) -> None:
         """Let Kubernetes finish deleting resources, such as pools, whose CephCluster is gone."""

@@ -1,4 +1,4 @@
-"""Prepares for the deletion of a cluster's namespace, which may end the operator too."""
+"""Protects a cluster's data if its namespace is deleted, which may also stop the operator."""
 
 import threading
 from collections.abc import Callable, Sequence
@@ -28,7 +28,8 @@ REPORT_SECONDS = 5.0
 class NamespaceGuard:
     """Manages the finalizers of PVCs and disk keys.
 
-    Only a running operator has a guard, because nothing else would remove these finalizers.
+    Only the long-running operator uses this class. After a single command, nothing would be left to
+    remove these finalizers.
     """
 
     connection: Connection
@@ -36,20 +37,26 @@ class NamespaceGuard:
     def protect(self, managed: ManagedCluster) -> None:
         """Bring the finalizers of a cluster's PVCs and disk keys up to date."""
         view, namespace = cluster_view(managed.source.latest), managed.key.namespace
-        _try(lambda: data_protection.release_deleted(self.connection, namespace))
+        _call_and_log_errors(lambda: data_protection.release_deleted(self.connection, namespace))
         if not (view.deleting or view.skipped):
-            _try(lambda: data_protection.protect(self.connection, namespace))
+            _call_and_log_errors(lambda: data_protection.protect(self.connection, namespace))
 
     def release_if_deleted(self, kind: Kind, raw: Raw) -> None:
-        """Let a deleted PVC or disk key go, also if its cluster is paused or gone."""
-        _try(lambda: data_protection.release_if_deleted(self.connection, kind, raw))
+        """Remove our finalizer from a deleted PVC or disk key, even if no pass would do so.
+
+        No pass runs if the cluster is paused or no longer exists.
+        """
+        _call_and_log_errors(lambda: data_protection.release_if_deleted(self.connection, kind, raw))
 
     def report_at_exit(self, clusters: Sequence[ManagedCluster]) -> None:
-        """Write the status now if a namespace is deleted: Kubernetes ends its pods first."""
+        """Write the status of each cluster whose namespace is being deleted, before we exit.
+
+        Kubernetes deletes the pods of a namespace first, so there may be no later chance.
+        """
 
         def report() -> None:
             for managed in clusters:
-                _try(partial(self._report, managed))
+                _call_and_log_errors(partial(self._report, managed))
 
         thread = threading.Thread(target=report, name="last status", daemon=True)
         thread.start()
@@ -69,7 +76,7 @@ class NamespaceGuard:
         managed.statuses.change(managed.key, changed)
 
 
-def _try(work: Callable[[], None]) -> None:
+def _call_and_log_errors(work: Callable[[], None]) -> None:
     try:
         work()
     except StoreError as error:

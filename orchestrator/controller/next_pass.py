@@ -51,7 +51,7 @@ class PassResult:
 
 
 def from_result(result: Result) -> PassResult:
-    """Return a Verdict that says how a reconcile pass ended and when the next pass starts."""
+    """Return a PassResult that says how a reconcile pass ended and when the next one starts."""
     return replace(_classify_result(result), result=result)
 
 

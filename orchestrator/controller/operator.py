@@ -219,7 +219,7 @@ def _warn_once(text: str) -> None:
     log.warning(text)
 
 
-@cache  # one for all, because it remembers the text that each Event has
+@cache  # shared by all callers, because it remembers the last text of each Event
 def event_writer(connection: Connection) -> EventWriter:
     """Return a function that writes Kubernetes Events.
 
@@ -250,7 +250,7 @@ class Listeners:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ManagedClusters:
-    """Makes a ManagedCluster for each CephCluster."""
+    """Creates a ManagedCluster for each CephCluster."""
 
     settings: Settings
     connection: Connection
@@ -270,10 +270,10 @@ class ManagedClusters:
             on_detection=lambda: _report_version_detection(statuses, key),
         )
         ansible = self.ansible_for(source, callbacks)
-        tell = event_writer(self.connection)
+        write_event = event_writer(self.connection)
 
         def on_step(plan: Plan, step: Step) -> None:
-            announce_plan(tell, source.latest, plan)  # the end of the pass may be hours away
+            announce_plan(write_event, source.latest, plan)  # the end of the pass may be hours away
             self.listeners.on_step(plan, step)
 
         world = World(

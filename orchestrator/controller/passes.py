@@ -64,7 +64,10 @@ DAEMONS_REMOVED = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Passes:
-    """Reconciles CephClusters. The state of each cluster is in its ManagedCluster."""
+    """Reconciles CephClusters. The state of each cluster is in its ManagedCluster.
+
+    `tell` writes an Event. `patience_seconds` is how long `converge` may wait for a blocker.
+    """
 
     connection: Connection
     tell: EventWriter
@@ -99,16 +102,18 @@ class Passes:
             pass_result := self._keep_if_deleted_indirectly(managed, raw)
         ):
             return pass_result
-        rivals = self._other_cluster_names(managed)
-        if is_being_deleted(raw) and rivals and not self._owns_ceph_cluster(managed):
+        other_clusters = self._other_cluster_names(managed)
+        if is_being_deleted(raw) and other_clusters and not self._owns_ceph_cluster(managed):
             managed.source.release()
             return PassResult(ending=Ending.GONE)
         manifest = parse_object(raw, source=f"CephCluster {managed.key}")
         cluster = manifest.cluster
         if is_being_deleted(raw):
             return self._delete_cluster(managed, cluster, raw, token)
-        if rivals:
-            return self._report_blocked(managed, raw, choice.several_clusters_reason(rivals))
+        if other_clusters:
+            return self._report_blocked(
+                managed, raw, choice.several_clusters_reason(other_clusters)
+            )
         if FINALIZER not in raw["metadata"].get("finalizers", ()):
             Orphans(self.connection).adopt(CLUSTER_KIND, raw)
         managed.source.hold()
@@ -121,26 +126,30 @@ class Passes:
     def _keep_if_deleted_indirectly(
         self, managed: ManagedCluster, raw: Object
     ) -> PassResult | None:
-        """Keep the daemons and data of a deleted cluster. Return None if they are meant to go."""
-        answer, orphans = managed.source.judge(raw), Orphans(self.connection)
-        if answer.intent is DeletionIntent.DELETE:
+        """Handle a CephCluster that was deleted indirectly, for example with its namespace.
+
+        Its daemons and data are preserved. Returns None if the deletion was intended, so that the
+        caller removes the cluster.
+        """
+        decision, orphans = managed.source.judge(raw), Orphans(self.connection)
+        if decision.intent is DeletionIntent.DELETE:
             if is_decided(raw):
                 orphans.adopt(CLUSTER_KIND, raw)
             return None
-        if answer.intent is DeletionIntent.KEEP:
+        if decision.intent is DeletionIntent.KEEP:
             orphans.disown(CLUSTER_KIND, raw)
             managed.source.release()
             return PassResult(ending=Ending.GONE)
         blocked = condition_times.deletion_condition(
-            blocked=True, reason=answer.code, text=answer.message
+            blocked=True, reason=decision.code, text=decision.message
         )
         self._write_condition(managed, status.deleting_condition())
         self._write_condition(managed, blocked)
-        self.tell(raw, WARNING, answer.code, answer.message)
-        if answer.code == INDIRECT:
+        self.tell(raw, WARNING, decision.code, decision.message)
+        if decision.code == INDIRECT:
             orphans.disown(CLUSTER_KIND, raw)
         again = next_pass.DEPENDENTS_SECONDS
-        return PassResult(ending=Ending.BLOCKED, again=again, text=answer.message)
+        return PassResult(ending=Ending.BLOCKED, again=again, text=decision.message)
 
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
@@ -208,7 +217,7 @@ class Passes:
 
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
         """
-        if is_being_deleted(raw) and not self._was_begun(managed, raw):
+        if is_being_deleted(raw) and not self._may_have_data(managed, raw):
             managed.source.release()
             return PassResult(ending=Ending.GONE)
         world = managed.world
@@ -218,7 +227,7 @@ class Passes:
         self._write_failure_event(raw, text)
         return PassResult(ending=Ending.INVALID, text=text)
 
-    def _was_begun(self, managed: ManagedCluster, raw: Object) -> bool:
+    def _may_have_data(self, managed: ManagedCluster, raw: Object) -> bool:
         """Return whether there may be daemons or data, even if the mons' Secret is lost."""
         return bool(
             managed.world.identities.remembered(managed.key)
@@ -239,7 +248,7 @@ class Passes:
         blocking = self._dependents(cluster)
         if blocking:
             blocked = condition_times.deletion_blocked_condition(managed.key, blocking)
-            if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):  # it stays to the end
+            if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):  # set until the end
                 blocked = replace(blocked, message=f"{blocked.message}. {DAEMONS_REMOVED}")
                 self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())
@@ -297,7 +306,7 @@ class Passes:
         return pass_result
 
     def _check_new_image(self, managed: ManagedCluster, raw: Object, token: Token) -> None:
-        """Until a new image has passed its check, all other work goes on with the one that runs."""
+        """Check a new Ceph image. Until it passes, all other work uses the running image."""
         source, memory, image = managed.source, managed.world.memory, new_image(raw)
         if image != source.unchecked_image:
             source.unchecked_image, memory.unusable_image = image, None

@@ -38,19 +38,19 @@ class PassLocks:
     This is true even while an old Manager is still stopping and a new Manager has started.
     """
 
-    _at_work: set[ClusterKey] = field(default_factory=set)
+    _running: set[ClusterKey] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def taken(self, key: ClusterKey) -> bool:
         """Try to reserve a cluster for a reconcile pass. Returns False if a pass is running."""
         with self._lock:
-            free = key not in self._at_work
-            self._at_work.add(key)
+            free = key not in self._running
+            self._running.add(key)
             return free
 
     def over(self, key: ClusterKey) -> None:
         with self._lock:
-            self._at_work.discard(key)
+            self._running.discard(key)
 
 
 @dataclass(slots=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Keeps backups of all clusters, in a thread of its own: no pass waits for them."""
+"""Backs up all clusters periodically, in a separate thread, so that no reconcile pass waits."""
 
 import threading
 from collections.abc import Callable, Iterable, Mapping
@@ -20,7 +20,12 @@ PAUSE_SECONDS = 60.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backups:
-    """Saves a backup of each cluster that has changed. `ask` is `kubernetes.backups.ask`."""
+    """Saves a backup of each cluster that has changed.
+
+    - `ask`: takes the backup (the function `kubernetes.backups.ask`)
+
+    - `tell`: writes an Event
+    """
 
     environment: Mapping[str, str]
     ask: Callable[..., Mapping[str, Any]]

@@ -1,6 +1,7 @@
 """Keeps the PodDisruptionBudgets and `noout` of one cluster up to date, in a separate thread.
 
-A pass may wait for hours, or not start because of a bad edit. Evictions of pods go on meanwhile.
+This cannot be part of the reconcile pass. A pass may wait for hours, or not start because the spec
+is invalid, and Kubernetes keeps evicting pods in the meantime.
 """
 
 import threading
@@ -43,7 +44,8 @@ WATCHED = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
 class BudgetLoop:
     """Polls a cheap summary of Ceph (`pulse`), and rewrites the budgets when needed.
 
-    It gathers all facts only if the summary has changed, after `wake`, or at a planned time.
+    It gathers the full facts only if the summary has changed, `wake` was called, or the next
+    scheduled check is due. `tell` writes an Event.
     """
 
     managed: ManagedCluster
@@ -56,7 +58,7 @@ class BudgetLoop:
     _next_check: float = 0.0
 
     def start(self) -> None:
-        """Start the thread. Passes then leave the budgets alone, as their facts may be old."""
+        """Start the thread. Reconcile passes then skip the budgets: their facts may be stale."""
         world, on_step = self.managed.world, self.managed.world.on_step
 
         def before_step(plan: Plan, step: Step) -> None:
@@ -65,7 +67,7 @@ class BudgetLoop:
             )
             self.managed.restarting = self.managed.cancellation.token, nodes
             if any(name.startswith("osd.") for name in step.stops):
-                self.follow()  # the budgets may still leave the last drained node free
+                self.follow()  # the budgets may still allow evictions on the last drained node
             on_step(plan, step)
 
         world.memory.has_budget_loop, world.on_step = True, before_step
@@ -91,7 +93,7 @@ class BudgetLoop:
                 self.managed.stopped.wait(FAILURE_SECONDS)
 
     def follow(self) -> None:
-        """Bring the budgets up to date. Raises StoreError, OSError or CanceledError."""
+        """Update the budgets if needed. Raises StoreError, OSError or CanceledError."""
         with self._lock:
             is_due = self._woken.is_set() or self.clock() >= self._next_check
             if is_due:
@@ -122,7 +124,7 @@ class BudgetLoop:
             raw.get("status") or {}, DELETION_IS_BLOCKED
         )
         if cluster_view(raw).deleting and deletion_blocked.get("status") != "True":
-            self._next_check = self.clock() + FAILURE_SECONDS  # the pass may still find it blocked
+            self._next_check = self.clock() + FAILURE_SECONDS  # the deletion may yet be blocked
             return None
         spec = _budget_settings(raw)
         is_wanted = spec.disruption_management.manage_pod_budgets
@@ -152,13 +154,13 @@ def _budget_settings(raw: Raw) -> CephClusterSpec:
     given = mapping_at(raw, "spec", "disruptionManagement")
     try:
         return CephClusterSpec.model_validate({"disruptionManagement": given, **checks})
-    except ValueError:  # the pass reports it; until then the defaults protect
+    except ValueError:  # the pass reports the error; until it is fixed, use the defaults
         wanted = {"managePodBudgets": bool(given.get("managePodBudgets"))}
         return CephClusterSpec.model_validate({"disruptionManagement": wanted})
 
 
 def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
-    """Return the parts of a pulse that matter for budgets.
+    """Return the parts of Ceph's summary (`pulse`) that matter for the budgets.
 
     It leaves out what changes all the time, such as the number of PGs that are being scrubbed.
     """

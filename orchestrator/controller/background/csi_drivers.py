@@ -1,4 +1,7 @@
-"""Polls the CSI drivers, which may be installed at any time, for the condition VolumesServed."""
+"""Polls the CSI drivers, and sets the condition VolumesServed of each CephCluster.
+
+Polling is needed because ceph-csi-operator and its CRDs may be installed at any time.
+"""
 
 import threading
 from collections.abc import Callable, Iterable
@@ -22,13 +25,16 @@ Served = tuple[str, str, str]
 
 @dataclass(slots=True, kw_only=True)
 class DriverWatch:
-    """Calls `on_installed` each time that the drivers' kinds appear."""
+    """Checks the CSI drivers every few seconds. With `creates`, it creates missing Drivers.
+
+    It calls `on_installed` each time that the CRDs of ceph-csi-operator appear.
+    """
 
     drivers: Drivers
     creates: bool
     clusters: Callable[[], Iterable[ManagedCluster]]
     on_installed: Callable[[], None]
-    _installed: bool = field(default=True, init=False)  # the first pass sees what is there
+    _installed: bool = field(default=True, init=False)  # at startup, all clusters reconcile
 
     def run(self, end: threading.Event) -> None:
         while not end.is_set():
@@ -45,10 +51,10 @@ class DriverWatch:
         except ForbiddenError as error:
             served = "Unknown", "DriversUnread", str(error)
         for managed in self.clusters():
-            lost = served[0] == "True" and not self.drivers.know(managed.key.namespace)
+            is_unconfigured = served[0] == "True" and not self.drivers.know(managed.key.namespace)
             text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
             with suppress(StoreError):  # one namespace without rights must not stop the others
-                _write(managed, ("False", "DriversNotReady", text) if lost else served)
+                _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)
 
     def _evaluate_drivers(self) -> Served:
         home = self.drivers.home

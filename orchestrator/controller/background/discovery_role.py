@@ -1,7 +1,8 @@
-"""Keeps the Role that lets the discovery of disks write the ConfigMap of each node, and no other.
+"""Maintains the Role that limits the disk discovery pods to writing the nodes' ConfigMaps.
 
-Its token is on every node. The other ConfigMaps of its namespace set the environment of the
-operator and of the OSDs. A Role can only list whole names, and these depend on the nodes.
+The token of these pods is on every node, so it must not be able to write other ConfigMaps: those
+set the environment of the operator and of the OSDs. RBAC has no wildcards in resourceNames, so the
+Role must be updated whenever a node is added or removed.
 """
 
 import threading
@@ -27,7 +28,7 @@ def rules_for(nodes: Iterable[str]) -> list[Object]:
 
 @dataclass(frozen=True, slots=True)
 class DiscoveryRole:
-    """Writes the rules at the start, and whenever `due` is set."""
+    """Updates the Role's rules at startup, periodically, and whenever the event `due` is set."""
 
     connection: Connection
     namespace: str

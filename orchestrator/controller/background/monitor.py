@@ -34,7 +34,11 @@ UNREADABLE = "the mons' answer is not understood"
 
 
 class DataState(NamedTuple):
-    """The state of the OSDs and their data. A change of this state triggers a reconcile pass."""
+    """The state of the OSDs and their data. A change of this state triggers a reconcile pass.
+
+    `down` has the ids of the OSDs that are down, and `spare` those that Ceph calls safe to destroy.
+    `whole` says whether the data has its full redundancy.
+    """
 
     down: frozenset[int] = frozenset()
     whole: bool = True
@@ -46,7 +50,8 @@ class DataState(NamedTuple):
 class Monitor:
     """Runs the health checks of one CephCluster.
 
-    The checks end when the CephCluster is deleted or the operator stops.
+    The checks end when the CephCluster is deleted or the operator stops. `wake` queues a reconcile
+    pass. `unwatched` returns True while missing mons must be ignored.
     """
 
     managed: ManagedCluster
@@ -86,21 +91,25 @@ class Monitor:
         wanted = self.intervals()
         periods = {"status": wanted.status, "mon": wanted.mon, "osd": wanted.osd}
         now = self.clock()
-        left = {
+        seconds_left = {
             name: self._checked.get(name, -period) + period - now
             for name, period in periods.items()
             if period is not None
         }
-        due = [name for name, seconds in left.items() if seconds <= SLACK * (periods[name] or 0)]
-        if any(seconds <= 0 for seconds in left.values()):
+        due = [
+            name
+            for name, seconds in seconds_left.items()
+            if seconds <= SLACK * (periods[name] or 0)
+        ]
+        if any(seconds <= 0 for seconds in seconds_left.values()):
             self._checked |= dict.fromkeys(due, now)
             self._run_due_checks(due)
-        ends = [
+        next_check_times = [
             self._checked.get(name, now) + period
             for name, period in periods.items()
             if period is not None
         ]
-        return max(0.1, min(ends) - self.clock()) if ends else 60.0
+        return max(0.1, min(next_check_times) - self.clock()) if next_check_times else 60.0
 
     def _run_due_checks(self, due: list[str]) -> None:
         """Run all health checks that are due, with a single request to Ceph."""

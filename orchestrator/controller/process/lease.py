@@ -80,7 +80,7 @@ class Lease:
         lock.api_instance = _api_with_short_timeout(
             client.CoordinationV1Api(self.connection.api), self.times
         )
-        nothing: Callable[[], None] = lambda: None  # noqa: E731 - the election asks for two
+        nothing: Callable[[], None] = lambda: None  # noqa: E731 - Config requires two callbacks
         self._election = LeaderElection(
             Config(
                 lock,

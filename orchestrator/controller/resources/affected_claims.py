@@ -10,9 +10,10 @@ from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import key_of
 
 Claims = frozenset[str] | None
-"""The claims that a pass must look at, as `namespace/name`. None stands for all of them.
+"""The OBCs that a pass must reconcile, as `namespace/name`. None means all OBCs.
 
-An ObjectBucket stands for its claim, and has no namespace.
+A changed ObjectBucket is listed as `/name`, because it has no namespace. The reader of this set
+maps it to its OBC.
 """
 
 APART_FROM_CLAIMS = frozenset(
@@ -24,13 +25,13 @@ APART_FROM_CLAIMS = frozenset(
         "CephObjectStoreUser",
     }
 )
-"""The kinds whose changes leave a ready claim as it is."""
+"""The kinds whose changes do not affect an OBC that is ready."""
 
 _OF_ONE_CLAIM = frozenset({names.KIND, claims.OBJECT_BUCKET.name, *claims.DELIVERED})
 
 
 def claims_concerned(kind: str, raw: Raw) -> Claims:
-    """Return the claims that a change of this resource, or of this part of a claim, concerns."""
+    """Return the OBCs that must be reconciled after this object has changed. None means all."""
     if kind in _OF_ONE_CLAIM:
         return frozenset({str(key_of(raw))})
     return frozenset() if kind in APART_FROM_CLAIMS else None

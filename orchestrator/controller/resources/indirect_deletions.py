@@ -21,7 +21,11 @@ from orchestrator.stores.kubernetes.orphans import Orphans
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IndirectDeletions:
-    """A part of one pass over child resources. `retry` collects those that need another soon."""
+    """Handles indirect deletions during one reconcile pass over child resources.
+
+    `alone` calls a function and reports its errors in the status of that one resource. `retry`
+    collects the resources that need another pass soon.
+    """
 
     objects: Objects
     try_write: Callable[[ChildResource, Callable[[ChildResource], bool | None]], bool]
@@ -38,11 +42,13 @@ class IndirectDeletions:
         return [
             resource
             for resource in deleted
-            if self.alone(resource, partial(self._is_aimed, resource, intents, orphans))
+            if self.alone(
+                resource, partial(self._is_deleted_on_purpose, resource, intents, orphans)
+            )
         ]
 
     def adopt(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
-        """Let new resources adopt what earlier ones of their name have left behind.
+        """Let new resources adopt the objects of deleted resources with the same kind and name.
 
         Returns the resources that may be planned in this pass.
         """
@@ -51,27 +57,28 @@ class IndirectDeletions:
             is_new = not (resource.held or (resource.problems and resource.phase))
             if resource.kind.has_finalizer and is_new:
                 adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
-                if adopted and resource.kind.context:  # its Secret was read as a stranger's
+                if adopted and resource.kind.context:
+                    # Its Secret was read before the adoption, so read it again.
                     self.retry.add(resource.child.key)
         postponed = self.retry - earlier
         return [resource for resource in resources if resource.child.key not in postponed]
 
-    def _is_aimed(
+    def _is_deleted_on_purpose(
         self, resource: ChildResource, intents: DeletionIntents, orphans: Orphans
     ) -> bool:
         kind, raw = resource.kind, resource.raw
-        answer = intents.of(kind, raw, resource.cluster_namespace)
-        if answer.intent is DeletionIntent.DELETE:
-            if is_decided(raw):  # it may have waited, and then it had given up its daemons
+        decision = intents.of(kind, raw, resource.cluster_namespace)
+        if decision.intent is DeletionIntent.DELETE:
+            if is_decided(raw):  # a blocked deletion may have removed the owner references
                 self.try_write(resource, lambda _: orphans.adopt(kind, raw))
             return True
-        if answer.intent is DeletionIntent.KEEP:
+        if decision.intent is DeletionIntent.KEEP:
             self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
             return False
-        blocked = (DEPENDENTS, True, answer.code, answer.message)
-        state = State(phase=Phase.DELETING, message=answer.message, held=(blocked,))
+        blocked = (DEPENDENTS, True, decision.code, decision.message)
+        state = State(phase=Phase.DELETING, message=decision.message, held=(blocked,))
         self.write_status(resource, state)
-        if answer.code == INDIRECT:  # now, as somebody may remove the finalizer by hand
+        if decision.code == INDIRECT:  # disown now: somebody may remove the finalizer by hand
             self.try_write(resource, lambda _: orphans.disown(kind, raw))
         else:
             self.retry.add(resource.child.key)

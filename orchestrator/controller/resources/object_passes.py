@@ -46,7 +46,7 @@ UNWRITTEN_SECONDS = 30.0
 """The retry interval after the API server has refused a write to one resource."""
 
 OVERSIZED_SECONDS = 10.0
-"""The least time that a pass spends on the status of oversized resources, if they need it."""
+"""The minimum time budget of a pass for writing the status of oversized resources."""
 
 NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
@@ -68,7 +68,7 @@ class ObjectPasses:
     patience: float | None = None
 
     def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
-        """Reconcile the child resources once. Ready OBCs that `claims` lacks may be left out.
+        """Reconcile the child resources once. Ready OBCs that are not in `claims` may be skipped.
 
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
@@ -76,7 +76,7 @@ class ObjectPasses:
         writer, began = ObjectWriter(objects=self.objects, tell=self.tell), time.monotonic()
         delay = self._read_and_reconcile(writer, managed, claims)
         writer.report_oversized(max(OVERSIZED_SECONDS, time.monotonic() - began))
-        if delay and managed.tenant_reads.is_behind:  # changes since that list have woken nobody
+        if delay and managed.tenant_reads.is_behind:  # that list may miss recent changes
             return min(delay, WAITING_SECONDS)
         return min(delay, UNWRITTEN_SECONDS) if delay and writer.unwritten else delay
 
@@ -87,7 +87,7 @@ class ObjectPasses:
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
         if cluster_view(raw).skipped:
-            return WAITING_SECONDS  # nothing wakes this thread when the label goes
+            return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
@@ -119,7 +119,10 @@ class ObjectPasses:
     def _read_some(
         self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
     ) -> Sequence[ChildResource] | None:
-        """Return the resources, of OBCs only those in `claims`. None means: read all."""
+        """Return all resources except the ready OBCs that are not in `claims`.
+
+        Returns None if the caller must read all resources instead.
+        """
         if claims is not None and not managed.tenant_reads.is_behind:
             with suppress(StoreError):
                 read = Read(partial(self.objects.list_with_changed_claims, cluster, claims))
@@ -129,7 +132,10 @@ class ObjectPasses:
     def _read_all(
         self, managed: ManagedCluster, cluster: CephCluster
     ) -> tuple[Sequence[ChildResource], str]:
-        """Return all resources and "", or else all but the tenants' resources and the error."""
+        """Return the resources and an error text, which is empty if all could be listed.
+
+        After an error, the resources that tenants create, such as OBCs, are left out.
+        """
         list_tenants = partial(self.objects.list_tenants, cluster.key.namespace)
         try:
             listed = managed.tenant_reads.take(list_tenants, self.patience)
@@ -140,14 +146,16 @@ class ObjectPasses:
         return self.objects.found(cluster, listed), ""
 
 
-def _reconcile(work: ObjectWork, every: Sequence[ChildResource], *, usable: bool) -> float | None:
+def _reconcile(
+    work: ObjectWork, all_children: Sequence[ChildResource], *, usable: bool
+) -> float | None:
     """Sort the resources into those to apply and those to remove, and reconcile them.
 
     During cluster deletion, only removals are done. If Ceph is not ready (`usable=False`), the
     resources wait. Returns the seconds until the next pass, or None after a failure.
     """
     cluster, removals = work.cluster, work.removals
-    active = [resource for resource in every if not cluster_view(resource.raw).skipped]
+    active = [resource for resource in all_children if not cluster_view(resource.raw).skipped]
     to_apply = [resource for resource in active if not resource.deleting and not cluster.deleting]
     deleted = [
         resource
@@ -156,14 +164,14 @@ def _reconcile(work: ObjectWork, every: Sequence[ChildResource], *, usable: bool
     ]
     deleted = removals.indirect.aimed(deleted)
     to_apply = removals.indirect.adopt(to_apply)
-    deleted = removals.without_duplicates(deleted, every)
+    deleted = removals.without_duplicates(deleted, all_children)
     if not (to_apply and usable):
         write_replication(work.managed, None if to_apply else ())
     if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
         for resource in deleted:  # all data of the cluster will be destroyed
             work.writer.release(resource)
     elif (to_apply or deleted) and usable:
-        removable = removals.without_dependents(deleted, every)
+        removable = removals.without_dependents(deleted, all_children)
         return _apply_and_remove(work, to_apply, removable, len(deleted))
     elif to_apply or deleted:
         for resource in to_apply:
@@ -203,7 +211,8 @@ def _apply_and_remove(
     if after is None:
         return WAITING_SECONDS
 
-    # Work that this run has made possible has not failed. It gets the next pass, and no status yet.
+    # This run may have unblocked further work. That work has not failed: leave it to the next pass,
+    # and write no status for it yet.
     tried = {change.subject for change in step.changes}
     upgrade_advanced = before.facts.upgrade and before.facts.upgrade != after.facts.upgrade
     if not outcome.failures and (upgrade_advanced or is_new_work(after.plan.first, tried)):
@@ -220,7 +229,7 @@ def _report_and_schedule(
     untried: set[ObjectKey],
     deleted_count: int,
 ) -> float | None:
-    """Write the status of all resources but the `untried`, and release those that were removed.
+    """Write each status (except for `untried`), and remove the finalizers of removed resources.
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
@@ -232,7 +241,8 @@ def _report_and_schedule(
         for resource in planned.removable
     ]
 
-    # No event tells that a pool has its first OSD, or that a key rotation has ended.
+    # Poll, because no watch event reports that a pool has its first OSD, or that a key rotation has
+    # ended.
     waits_for_ceph = Phase.PROGRESSING in phases or key_generations.is_rotating(
         facts, *members.OF_RESOURCES
     )

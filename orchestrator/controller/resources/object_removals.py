@@ -26,7 +26,8 @@ from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
 class Removals:
     """The handling of deleted resources during one pass.
 
-    `unlisted` says why this pass does not know the tenants' resources. It is empty if it does.
+    `unlisted` is the error if the tenants' resources, such as OBCs, could not be listed in this
+    pass. To "release" a resource means to remove its finalizer.
     """
 
     writer: ObjectWriter
@@ -43,13 +44,13 @@ class Removals:
         )
 
     def without_duplicates(
-        self, deleted: Sequence[ChildResource], every: Sequence[ChildResource]
+        self, deleted: Sequence[ChildResource], all_children: Sequence[ChildResource]
     ) -> list[ChildResource]:
         """Release the deleted resources that have a duplicate, and return the others."""
         deleted_keys = {resource.child.key for resource in deleted}
         remaining = [
             resource
-            for resource in every
+            for resource in all_children
             if resource.child.key not in deleted_keys and (resource.held or not resource.deleting)
         ]
         return [
@@ -60,21 +61,21 @@ class Removals:
         ]
 
     def without_dependents(
-        self, deleted: Sequence[ChildResource], every: Sequence[ChildResource]
+        self, deleted: Sequence[ChildResource], all_children: Sequence[ChildResource]
     ) -> list[ChildResource]:
-        """Return the deleted resources that nothing depends on. The others get a status."""
+        """Return the deleted resources without dependents. Mark the others as blocked."""
         return [
             resource
             for resource in deleted
-            if self.writer.isolate(resource, partial(self._is_removable, resource, every))
+            if self.writer.isolate(resource, partial(self._is_removable, resource, all_children))
         ]
 
     def passes_checks(
         self, managed: ManagedCluster, cluster_plan: Plan, resource: ChildResource, facts: Facts
     ) -> bool:
-        """Run the checks of a deleted resource, and warn of what it will leave in Ceph.
+        """Run the safety checks for a removal, and warn of what it will leave behind in Ceph.
 
-        The checks get a run of their own, so that its result says something about this resource.
+        The checks run in a separate playbook, so that a failure can be attributed to this resource.
         """
         remove = resource.kind.remove
         plan = remove(resource.child, facts) if remove else ObjectPlan()
@@ -104,7 +105,8 @@ class Removals:
     def release_removed(self, resources: Sequence[ChildResource], facts: Facts) -> None:
         """Remove the finalizers of the resources that are gone from Ceph. Write no status.
 
-        This cannot wait: a later pass could not tell them from what was never ours.
+        This must happen now: a later pass could not distinguish a resource that we have removed
+        from one that we never managed.
         """
 
         def release(resource: ChildResource) -> None:
@@ -144,9 +146,9 @@ class Removals:
             self.writer.release(resource)
         return shared
 
-    def _is_removable(self, resource: ChildResource, every: Sequence[ChildResource]) -> bool:
+    def _is_removable(self, resource: ChildResource, all_children: Sequence[ChildResource]) -> bool:
         """Return whether a deleted resource may be removed. If not, its status says why."""
-        if resource.is_unknown:  # a guess could remove another's pool or bucket
+        if resource.is_unknown:  # a guess could remove somebody else's pool or bucket
             self.writer.write_status(
                 resource, State(phase=Phase.DELETING, message=resource.problems)
             )
@@ -155,7 +157,7 @@ class Removals:
             text = f"it waits until the objects that may depend on it are known: {self.unlisted}"
             self.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
             return False
-        blocking = self.writer.objects.dependents(resource, every)
+        blocking = self.writer.objects.dependents(resource, all_children)
         if blocking:
             self.writer.write_status(
                 resource,
@@ -165,7 +167,10 @@ class Removals:
 
 
 def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
-    """Return whether two resources of a kind stand for one thing in Ceph, or that is unknown."""
+    """Return whether two resources describe the same thing in Ceph.
+
+    If one of them cannot be parsed, their raw names are compared.
+    """
     name = deleted.kind.called(deleted.child)
     if not other.is_unknown:
         with suppress(Exception):

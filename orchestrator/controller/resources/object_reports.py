@@ -111,9 +111,9 @@ class Reporter:
             )
             return self.writer.write_profile_and_status(resource, profiles, state)
 
-        awaited_first = sorted(resources, key=lambda resource: resource.ready)
+        not_ready_first = sorted(resources, key=lambda resource: resource.ready)
         return {
-            self.writer.isolate(resource, partial(report, resource)) for resource in awaited_first
+            self.writer.isolate(resource, partial(report, resource)) for resource in not_ready_first
         }
 
 

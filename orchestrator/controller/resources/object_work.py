@@ -32,7 +32,7 @@ from orchestrator.stores.kubernetes.objects import ChildResource
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Planned:
-    """A plan, and what it was made from.
+    """A plan, and the inputs from which it was computed.
 
     - `valid`: the resources to create or update. `wanted` has their specs.
     - `removable`: the deleted resources to remove from Ceph
@@ -57,7 +57,7 @@ class ObjectWork:
     query: FactsQuery = USUAL_QUERY
 
     def admit(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
-        """Return the valid resources, which now have a finalizer. The others get a status."""
+        """Add finalizers to the valid resources and return them. Report errors of the others."""
         valid = [
             resource
             for resource in resources
@@ -78,11 +78,13 @@ class ObjectWork:
         runner = self.managed.child_runner
         runner.inner.use_secrets(all_resources.secret_names(_children(valid)))
         gathered = runner.facts(self.query)
-        valid = self.writer.without_failing(valid, self.cluster, partial(_summarize, gathered))
+        valid = self.writer.without_failing(
+            valid, self.cluster, partial(_try_computations, gathered)
+        )
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
         write_replication(self.managed, replicated.collect(wanted, facts))
-        removable = self.removals.indirect.aimed(removable)  # again: gathering has taken a while
+        removable = self.removals.indirect.aimed(removable)  # recheck: the facts took a while
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
         if plan.admin_host is None:
             return None
@@ -178,8 +180,8 @@ def is_new_work(pending: Step | ObjectPlan | None, tried: set[Subject]) -> bool:
     )
 
 
-def _summarize(gathered: Facts, wanted: Objects) -> None:
-    """Compute all that a pass derives from the resources together, except the plan."""
+def _try_computations(gathered: Facts, wanted: Objects) -> None:
+    """Run all computations over the combined resources, except the plan, to see if one raises."""
     facts = upgrading.mark_daemons(wanted, gathered)
     replicated.collect(wanted, facts)
     tuple(replicated.notices(wanted, facts))

@@ -1,6 +1,7 @@
 """Writes the status, Events, finalizers and ClientProfiles of child resources during one pass.
 
-An error that concerns one resource goes into the status of that resource, and the others go on.
+An error that concerns one resource is written to the status of that resource, and the pass
+continues with the others.
 """
 
 import random
@@ -49,7 +50,7 @@ class ObjectWriter:
     def validate(self, resource: ChildResource) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
         if resource.lacks_context:
-            self.unwritten.add(resource.child.key)  # no watch tells when the Secret can be read
+            self.unwritten.add(resource.child.key)  # no watch reports a readable Secret: poll
         if resource.is_oversized:
             self.oversized.append(resource)
         elif resource.problems:
@@ -59,8 +60,8 @@ class ObjectWriter:
     def report_oversized(self, seconds: float) -> None:
         """Write the status of the oversized resources, for at most `seconds`.
 
-        Each write can take the server seconds, so a pass does this last.
-        The order is random, because a write may fail in every pass.
+        Each write can take the server seconds, so a pass does this last. The order is random, so
+        that a write which always fails cannot starve the others.
         """
         until = time.monotonic() + seconds
         for resource in random.sample(self.oversized, len(self.oversized)):
@@ -194,10 +195,9 @@ class ObjectWriter:
         )
 
     def _log_and_plan_retry(self, resource: ChildResource, error: Exception) -> str:
-        """Log the error of one resource and plan its retry. Return the text for its owner."""
-        if isinstance(
-            error, StoreUnavailableError
-        ):  # this ends the pass if the whole server is away
+        """Log the error of one resource and schedule a retry. Return the message for the user."""
+        if isinstance(error, StoreUnavailableError):
+            # If the whole API server is down, this request raises and ends the pass.
             self.objects.connection.list(CEPH_CLUSTER, resource.cluster_namespace)
         self.unwritten.add(resource.child.key)
         text = str(error) if isinstance(error, StoreError) else defects.describe(error)

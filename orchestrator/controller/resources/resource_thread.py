@@ -27,13 +27,13 @@ class ResourceThread:
     """A thread that reconciles the child resources of one CephCluster, such as its pools.
 
     The thread ends when the CephCluster is gone or the operator stops. Failed passes are retried
-    with exponential backoff. If a resource changes, the next pass starts immediately. That pass
-    may leave out bucket claims. Each pass that starts by the clock looks at all of them.
+    with exponential backoff. If a resource changes, the next pass starts immediately, and may skip
+    unaffected ObjectBucketClaims (OBCs). A periodic pass always reconciles all OBCs.
     """
 
     managed: ManagedCluster
     make_pass: ObjectPass
-    _wanted: threading.Event = field(default_factory=threading.Event)
+    _woken: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
     _claims: affected_claims.Claims = None
     _failures: int = 0
@@ -48,14 +48,14 @@ class ResourceThread:
         """Start a reconcile pass now, or right after the running pass ends."""
         with self._lock:
             self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
-            self._wanted.set()
+            self._woken.set()
 
     def ended(self, seconds: float) -> bool:
         """Wait for the running reconcile pass to end. Returns False if the timeout expires.
 
         Call `managed.stop` first, so that no new pass starts.
         """
-        self._wanted.set()
+        self._woken.set()
         if self._thread:
             self._thread.join(seconds)
         return self._thread is None or not self._thread.is_alive()
@@ -65,13 +65,13 @@ class ResourceThread:
             next_full_pass = 0.0  # the time of the next pass over all OBCs
             while not self.managed.stopped.is_set():
                 with self._lock:
-                    is_early = self._wanted.is_set() and time.monotonic() < next_full_pass
+                    is_early = self._woken.is_set() and time.monotonic() < next_full_pass
                     claims = self._claims if is_early else None
                     self._claims = frozenset()
-                    self._wanted.clear()
+                    self._woken.clear()
                 again = self.once(claims) + time.monotonic()
                 next_full_pass = again if claims is None else min(next_full_pass, again)
-                self._wanted.wait(next_full_pass - time.monotonic())
+                self._woken.wait(next_full_pass - time.monotonic())
 
     def once(self, claims: affected_claims.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""

@@ -19,17 +19,17 @@ PATIENCE_SECONDS = 15.0
 """How long the operator's pass waits for the tenants' resources before it goes on without them."""
 
 FRESH_SECONDS = 120.0
-"""A list that no pass has taken for this long is dropped. The cluster may have been paused."""
+"""A result that no pass has used for this long is discarded. The cluster may have been paused."""
 
 Value = TypeVar("Value")
 
 
 class LateError(StoreError):
-    """The API server is still answering."""
+    """The API server has not finished its answer within the timeout."""
 
 
 class Read(Generic[Value]):
-    """One call in its own thread. An executor's thread would hold up the end of the process."""
+    """Runs one call in a daemon thread. An executor's thread would delay the process's exit."""
 
     def __init__(self, call: Callable[[], Value]) -> None:
         self._future: futures.Future[Value] = futures.Future()
@@ -60,14 +60,18 @@ class Read(Generic[Value]):
 class TenantReads:
     """Lists the tenants' resources of one cluster. A slow request may outlast a pass.
 
-    `is_behind` says that the last pass had no list, or one that an earlier pass had asked for.
+    `is_behind` is True if the last pass got no list, or a possibly stale list that an earlier pass
+    had requested.
     """
 
     is_behind: bool = False
     _read: Read[Listed] | None = field(default=None, repr=False)
 
     def take(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
-        """Return the list that is under way, or a new one. Raises StoreError, such as LateError."""
+        """Return the result of the pending request, or else of a new one.
+
+        Raises StoreError, such as LateError if it takes longer than `seconds`.
+        """
         earlier = self._read if self._read and not self._read.is_stale else None
         read, self._read, self.is_behind = earlier or Read(call), None, True
         try:
