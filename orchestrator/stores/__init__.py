@@ -48,7 +48,7 @@ class StatusSink(Protocol):
         """Return the last status. It is empty if there is none."""
 
     def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
-        """Make the new status from the present one, and again if somebody else wrote first."""
+        """Compute the new status from the current one with `change`. Retry after a conflict."""
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         """Replace the whole status."""

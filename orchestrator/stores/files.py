@@ -184,7 +184,7 @@ class IdentityFile:
 
 
 def hints(home: Home, key: ClusterKey) -> dict[str, Any]:
-    """Return what short commands have noted to save time. It may be outdated, or empty."""
+    """Return the values that short commands have cached to save time. They may be stale."""
     with suppress(StoreError):
         return _read(home.of(key) / "hints.json")
     return {}

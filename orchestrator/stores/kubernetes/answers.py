@@ -1,7 +1,8 @@
-"""Decodes the JSON of an API server, however deep it is.
+"""Decodes a JSON response of the API server, even if it is nested very deeply.
 
-The server stores thousands of levels in a free field, such as a claim's `additionalConfig`. Python
-reads and writes only some hundreds. So one such object would make the list of its kind unreadable.
+The server accepts thousands of levels in a free-form field, such as an OBC's `additionalConfig`.
+Python's json module handles only a few hundred. So one such object would make the whole list of its
+kind unreadable.
 """
 
 import json
@@ -27,7 +28,7 @@ def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
 
 
 def _depth(data: bytes) -> int:
-    """Count the levels. A regular expression for strings would take longer than the decoding."""
+    """Return the nesting depth. Strings are skipped without a regular expression, for speed."""
     marks = _ESCAPE.sub(b"", data).translate(None, _OTHER_BYTES).replace(b'""', b"")
     brackets = b"".join(marks.split(b'"')[::2])
     return max(accumulate(map(_BYTE_STEPS.__getitem__, brackets)), default=0)

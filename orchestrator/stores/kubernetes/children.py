@@ -18,7 +18,7 @@ from orchestrator.stores.kubernetes.finder import Finder
 
 
 class Parsed(NamedTuple):
-    """A resource after validation. With `is_unknown`, nothing but its name may be relied on."""
+    """A validated resource. If `is_unknown`, parsing crashed and only its name is reliable."""
 
     child: Child[Any]
     problems: tuple[str, ...]
@@ -27,7 +27,7 @@ class Parsed(NamedTuple):
 
 
 def parse_alone(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
-    """Validate one resource. Any exception becomes its problem."""
+    """Validate one resource. An exception is not raised, but returned in `problems`."""
     defect, kind, key = prepared.defect, prepared.kind, key_of(raw)
     if not defect:
         try:

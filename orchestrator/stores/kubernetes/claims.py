@@ -30,21 +30,24 @@ Both objects have the label `PROVISIONER_LABEL`.
 def release(connection: Connection, claim: Object, *, keep: bool = False) -> None:
     """Clean up after a deleted ObjectBucketClaim.
 
-    Delete its ObjectBucket, and remove the finalizers from its Secret and ConfigMap.
-    Kubernetes then deletes the Secret and the ConfigMap, because the claim owns them.
-    With `keep`, the ObjectBucket only loses its finalizer, and stays for the next claim.
+    Delete its ObjectBucket, and remove the finalizers from its Secret and ConfigMap. Kubernetes
+    then deletes the Secret and the ConfigMap, because the claim owns them. With `keep`, the
+    ObjectBucket only loses its finalizer, so that a re-created claim can use it.
     """
     for kind in DELIVERED.values():
         change_finalizers(
-            connection, kind, partial(_delivered, connection, kind, claim), _without_ours
+            connection,
+            kind,
+            partial(_secret_or_config_map, connection, kind, claim),
+            _without_our_finalizer,
         )
     read = partial(_object_bucket, connection, claim)
     if (object_bucket := read()) and not keep:
         connection.delete(OBJECT_BUCKET, "", key_of(object_bucket).name, uid=uid_of(object_bucket))
-    change_finalizers(connection, OBJECT_BUCKET, read, _without_ours)
+    change_finalizers(connection, OBJECT_BUCKET, read, _without_our_finalizer)
 
 
-def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
+def _secret_or_config_map(connection: Connection, kind: Kind, claim: Object) -> Object | None:
     """Return the Secret or ConfigMap that belongs to a bucket claim, or None.
 
     The object must have the same name as the claim. It must be owned by the claim, or have
@@ -63,5 +66,5 @@ def _object_bucket(connection: Connection, claim: Object) -> Object | None:
     return object_bucket if object_bucket and context.is_bound_to(object_bucket, claim) else None
 
 
-def _without_ours(finalizers: list[str]) -> list[str]:
+def _without_our_finalizer(finalizers: list[str]) -> list[str]:
     return [name for name in finalizers if name != FINALIZER]

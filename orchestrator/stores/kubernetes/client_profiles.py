@@ -185,8 +185,8 @@ def secrets(namespace: str, section: str) -> dict[str, Any]:
 def _with_node_secret(spec: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the spec with `nodePublishSecret` for RBD.
 
-    It is added only when the object is written anyway. Older CRDs drop this field, so its absence
-    is no reason to write.
+    It is added only when the object is written anyway. Older CRDs drop this field, so writing
+    whenever it is missing would never end.
     """
     secret = {"name": "rook-csi-rbd-node", "namespace": _cluster_of({"spec": spec})}
     added = {"rbd": {"cephCsiSecrets": {"nodePublishSecret": secret}}}

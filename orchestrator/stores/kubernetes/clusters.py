@@ -52,7 +52,7 @@ def running_image(raw: Mapping[str, Any]) -> str:
 
 
 def new_image(raw: Mapping[str, Any]) -> str:
-    """Return the manifest's image if the cluster runs another one, or else ""."""
+    """Return the image in the spec if it differs from the running image, or else ""."""
     image = text_at(raw, "spec", "cephVersion", "image")
     return "" if running_image(raw) in {"", image} else image
 
@@ -89,7 +89,10 @@ class OneCluster:
     unchecked_image: str = ""
 
     def as_planned(self, raw: Object) -> Object:
-        """Return the CephCluster as it is planned. This is never written to the API server."""
+        """Return the CephCluster as the planner sees it. This is never written to the server.
+
+        The operator's settings are applied, and an unchecked image is replaced by the running one.
+        """
         raw = self.with_settings(raw)
         if not self.unchecked_image or new_image(raw) != self.unchecked_image:
             return raw
@@ -99,17 +102,18 @@ class OneCluster:
     def get(self, key: ClusterKey) -> CephCluster | None:
         """Read and parse the CephCluster. Return None if the object no longer exists.
 
-        Raise SpecError if the spec is invalid. Raise StoreError if it is being deleted and nobody
-        has asked for that: a deletion can begin between any two steps, and no plan may see it.
+        Raise SpecError if the spec is invalid. Raise StoreError if the CephCluster is being deleted
+        indirectly, for example with its namespace. Such a deletion can begin between any two steps,
+        and the planner must not see it, or it would remove the cluster.
         """
         raw = self.read() if key == self.key else None
         if not raw:
             return None
         if (
             is_being_deleted(raw)
-            and (answer := self.judge(raw)).intent is not DeletionIntent.DELETE
+            and (decision := self.judge(raw)).intent is not DeletionIntent.DELETE
         ):
-            raise StoreError(answer.message or f"CephCluster {key} goes, and its daemons stay")
+            raise StoreError(decision.message or f"CephCluster {key} goes, and its daemons stay")
         return parse_object(self.as_planned(raw), source=f"CephCluster {key}").cluster
 
     def judge(self, raw: Object) -> DeletionDecision:

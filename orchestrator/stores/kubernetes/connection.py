@@ -327,7 +327,7 @@ def _first_line(error: BaseException) -> str:
 
 
 def _can_be_name(text: str) -> bool:
-    """Return whether an object can have this name. Another text would change the request's path."""
+    """Return whether this is a possible object name. Other texts could alter the request's URL."""
     fits = 0 < len(text) <= kube_names.NAME_LIMIT and text.isprintable()
     return fits and text not in {".", ".."} and set(text).isdisjoint("/%?# ")
 

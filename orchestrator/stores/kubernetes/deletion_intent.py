@@ -1,8 +1,9 @@
-"""Decides whether the deletion of an object was meant to destroy its data. Only then do we do so.
+"""Decides whether a user deleted an object on purpose. Only then is its data destroyed.
 
-Kubernetes also deletes an object together with its CustomResourceDefinition, its namespace or its
-owner, and the object then looks as if somebody had deleted it by name. So we check these three. If
-the operator may not read the first two, it uses indirect signs that need no further permission.
+Kubernetes also deletes an object together with its CustomResourceDefinition (CRD), its namespace or
+its owner, and the object then looks as if somebody had deleted it by name. So we check these three.
+If the operator may not read CRDs or namespaces, it uses indirect signs that need no further
+permission.
 """
 
 import json
@@ -39,8 +40,8 @@ _OUR_KINDS = tuple(member for kind in KINDS for member in (kind, *kind.companion
 class DeletionIntent(Enum):
     """What the operator does with a deleted object."""
 
-    DELETE = auto()  # remove what it stands for
-    KEEP = auto()  # let the object go, and leave its data and daemons
+    DELETE = auto()  # remove its data and daemons
+    KEEP = auto()  # remove the finalizer, but preserve its data and daemons
     WAIT = auto()  # touch nothing, and keep the finalizer
 
 
@@ -58,9 +59,9 @@ class DeletionIntents:
     """Evaluates deletions. It caches what it reads, so create it after reading the objects."""
 
     connection: Connection
-    _containers: dict[tuple[Kind, str], Object | None] = field(default_factory=dict)
+    _namespaces_and_crds: dict[tuple[Kind, str], Object | None] = field(default_factory=dict)
     _terminating: dict[str, bool] = field(default_factory=dict)
-    _closing: tuple[str, ...] | None = None
+    _terminating_crds: tuple[str, ...] | None = None
 
     def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> DeletionDecision:
         """Decide what to do with the deleted object `raw`. After a read error, never `DELETE`."""
@@ -71,7 +72,7 @@ class DeletionIntents:
             )
         status = mapping_at(raw, "status")
         earlier = condition_times.find_condition(status, condition_times.DELETION_IS_BLOCKED)
-        if earlier.get("reason") == INDIRECT:  # its cause may be over, but a person must decide
+        if earlier.get("reason") == INDIRECT:  # even if the cause is over, a person must decide
             return DeletionDecision(DeletionIntent.WAIT, INDIRECT, str(earlier.get("message")))
         if decision:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
@@ -92,12 +93,13 @@ class DeletionIntents:
         )
 
     def _causes(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Iterator[str]:
-        """Yield each sign that the deletion came from elsewhere.
+        """Yield each sign that the object was deleted indirectly.
 
-        The namespace and the owners of a tenant's object do not count, as for a PVC.
+        For a tenant's object, such as an OBC, the deletion of its namespace or owner counts as
+        intended, just as it does for a PVC.
         """
-        own_crd = (kind.crd,) if _took_along(self._read(DEFINITION, kind.crd), raw) else ()
-        for name in own_crd or self._closing_definitions():
+        own_crd = (kind.crd,) if _was_deleted_with(self._read(DEFINITION, kind.crd), raw) else ()
+        for name in own_crd or self._terminating_crd_names():
             yield f"the CustomResourceDefinition {name} was deleted"
         is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
         if not is_tenants and self.went_with_namespace(raw):
@@ -111,7 +113,9 @@ class DeletionIntents:
     def went_with_namespace(self, raw: Raw) -> bool:
         """Return whether an object was deleted together with its namespace. Raises StoreError."""
         namespace = text_at(raw, "metadata", "namespace")
-        return self.is_terminating(namespace) or _took_along(self._read(NAMESPACE, namespace), raw)
+        return self.is_terminating(namespace) or _was_deleted_with(
+            self._read(NAMESPACE, namespace), raw
+        )
 
     def is_terminating(self, namespace: str) -> bool:
         """Return whether the namespace is being deleted. Raises StoreError."""
@@ -123,17 +127,17 @@ class DeletionIntents:
         return self._terminating[namespace]
 
     def _read(self, kind: Kind, name: str) -> Object | None:
-        """Return a namespace or a definition, or None if it is gone or we may not read it."""
-        if (kind, name) not in self._containers:
+        """Return a namespace or a CRD, or None if it does not exist or we may not read it."""
+        if (kind, name) not in self._namespaces_and_crds:
             try:
-                self._containers[kind, name] = self.connection.get(kind, "", name)
+                self._namespaces_and_crds[kind, name] = self.connection.get(kind, "", name)
             except ForbiddenError:
-                self._containers[kind, name] = None
-        return self._containers[kind, name]
+                self._namespaces_and_crds[kind, name] = None
+        return self._namespaces_and_crds[kind, name]
 
-    def _closing_definitions(self) -> tuple[str, ...]:
-        """Return our definitions that are being deleted: discovery offers no `create` for them."""
-        if self._closing is None:
+    def _terminating_crd_names(self) -> tuple[str, ...]:
+        """Return our CRDs that are being deleted. API discovery lists no `create` verb for them."""
+        if self._terminating_crds is None:
             versions = {kind.api_version for kind in _OUR_KINDS}
             closing = {
                 (version, resource["name"])
@@ -141,10 +145,10 @@ class DeletionIntents:
                 for resource in self._discover(version)
                 if "create" not in resource["verbs"]
             }
-            self._closing = tuple(
+            self._terminating_crds = tuple(
                 kind.crd for kind in _OUR_KINDS if (kind.api_version, kind.resource) in closing
             )
-        return self._closing
+        return self._terminating_crds
 
     def _discover(self, version: str) -> list[Object]:
         with suppress(NotFoundError), translate_errors(f"cannot list the kinds of {version}"):
@@ -167,7 +171,7 @@ class DeletionIntents:
         except NotFoundError:
             return False
         except ForbiddenError as error:
-            if _names_termination(error):
+            if _is_namespace_terminating_error(error):
                 return True
             raise
         return False
@@ -182,12 +186,12 @@ class DeletionIntents:
 
 
 def is_decided(raw: Raw) -> bool:
-    """Return whether a person has said what becomes of the object's data."""
+    """Return whether a user has annotated the object to keep or to delete its data."""
     return bool(text_at(raw, "metadata", "annotations", DELETION_ANNOTATION))
 
 
 def namespace_message(namespace: str) -> str:
-    """Return the status for a deleted namespace, where no operator may be left to help."""
+    """Return the status message for a deleted namespace. The operator may be deleted with it."""
     return (
         f"the namespace {namespace} was deleted, so Kubernetes stops Ceph's daemons, but nothing "
         "is removed from Ceph. Remove no finalizer before you have read "
@@ -195,7 +199,7 @@ def namespace_message(namespace: str) -> str:
     )
 
 
-def _names_termination(error: ForbiddenError) -> bool:
+def _is_namespace_terminating_error(error: ForbiddenError) -> bool:
     try:
         causes = json.loads(getattr(error.__cause__, "body", ""))["details"]["causes"]
     except (ValueError, KeyError, TypeError):
@@ -203,14 +207,17 @@ def _names_termination(error: ForbiddenError) -> bool:
     return any(cause.get("reason") == "NamespaceTerminating" for cause in causes)
 
 
-def _took_along(container: Raw | None, raw: Raw) -> bool:
-    """Return whether a definition or a namespace is being deleted, or was when `raw` was.
+def _was_deleted_with(container: Raw | None, raw: Raw) -> bool:
+    """Return whether the deletion of `raw` may be due to its CRD or namespace (`container`).
 
-    If somebody removes its finalizer, its objects stay in etcd. They are back, still marked as
-    deleted, when it is created again, and then they are older than it is.
+    That is so if the container is being deleted, or was re-created after `raw` was deleted. If
+    somebody removes a container's finalizer, its objects remain in etcd. They reappear, still
+    marked as deleted, when the container is created again.
     """
-    made = text_at(container, "metadata", "creationTimestamp")
-    is_new = made > text_at(raw, "metadata", "creationTimestamp") and made >= _deleted_at(raw)
+    created_at = text_at(container, "metadata", "creationTimestamp")
+    is_new = created_at > text_at(
+        raw, "metadata", "creationTimestamp"
+    ) and created_at >= _deleted_at(raw)
     return bool(_deleted_at(container)) or is_new
 
 

@@ -1,4 +1,4 @@
-"""Asks the operator of the CSI drivers for drivers, and reads whether they serve volumes."""
+"""Creates the Driver resources of ceph-csi-operator, and checks whether their pods are ready."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -40,7 +40,8 @@ class Drivers:
     def create_missing(self, present: list[str]) -> list[str]:
         """Create the Drivers for RBD and CephFS that are not `present`, and return their names.
 
-        No installer can apply a Driver together with its CRD. An existing one is left to the user.
+        The operator does this because no installer can apply a Driver together with its CRD. An
+        existing Driver is never changed.
         """
         created = []
         for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):

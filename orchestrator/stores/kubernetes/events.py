@@ -50,7 +50,7 @@ class Events:
             self.connection.create(EVENT, self._event(about, name, (kind, reason, text)))
         if topic:
             with self._lock:
-                self._recent.pop(name, None)  # the oldest stays first
+                self._recent.pop(name, None)  # reinsert, so that the dict stays ordered by age
                 self._recent[name] = text, self.now()
 
     def _recent_text(self, name: str) -> str | None:

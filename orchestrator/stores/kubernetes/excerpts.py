@@ -1,6 +1,7 @@
-"""Cuts what tenants can write down to a bounded size and a known shape, as soon as it is read.
+"""Trims objects that tenants can write to a bounded size and a known shape when they are read.
 
-An excerpt is only for reading. Each write starts from the whole object, which it gets by name.
+The trimmed copy is called an excerpt. It must never be written back: each write first gets the full
+object by name.
 """
 
 import hashlib
@@ -19,7 +20,7 @@ from orchestrator.shared.well_known import PROVISIONER_LABEL
 Object = dict[str, Any]
 
 SMALL_BYTES = 16_384
-"""A claim's Secret, the labels of an object, or a tenant's status are far smaller than this."""
+"""The size limit. A normal OBC's Secret, set of labels or status is far smaller."""
 MOST_MARKS = 16
 
 _KINDS = {(kind.api_version, kind.name): kind for kind in CHILDREN}
@@ -28,7 +29,7 @@ _OWN_STATUS = ("conditions", "info", "observedGeneration", "phase")
 
 
 class Excerpt(dict[str, Any]):
-    """An object without its oversized fields. `errors` names those that make it invalid."""
+    """An object without its oversized fields. `errors` lists the fields that make it invalid."""
 
     errors: tuple[Finding, ...] = ()
 
@@ -43,7 +44,7 @@ def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Obj
 
 
 def of_resource(kind: Kind, raw: Raw) -> Excerpt:
-    """Return a resource, such as a bucket claim, within the limits and with a readable status."""
+    """Return the excerpt of a resource, such as an OBC, with a well-formed status."""
     if isinstance(raw, Excerpt):
         return raw
     kept, errors = limits.cut_resource(raw, of_tenant=bool(kind.cluster_namespace))
@@ -60,7 +61,7 @@ def of_resource(kind: Kind, raw: Raw) -> Excerpt:
 
 
 def readable_status(raw: Raw) -> Object:
-    """Return a resource's status without the values that we read and whose type is wrong."""
+    """Return a resource's status. Fields that we read are dropped if they have the wrong type."""
     status = dict(mapping_at(raw, "status"))
     shapes = {"conditions": list, "cephx": Mapping, "info": Mapping, "phase": str}
     for name, shape in shapes.items():
@@ -74,7 +75,10 @@ def readable_status(raw: Raw) -> Object:
 
 
 def of_watched(raw: Object) -> Object:
-    """Return an object's metadata for an informer. A digest shows changes of what is too large."""
+    """Return an object's metadata for an informer, without oversized values.
+
+    An oversized mapping is replaced by its digest, so that its changes are still detected.
+    """
     excerpt = _without_managed_fields(raw)
     meta = excerpt["metadata"]
     for name in [name for name, value in meta.items() if not _is_small(value)]:

@@ -42,10 +42,11 @@ Listing = dict[tuple[str, str], Object]
 class Finder:
     """Finds the objects that belong to the CephCluster in `namespace`.
 
-    A Finder caches each list that it reads from the API server. Create a new Finder to get
-    fresh data. The methods raise StoreError only for what concerns all objects of a kind.
+    A Finder caches each list that it reads from the API server. Create a new Finder to get fresh
+    data. The methods raise StoreError only for errors that affect all objects of a kind.
 
-    With `gets_by_name`, it gets a claim's Secret, ConfigMap and ObjectBucket without a list.
+    With `gets_by_name`, an OBC's Secret, ConfigMap and ObjectBucket are read one by one instead of
+    being listed.
     """
 
     connection: Connection
@@ -59,7 +60,7 @@ class Finder:
     def resources(self, kind: TableKind) -> list[tuple[Object, children.Object]]:
         """Return the cluster's objects of one kind.
 
-        Each item is a pair: the excerpt of the object, and the same prepared for validation.
+        Each item is a pair: the trimmed object (see `excerpts`), and the result of `prepared`.
         """
         try:
             return [(raw, self.prepared(kind, raw)) for raw in self.objects(kind)]
@@ -92,9 +93,11 @@ class Finder:
             return key_of(raw).namespace
         raw = excerpts.of_resource(kind, raw)
         try:
-            named = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
+            named = kind.cluster_namespace(
+                immutable.with_original_values(kind, raw), self._surroundings
+            )
             is_claim = kind.name == bucket_names.KIND
-            if named or (is_claim and context.is_new_and_unserved(raw, self._around)):
+            if named or (is_claim and context.is_new_and_unserved(raw, self._surroundings)):
                 return named
         except StoreError:
             raise
@@ -103,7 +106,10 @@ class Finder:
         return text_at(raw, "metadata", "annotations", CLUSTER_NAMESPACE)
 
     def prepared(self, kind: TableKind, raw: Object) -> children.Object:
-        """Return the object with its context. What fails for it alone becomes one of its errors."""
+        """Prepare an object for validation, and read the objects that it needs (its context).
+
+        An error that affects only this object is stored in the result instead of being raised.
+        """
         excerpt = excerpts.of_resource(kind, raw)
         failures: dict[tuple[str, str, str], Finding] = {}
 
@@ -113,13 +119,15 @@ class Finder:
             except StoreError as error:
                 if kind_name not in claims.DELIVERED:
                     raise
-                self._raise_if_server_is_away(error)
+                self._raise_if_server_is_down(error)
                 failures[kind_name, namespace, name] = Finding((), str(error))
                 return None
 
         try:
             original = immutable.with_original_values(kind, excerpt)
-            resource = children.from_api_object(original, kind, replace(self._around, get=get))
+            resource = children.from_api_object(
+                original, kind, replace(self._surroundings, get=get)
+            )
         except StoreError:
             raise
         except Exception as error:  # noqa: BLE001 - the other objects go on
@@ -128,7 +136,7 @@ class Finder:
         errors = (*excerpt.errors, *failures.values())
         return replace(resource, errors=errors, lacks_context=bool(failures))
 
-    def _raise_if_server_is_away(self, error: StoreError) -> None:
+    def _raise_if_server_is_down(self, error: StoreError) -> None:
         """After a timeout, raise StoreError if the whole API server is unreachable.
 
         Otherwise each object would wait for its own timeout, and be blamed for it.
@@ -137,7 +145,7 @@ class Finder:
             self.connection.list(CEPH_CLUSTER, self.namespace)
 
     @property
-    def _around(self) -> Surroundings:
+    def _surroundings(self) -> Surroundings:
         return Surroundings(get=self._get, settings=self.settings)
 
     def _get(self, kind_name: str, namespace: str, name: str) -> Raw | None:
@@ -147,8 +155,8 @@ class Finder:
             return self._list_if_served(kind, "").get(("", name))
         if kind := claims.DELIVERED.get(kind_name):
             listed = None if self.gets_by_name else self._labelled(kind).get((namespace, name))
-            is_whole = listed and not isinstance(listed, excerpts.Excerpt)
-            return listed if is_whole else self.connection.get(kind, namespace, name)
+            is_complete = listed and not isinstance(listed, excerpts.Excerpt)
+            return listed if is_complete else self.connection.get(kind, namespace, name)
         table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)
         return self._of_table(table_kind, namespace).get((namespace, name))
 

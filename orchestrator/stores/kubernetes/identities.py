@@ -103,8 +103,8 @@ class IdentityObjects:
 def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
     """Return whether the CephCluster resource with this uid owns the Ceph cluster in `namespace`.
 
-    The owner references of the mons' Secret decide. If the Secret has no owner, the answer is
-    True for every uid. If the Secret is missing, those of the Deployments decide.
+    The owner references of the mons' Secret decide. If the Secret has no owner, the answer is True
+    for every uid. If the Secret is missing, the owner references of the Deployments decide.
     """
     secret = connection.get(SECRET, namespace, MON_SECRET)
     if secret is None:

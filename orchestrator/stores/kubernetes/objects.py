@@ -130,8 +130,8 @@ class Objects:
     ) -> tuple[ChildResource, ...]:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError.
 
-        All kinds that `listed` lacks are read, but only what differs from the last call is
-        validated again.
+        `listed` has the kinds that the caller has already listed. The others are read here. Only
+        resources that have changed since the last call are validated again.
         """
         finder, listed = self._finder(cluster.key.namespace), listed or {}
         lists = (
@@ -150,10 +150,10 @@ class Objects:
     def list_with_changed_claims(
         self, cluster: CephCluster, changed: Collection[str]
     ) -> tuple[ChildResource, ...] | None:
-        """Like `found`, but read only those bucket claims that have `changed` or are not ready.
+        """Like `found`, but read only the OBCs that are in `changed` or are not ready.
 
-        The notifications are left out. Return None if the work needs all claims: a deletion must
-        find its dependents, and a notification concerns many claims.
+        CephBucketNotifications are left out. Returns None if all OBCs must be read: a deletion must
+        find its dependents, and a notification affects many OBCs.
         """
         last = self._known(cluster)
         if last is None or cluster.deleting:
@@ -169,7 +169,7 @@ class Objects:
             return None
         try:
             resources = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
-        except StoreError:  # the lists do not fail because of one object
+        except StoreError:  # fall back to lists, which one bad object cannot break
             return None
         if any(resource.deleting for resource in resources):
             return None
@@ -198,8 +198,10 @@ class Objects:
 
         def parsed(raw: Object, prepared: children.Object) -> ChildResource:
             old = known.get(uid_of(raw))
-            is_whole = old and not (old.lacks_context or old.is_unknown or prepared.lacks_context)
-            if old and is_whole and (old.raw, old.child.context) == (raw, prepared.context):
+            is_reusable = old and not (
+                old.lacks_context or old.is_unknown or prepared.lacks_context
+            )
+            if old and is_reusable and (old.raw, old.child.context) == (raw, prepared.context):
                 return old
             return _parse_resource(raw, prepared, cluster)
 
@@ -218,7 +220,7 @@ class Objects:
     def read_again(
         self, cluster: CephCluster, resources: Sequence[ChildResource]
     ) -> Sequence[ChildResource]:
-        """Return at least these resources as they are now, unless they are gone or unreadable."""
+        """Reread these resources, skipping missing or unreadable ones. May return others too."""
         if len(resources) > MOST_SINGLE_READS:
             finder = self._finder(cluster.key.namespace)
             names = {resource.kind.name for resource in resources}
@@ -251,14 +253,14 @@ class Objects:
         named = {
             other.plural: _dependents_anywhere(resource, other, every)
             if other.cluster_namespace
-            else self._dependents_beside(resource, other)
+            else self._dependents_in_namespace(resource, other)
             for other in KINDS
             if other.name in resource.kind.needed_by
         }
         by_plural = {plural: tuple(sorted(names)) for plural, names in named.items()}
         return {plural: names for plural, names in by_plural.items() if names}
 
-    def _dependents_beside(self, resource: ChildResource, other: TableKind) -> Iterator[str]:
+    def _dependents_in_namespace(self, resource: ChildResource, other: TableKind) -> Iterator[str]:
         key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
         for raw in self._list_objects(other, key.namespace):
             spec = immutable.with_original_values(other, raw).get("spec") or {}
@@ -294,7 +296,7 @@ class Objects:
         self._release_object(resource.kind, resource.raw)
 
     def release_and_keep(self, kind: TableKind, raw: Object) -> None:
-        """Remove the finalizer, and leave all that clients need for the object's successor."""
+        """Remove the finalizer, but preserve all that clients need, for a re-created object."""
         Orphans(self.connection).disown(kind, raw)
         if kind.name == bucket_names.KIND:
             claims.release(self.connection, raw, keep=True)
@@ -441,7 +443,10 @@ class Objects:
 def _claims_to_read(
     earlier: Mapping[str, ChildResource], changed: Collection[str]
 ) -> set[str] | None:
-    """Return the claims that have changed or are not ready. None if an ObjectBucket is unknown."""
+    """Return the OBCs that have changed or are not ready.
+
+    Returns None if a changed ObjectBucket cannot be mapped to its OBC.
+    """
     claims_of_buckets = {
         f"/{bucket_names.object_bucket_name(*name.split('/'))}": name
         for name in (*earlier, *changed)
@@ -482,7 +487,7 @@ def _dependents_anywhere(
 
 
 def _may_refer_to(dependent: ChildResource, reference: str, name: str) -> bool:
-    """Return whether the field names this resource. What cannot be told counts as a reference."""
+    """Return whether the field `reference` has this name. If in doubt, assume that it does."""
     if not dependent.is_unknown:
         with suppress(Exception):
             return dependent.kind.refers_to(dependent.child, reference) == name

@@ -1,7 +1,7 @@
-"""Keeps the daemons and Secrets of an object that is deleted without its data, for its successor.
+"""Preserves the daemons and Secrets of a resource that is deleted while its data is kept.
 
-Kubernetes deletes whatever names only a vanished owner. So the owner reference moves into an
-annotation, and moves back when an object of that kind and name exists again.
+Kubernetes garbage-collects an object whose only owner no longer exists. So we move the owner
+reference into an annotation, and restore it when a resource of that kind and name is created again.
 """
 
 import json
@@ -36,17 +36,17 @@ OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, E
 
 @dataclass(slots=True)
 class Orphans:
-    """Moves owner references. It remembers its lists, so make a new one for each pass."""
+    """Removes and restores owner references. It caches its lists: create one for each pass."""
 
     connection: Connection
     _lists: dict[tuple[Kind, str, str], list[Object]] = field(default_factory=dict)
 
     def disown(self, kind: TableKind, owner: Raw) -> None:
-        """Let all that `owner` owns outlive it. Raises StoreError."""
+        """Remove the references to `owner`, so that its objects outlive it. Raises StoreError."""
         self._edit(kind, owner, "", partial(_without_owner, uid=uid_of(owner)))
 
     def adopt(self, kind: TableKind, owner: Raw) -> bool:
-        """Give `owner` what its predecessor left. Return whether there was anything."""
+        """Make `owner` the owner of its predecessor's objects. Return whether there were any."""
         return self._edit(kind, owner, FORMER_OWNER, partial(_with_owner, kind=kind, owner=owner))
 
     def _edit(
@@ -66,10 +66,10 @@ class Orphans:
     def _candidates(
         self, kind: TableKind, owner: Raw, labels: str
     ) -> Iterator[tuple[Kind, Object]]:
-        """Yield what an object may own. A tenant's namespace is never listed: it may be huge."""
+        """Yield the objects that `owner` may own. A tenant's namespace is too large to list."""
         namespace = key_of(owner).namespace
         if kind.cluster_namespace:
-            for dependent_kind, name in _delivered(kind, owner):
+            for dependent_kind, name in _credential_objects(kind, owner):
                 if live := self.connection.get(dependent_kind, namespace, name):
                     yield dependent_kind, live
             return
@@ -81,7 +81,7 @@ class Orphans:
             yield from ((dependent_kind, raw) for raw in self._lists[place])
 
 
-def _delivered(kind: TableKind, owner: Raw) -> list[tuple[Kind, str]]:
+def _credential_objects(kind: TableKind, owner: Raw) -> list[tuple[Kind, str]]:
     name = key_of(owner).name
     if kind.name == bucket_names.KIND:
         return [(SECRET, name), (CONFIG_MAP, name)]
@@ -128,8 +128,9 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
 def _former_owner(raw: Object, uid: str) -> Object:
     """Return the owner reference that an orphan had, or {}.
 
-    Usually it is in our annotation. An owner that was deleted while no operator ran has left no
-    annotation, but its Secrets wait with their finalizers and still name it.
+    Usually it is in our annotation. If the owner was deleted while no operator ran, there is no
+    annotation. But its Secrets still exist because of their finalizers, and still have the old
+    owner reference.
     """
     owners = raw["metadata"].get("ownerReferences") or []
     if is_being_deleted(raw) and len(owners) == 1 and owners[0]["uid"] != uid:

@@ -1,7 +1,8 @@
 """Reads a list from the API server in pages of a limited number of bytes.
 
-Kubernetes limits a page only by the number of its objects, and each may have 1.5 MiB. Decoded, that
-can take 40 times as much memory.
+Kubernetes limits a page only by the number of its objects, and each may have 1.5 MiB. Once decoded,
+an object can take 40 times as much memory. So each object is trimmed at once, by a function that
+the caller passes as `cut`.
 """
 
 import threading
@@ -25,11 +26,11 @@ PLANNED_BYTES = 3 * 2**20
 _CHUNK_BYTES = 2**16
 
 _decoding = threading.Lock()
-"""Only one page is whole at a time, however many threads list. They share one processor anyway."""
+"""Lets only one thread decode a page at a time, to limit memory. The GIL serializes them anyway."""
 
 
 def read_list(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
-    """Return what `cut` leaves of each object of a list, and the list's resourceVersion."""
+    """Return the objects of a list, each trimmed by `cut`, and the list's resourceVersion."""
     try:
         return _read_pages(ask, cut)
     except Exception as error:
@@ -39,7 +40,7 @@ def read_list(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
 
 
 def decode(data: bytes, cut: Cut) -> Object:
-    """Decode an answer, and return what `cut` leaves of it."""
+    """Decode a response, and return it trimmed by `cut`."""
     with _decoding:
         return cut(answers.decode(data))
 
@@ -60,8 +61,8 @@ def _read_pages(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
         items += page["items"]
         if not (token := page["metadata"].get("continue")):
             return items, str(page["metadata"].get("resourceVersion") or "")
-        fitting = size * PLANNED_BYTES // len(data)
-        size = max(1, min(fitting, size * GROWTH, kube_requests.PAGE_SIZE))
+        size_within_limit = size * PLANNED_BYTES // len(data)
+        size = max(1, min(size_within_limit, size * GROWTH, kube_requests.PAGE_SIZE))
 
 
 def _receive(ask: Ask, size: int, token: str | None) -> bytes | None:
@@ -83,7 +84,7 @@ def _receive(ask: Ask, size: int, token: str | None) -> bytes | None:
 
 
 def _took_too_long(error: Exception) -> bool:
-    """Return whether the server was reached, and may manage a page with fewer objects."""
+    """Return whether the request timed out, so that a smaller page may succeed."""
     cause = error.reason if isinstance(error, MaxRetryError) else error
     is_late = kube_requests.http_status(error) == HTTPStatus.GATEWAY_TIMEOUT
     return is_late or isinstance(cause, ReadTimeoutError)
