@@ -1,1 +1,4 @@
-"""Plans the programs that hosts run beside Ceph. Kubernetes has its own for these jobs."""
+"""Plans add-ons: the programs that hosts run next to Ceph, such as haproxy and Prometheus.
+
+Add-ons are not used in Kubernetes, which has its own solutions for these jobs.
+"""

@@ -1,4 +1,8 @@
-"""Exporters on all hosts, and Prometheus with Alertmanager on some."""
+"""Describes the monitoring add-ons: node-exporter, Prometheus and Alertmanager.
+
+Annotations of the CephCluster enable them. node-exporter runs on all hosts of the cluster, and the
+other two on the hosts that the user names.
+"""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -25,7 +29,7 @@ PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093}
 ROUTES = SecretKey(name="ceph-alertmanager", key="alertmanager.yaml")
 _GOSSIP_PORT = 9094
 _WITHOUT_COUNTERS = 18
-"""From this release on, the mgr leaves the counters of daemons to ceph-exporter."""
+"""From this Ceph release on, the mgr no longer exports the daemons' perf counters by default."""
 _EXPIRY_RULE = {
     "alert": "CephCertificateExpires",
     "expr": f"min by (cluster, secret) ({certificates.METRIC}) - time() < 14 * 86400",
@@ -33,23 +37,29 @@ _EXPIRY_RULE = {
     "annotations": {"summary": "The certificate of {{ $labels.secret }} ends within 14 days"},
 }
 _MGR_JOB = "ceph-mgr"
-_MGRS_AS_ONE = {
+_ANY_MGR_UP_RULE = {
     "record": "up",
     "expr": f'max by (cluster) (scrape_samples_scraped{{job="{_MGR_JOB}"}} > bool 0)',
     "labels": {"job": "ceph"},
 }
-"""Ceph's rules call a target of the job `ceph` critical if it is down, but a standby may be."""
+"""A recording rule that merges all mgrs into one `up` series for the job `ceph`.
+
+Ceph's alert rules treat any target of that job that is down as critical, but a standby mgr may be
+down without harm.
+"""
 
 
 def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
     if addon_requests.has_host_metrics(cluster.annotations):
-        hosts = (host for host in _members(cluster, facts) if not _has_own_exporter(host))
-        ends = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
-        yield Group(names=(EXPORTER,), addons=[_exporter(host, ends) for host in hosts])
+        hosts = (
+            host for host in _monitored_hosts(cluster, facts) if not _has_foreign_exporter(host)
+        )
+        expiry_dates = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
+        yield Group(names=(EXPORTER,), addons=[_exporter(host, expiry_dates) for host in hosts])
     if errors := tuple(_validation_errors(cluster, facts)):
         yield Group(names=(PROMETHEUS, ALERTMANAGER), refused=errors)
         return
-    chosen = _chosen(cluster, facts)
+    chosen = _prometheus_hosts(cluster, facts)
     peers = _addresses(chosen, ALERTMANAGER, facts)
     if chosen and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
         yield Group(names=(ALERTMANAGER,), refused=[unreadable])
@@ -77,7 +87,7 @@ def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]
 
 def url(name: str, cluster: CephCluster, facts: Facts) -> str:
     """Return the URL of this program on the first reachable host that runs it, or ""."""
-    hosts = sorted(_chosen(cluster, facts), key=lambda host: not host.reachable)
+    hosts = sorted(_prometheus_hosts(cluster, facts), key=lambda host: not host.reachable)
     return addresses.url("http", addresses.of_host(hosts[0]), PORTS[name]) if hosts else ""
 
 
@@ -88,7 +98,8 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
         {"cluster": str(facts.cluster.fsid if facts.cluster else "")},
     )
     port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
-    # Which mgrs an unreachable host has is unknown, and one may be active when it is back.
+    # Scrape unreachable hosts too: we don't know whether they have a mgr, and it may become active
+    # when the host returns.
     mgrs = [
         wanted.endpoint(address, port)
         for name, address in hosts.items()
@@ -107,7 +118,7 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
 
 
 def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
-    return _addresses(_members(cluster, facts), PROMETHEUS, facts)
+    return _addresses(_monitored_hosts(cluster, facts), PROMETHEUS, facts)
 
 
 def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]:
@@ -117,17 +128,17 @@ def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]
     return wanted.with_unreachable_peers(known, name, facts)
 
 
-def _chosen(cluster: CephCluster, facts: Facts) -> list[Host]:
+def _prometheus_hosts(cluster: CephCluster, facts: Facts) -> list[Host]:
     names = map(HostName, addon_requests.prometheus_hosts(cluster.annotations))
     return [facts.hosts[name] for name in names if name in facts.hosts]
 
 
-def _members(cluster: CephCluster, facts: Facts) -> list[Host]:
+def _monitored_hosts(cluster: CephCluster, facts: Facts) -> list[Host]:
     chosen = addon_requests.prometheus_hosts(cluster.annotations)
     return [host for host in facts.hosts.values() if host.daemons or host.name in chosen]
 
 
-def _has_own_exporter(host: Host) -> bool:
+def _has_foreign_exporter(host: Host) -> bool:
     is_ours = any(addon.name == EXPORTER for addon in host.addons)
     return not is_ours and any(
         held_port.port == PORTS[EXPORTER] and "node" in held_port.program
@@ -150,7 +161,7 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="MonitoringRefused", message=text)
     if any(
         ROUTES.key not in host.secrets.get(ROUTES.name, [ROUTES.key])
-        for host in _chosen(cluster, facts)
+        for host in _prometheus_hosts(cluster, facts)
     ):
         text = f"the Secret {ROUTES.name} of ceph_secrets needs the key {ROUTES.key}"
         yield Reason(code="SecretMissing", message=text)
@@ -174,19 +185,19 @@ def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
     )
 
 
-def _exporter(host: Host, ends: dict[str, str]) -> Addon:
+def _exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
     folder = wanted.folder(EXPORTER)
     lines = (
         f"{certificates.METRIC}{prometheus.labels({'secret': name})} "
         f"{datetime.fromisoformat(end).timestamp():.0f}\n"
-        for name, end in ends.items()
+        for name, end in expiry_dates.items()
     )
     return replace(
         _server(EXPORTER, host, [f"--collector.textfile.directory={folder}"]),
         files={
             f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
         },
-        shown={"expiry": ends},
+        shown={"expiry": expiry_dates},
     )
 
 
@@ -240,7 +251,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
                 }
             ],
         },
-        "own.rules.yml": {"groups": [{"name": "own", "rules": [_EXPIRY_RULE, _MGRS_AS_ONE]}]},
+        "own.rules.yml": {"groups": [{"name": "own", "rules": [_EXPIRY_RULE, _ANY_MGR_UP_RULE]}]},
     }
     flags = (
         f"--config.file={folder}/prometheus.yml",

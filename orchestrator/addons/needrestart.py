@@ -1,4 +1,4 @@
-"""Keeps needrestart away from packaged daemons.
+"""Stops needrestart from restarting Ceph daemons that are installed from packages.
 
 After an update of a library such as libc, it would restart all of a host's daemons without asking
 Ceph. Ubuntu 24.04 lets it do so unattended, on all hosts in the same morning.
@@ -15,7 +15,7 @@ _PATH = "/etc/needrestart/conf.d/ceph-orchestrator.conf"
 def group(facts: Facts) -> Group:
     """Return the add-on for each host that has needrestart and a daemon from packages.
 
-    A daemon with a `unit` of its own is a container, which has its own libraries.
+    A daemon whose field `unit` is set runs in a container, which has its own libraries.
     """
     why = "it must not restart Ceph's daemons after an update of the host"
     addons = [

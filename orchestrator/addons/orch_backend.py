@@ -1,4 +1,8 @@
-"""The mgr module behind `ceph orch`: its files, its switch, and what a run tells it."""
+"""Plans our mgr module that answers `ceph orch` commands.
+
+This file installs the module on the mgr hosts, enables or disables it, and builds the snapshot of
+hosts, daemons and disks that the module shows.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -26,7 +30,7 @@ NAME = "orch-backend"
 _FOLDER = f"/usr/share/ceph/mgr/{ORCH_MODULE}"
 
 
-def _is_asked(cluster: CephCluster) -> bool:
+def _is_requested(cluster: CephCluster) -> bool:
     return cluster.annotations.get(addon_requests.ORCH_BACKEND) == "true"
 
 
@@ -50,10 +54,10 @@ def _blockers(facts: Facts) -> Iterator[Reason]:
 
 
 def group(cluster: CephCluster, facts: Facts) -> Group:
-    """Return the add-on with the module's files for each mgr host. They stay until it is off."""
-    if not (_is_asked(cluster) or is_on(facts)):
+    """Return the add-on that installs the module on each mgr host, until it is disabled."""
+    if not (_is_requested(cluster) or is_on(facts)):
         return Group(names=(NAME,))
-    if _is_asked(cluster) and (refused := tuple(_blockers(facts))):
+    if _is_requested(cluster) and (refused := tuple(_blockers(facts))):
         return Group(names=(NAME,), refused=refused)
     files = {
         f"{_FOLDER}/module.py": wanted.source("orch_module.py"),
@@ -80,7 +84,7 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
 
 def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns the module on or off, if that is needed."""
-    asked = _is_asked(cluster)
+    asked = _is_requested(cluster)
     if {is_on(facts), _backend(facts) == ORCH_MODULE} == {asked} or (
         asked and any(_blockers(facts))
     ):
@@ -95,7 +99,7 @@ def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
 def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonStep]:
     is_known = facts.cluster and not facts.cluster.unanswered
     if layout.admin_host and is_known and (changes := tuple(switches(cluster, facts))):
-        roles = {"orch_backend": {"orch_backend_enabled": _is_asked(cluster)}}
+        roles = {"orch_backend": {"orch_backend_enabled": _is_requested(cluster)}}
         yield AddonStep(
             changes=changes,
             fsid=layout.fsid,
@@ -110,7 +114,7 @@ def snapshot(
 ) -> dict[str, Any]:
     """Return the entries for the mons' config-key store that `ceph orch` shows, by name.
 
-    An unreachable host gets none, and so keeps its last one.
+    An unreachable host gets no new entry, so its previous entry remains.
     """
     rows, disks = (
         grouped([*roster.rows(facts), *roster.beside_daemons(facts)], lambda row: row.host),
@@ -132,15 +136,19 @@ def snapshot(
                     "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
                 }
                 for row in rows.get(host.name, ())
-                if row.name not in host.containers.unmanaged  # Ceph would want their whole specs
+                if row.name not in host.containers.unmanaged  # Ceph would need their full specs
             ],
             "devices": [_device(host, decision, facts) for decision in disks.get(host.name, ())],
         }
         for host in facts.hosts.values()
         if host.reachable
     }
-    whole = {"seen": stamp, "hosts": list(map(str, facts.hosts)), "counts": dict(_counts(objects))}
-    return {**hosts, "cluster": whole}
+    cluster_entry = {
+        "seen": stamp,
+        "hosts": list(map(str, facts.hosts)),
+        "counts": dict(_counts(objects)),
+    }
+    return {**hosts, "cluster": cluster_entry}
 
 
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:

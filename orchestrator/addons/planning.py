@@ -1,4 +1,8 @@
-"""Compares the wanted add-ons with the hosts. They come after Ceph's own daemons."""
+"""Plans the add-ons, such as haproxy, by comparing the desired ones with those on the hosts.
+
+They are deployed after Ceph's own daemons. A `Group` has the add-ons for one purpose, on all hosts.
+`views.in_service` has the gathered facts, without the hosts that have left the cluster.
+"""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -27,11 +31,11 @@ _SOURCES = {
     "ceph-prometheus-alerts": "set ceph_package_repository in the inventory (such as: upstream)",
     **dict.fromkeys(("haproxy", "keepalived"), "enable AppStream on the host"),
 }
-"""Where Red Hat's family has the packages that are not in EPEL."""
+"""How to get the packages that are not in EPEL, on RHEL-like systems."""
 
 
 def with_options(objects: Objects, facts: Facts) -> Objects:
-    """Add the options of the mgr that add-ons need. Those of the manifest win."""
+    """Add the mgr options that add-ons need. Options in the manifest take precedence."""
     cluster, config = objects.cluster, objects.cluster.spec.ceph_config
     if facts.platform.has_services or not (more := dict(monitoring.mgr_options(cluster, facts))):
         return objects
@@ -43,15 +47,19 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps for the add-ons, and announce those that new daemons will need."""
     objects, layout, view = inputs.objects, inputs.layout, inputs.views.in_service
-    ignored = tuple(_without_effect(objects, view))
+    ignored = tuple(_ignored_annotation_notices(objects, view))
     if view.platform.has_services or layout.admin_host is None:
         return Proposal(notices=ignored)
     groups = list(_groups(objects, view)) if view.cluster else []
     proposal = _present_work(layout, groups, objects, view) if view.cluster else NOTHING
     proposal = replace(proposal, notices=(*ignored, *proposal.notices))
-    if coming := new_daemons.with_own_ports(inputs.outlook.new_daemons, inputs.spec, layout.mons):
+    if planned_daemons := new_daemons.with_own_ports(
+        inputs.outlook.new_daemons, inputs.spec, layout.mons
+    ):
         refused = {name for group in groups if group.refused for name in group.names}
-        return _with_later_work(proposal, refused, objects, new_daemons.with_daemons(view, coming))
+        return _with_later_work(
+            proposal, refused, objects, new_daemons.with_daemons(view, planned_daemons)
+        )
     return proposal
 
 
@@ -99,7 +107,7 @@ def _present_work(
     layout: Layout, groups: Sequence[Group], objects: Objects, view: View
 ) -> Proposal:
     removals = list(_removals(groups, objects, view))
-    # A step for each group, so that one which fails holds up no other.
+    # Each group gets its own step, so that a failure does not block the other groups.
     parts = [(removals, []), *(_work(view, group) for group in groups)]
     steps = [_step(now, layout, view) for now, _ in parts if now]
     return Proposal(
@@ -111,7 +119,7 @@ def _present_work(
     )
 
 
-def _without_effect(objects: Objects, facts: Facts) -> Iterator[Reason]:
+def _ignored_annotation_notices(objects: Objects, facts: Facts) -> Iterator[Reason]:
     children = ((child.key.kind, child.annotations) for child in objects.children)
     for kind, annotations in (("CephCluster", objects.cluster.annotations), *children):
         for name in (name for name in annotations if name in addon_requests.KINDS):
@@ -144,15 +152,20 @@ def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[Held
 
 
 def _port_field(addon: Addon, port: int) -> str:
-    """Return where the port is set. Monitoring's are fixed, so only the other user's can change."""
+    """Return the name of the setting that the user can change to resolve a port conflict.
+
+    The monitoring ports are fixed, so there the other program's port must change.
+    """
     fields = {"port": addon_requests.PORT, "secure_port": addon_requests.SECURE_PORT}
     return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
 
 def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, PackageRequest]]:
-    """Ask for the packages of new add-ons on Red Hat's family, whose own repositories lack most.
+    """Yield queries for whether the packages of new add-ons are available on RHEL-like hosts.
 
-    Debian and Ubuntu have all. An upgrade needs the hosts' one answer for Ceph's own packages.
+    Their default repositories lack most of these packages, while Debian and Ubuntu have all. During
+    an upgrade there are no queries: a host answers only one, and the upgrade needs it for Ceph's
+    packages.
     """
     new = (
         addon
@@ -189,7 +202,7 @@ def _missing_text(addon: Addon) -> str:
 
 
 def _work(view: View, group: Group) -> tuple[list[Work], list[Work]]:
-    """Return the work for the next step, and what follows."""
+    """Return the work for the next step, and the work that must wait until after it."""
     pending = [
         (change, addon)
         for addon in group.addons
@@ -221,16 +234,16 @@ def _change(addon: Addon) -> Change | None:
         return replace(
             change, action=Action.START, reason=f"{supervisor.addon_unit(addon.name)} is {state}"
         )
-    return firewall.open_ports_change(addon.host, addon.name, _closed(addon))
+    return firewall.open_ports_change(addon.host, addon.name, _blocked_ports(addon))
 
 
-def _closed(addon: Addon) -> tuple[str, ...]:
+def _blocked_ports(addon: Addon) -> tuple[str, ...]:
     return firewall.blocked_ports(addon.host, [f"{port}/tcp" for port in addon.ports])
 
 
 def _closed_ports(group: Group) -> Iterator[Reason]:
     for addon in group.addons:
-        if not addon.host.firewall_managed and (closed := _closed(addon)):
+        if not addon.host.firewall_managed and (closed := _blocked_ports(addon)):
             yield firewall.closed_ports_notice(addon.host, closed, f"{addon.name} is served")
 
 
@@ -247,7 +260,7 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
     kept |= virtual_addresses.of_unlisted(objects, view)
     placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
     for host in (host for host in view.hosts.values() if _is_usable(view, host)):
-        for installed in reversed(host.addons):  # by name, so an address goes before its proxy
+        for installed in reversed(host.addons):  # by name, so keepalived is removed before haproxy
             if installed.name not in kept and (host.name, installed.name) not in placed:
                 subject, why = (
                     Subject(Noun.SERVICE, installed.name),

@@ -1,7 +1,7 @@
-"""One address for an object store or a CephNFS. keepalived moves it among the daemons' hosts.
+"""Plans a virtual IP address for an object store or a CephNFS. keepalived moves it among hosts.
 
-Gateways get haproxy in front. NFS servers do not, because exports admit clients by their address.
-The server on the host with the address is active, and the others stand by.
+RGWs get haproxy in front of them. NFS servers do not, because exports admit clients by their source
+address. The NFS server on the host with the virtual address is active, and the others stand by.
 """
 
 import json
@@ -24,13 +24,13 @@ from orchestrator.model.plan import Reason
 _KINDS = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
 _PROGRAMS = ("keepalived", "drain", "haproxy")
 _NFS_TIMEOUT = 8
-"""Seconds for which the address stays with a server that restarts. A crashed one needs longer."""
+"""How many seconds the address waits for a restarting NFS server. A crashed one takes longer."""
 _HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
-"""Red Hat's policy of SELinux lets haproxy listen on these, and connect to them."""
+"""The ports that Red Hat's SELinux policy lets haproxy listen on and connect to."""
 _CONFINED = {"selinux": "confined"}
 _PEERS_ONLY = {"VRRP from": "peers"}
 _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
-"""Under that policy, only a program in keepalived's own folder may restart a server."""
+"""Under Red Hat's SELinux policy, only a script in keepalived's folder may restart a server."""
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
@@ -50,9 +50,9 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
 
 
 def of_unlisted(objects: Objects, facts: Facts) -> set[str]:
-    """Return the names of the add-ons of resources that have left the manifest without a deletion.
+    """Return the add-on names of resources that were dropped from the manifest but not deleted.
 
-    Such a resource keeps its daemons, and so its address.
+    Such a resource keeps its daemons, so it must keep its address too.
     """
     return {
         name
@@ -70,18 +70,19 @@ def _names(service: str) -> list[str]:
 def _is_confined(host: Host, name: str) -> bool:
     """Whether the unit must let SELinux move the program into its own domain.
 
-    NoNewPrivileges forbids that, and in systemd's domain it can neither connect nor send VRRP.
-    A unit that is set up keeps its form, because a new one would restart the NFS server.
+    NoNewPrivileges forbids that transition, and in systemd's domain the program can neither connect
+    nor send VRRP. An existing unit is left as it is, because changing it would restart the NFS
+    server.
     """
     described = next((addon.described for addon in host.addons if addon.name == name), None)
     return "selinux" in described if described else host.system.selinux
 
 
 def _uses_multicast(host: Host, name: str) -> bool:
-    """Return whether an earlier release has set keepalived up without a peer.
+    """Return whether an earlier release configured keepalived for multicast, without a peer.
 
-    It stays so while it is alone: the change to unicast would drop the address for some seconds,
-    and restart the NFS server.
+    We leave that as it is while there is only one host: the change to unicast would drop the
+    address for some seconds, and restart the NFS server.
     """
     return any(
         addon.name == name and len(addon.peers) == 1 and _PEERS_ONLY.keys() - addon.described.keys()
@@ -111,32 +112,43 @@ class _Address:
         return int(ip_address(self.address)) % 256 or 255
 
     @cached_property
-    def _placed(self) -> Sequence[tuple[Host, Daemon]]:
+    def _daemons_with_hosts(self) -> Sequence[tuple[Host, Daemon]]:
         name = self.child.key.name
         if self.is_store:
             return list(gateways.existing_gateways(name, self.facts))
         return list(servers.existing(name, self.facts).values())
 
     @cached_property
-    def _named(self) -> list[str]:
+    def _requested_host_names(self) -> list[str]:
         return addon_requests.hosts_in(self.child.annotations, addon_requests.HOSTS)
 
     @cached_property
-    def _fronts(self) -> list[Host]:
-        """The hosts that may have the address. Without gateways, they would have nothing to do."""
+    def _keepalived_hosts(self) -> list[Host]:
+        """The hosts that may take the address. There are none until a daemon exists."""
         named = [
             host
             for host in self.facts.hosts.values()
-            if host.name in self._named and host.reachable
+            if host.name in self._requested_host_names and host.reachable
         ]
-        return named if self._named and self._placed else [host for host, _ in self._placed]
+        return (
+            named
+            if self._requested_host_names and self._daemons_with_hosts
+            else [host for host, _ in self._daemons_with_hosts]
+        )
 
     @cached_property
     def _hosts(self) -> list[Host]:
-        """A gateway's host always has a proxy, which tells the others when to leave it alone."""
+        """All hosts that get an add-on.
+
+        An RGW's host always runs haproxy, which tells the other proxies when to avoid that RGW.
+        """
         return list(
             {
-                host.name: host for host in (*self._fronts, *(host for host, _ in self._placed))
+                host.name: host
+                for host in (
+                    *self._keepalived_hosts,
+                    *(host for host, _ in self._daemons_with_hosts),
+                )
             }.values()
         )
 
@@ -153,18 +165,18 @@ class _Address:
 
     @cached_property
     def _peers(self) -> Mapping[str, str]:
-        return self._addresses(self._fronts, "keepalived")
+        return self._addresses(self._keepalived_hosts, "keepalived")
 
     @cached_property
     def _gateways(self) -> Mapping[str, str]:
-        return self._addresses((host for host, _ in self._placed), "drain")
+        return self._addresses((host for host, _ in self._daemons_with_hosts), "drain")
 
     @cached_property
     def _proxies(self) -> Mapping[str, str]:
         return {**self._gateways, **self._peers}
 
     @property
-    def _holders(self) -> list[Host]:
+    def _hosts_with_address(self) -> list[Host]:
         begin = f"{self.address}/"
         return [
             host
@@ -193,7 +205,7 @@ class _Address:
         where = (
             f"{self.child.key.kind} {self.child.key.name}: {addon_requests.ADDRESS} {self.address}"
         )
-        for text in self._mistakes(others):
+        for text in self._validation_errors(others):
             yield Reason(code="VirtualAddressRefused", message=f"{where}: {text}")
         if self.is_store and self._ports["secure_port"]:
             name, user = (
@@ -210,16 +222,16 @@ class _Address:
             confirmed = confirmations.names_to_lose(self.child.annotations)
             yield from certificates.lost_names(name, user, served, confirmed, self.facts)
 
-    def _mistakes(self, others: Sequence["_Address"]) -> Iterator[str]:
+    def _validation_errors(self, others: Sequence["_Address"]) -> Iterator[str]:
         for other in (other for other in others if other.router == self.router):
             yield f"{other.service} has {other.address}; each needs one with another last byte"
-        for host in (host for host in self._holders if not self._is_set_up(host)):
+        for host in (host for host in self._hosts_with_address if not self._is_set_up(host)):
             yield f"{host.name} has it already; choose a free address"
-        for name in (name for name in self._named if name not in self.facts.hosts):
+        for name in (name for name in self._requested_host_names if name not in self.facts.hosts):
             yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
         near = self._hosts or list(self.facts.hosts.values())
         outside = [host for host in near if not self._own_address(host)]
-        if outside and (self._placed or outside == near):
+        if outside and (self._daemons_with_hosts or outside == near):
             has = ", ".join(outside[0].addresses)
             yield f"it is in no network of {outside[0].name} ({has}); choose one that is"
         networks = {ip_interface(cidr).network for cidr in map(self._own_address, near) if cidr}
@@ -233,9 +245,9 @@ class _Address:
                 f"haproxy and RGWs share hosts, and both want port {twice[0]}; change it in "
                 f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
             )
-        yield from self._selinux_mistakes([port for port in used if port not in _HTTP_PORTS])
+        yield from self._selinux_errors([port for port in used if port not in _HTTP_PORTS])
 
-    def _selinux_mistakes(self, unusual: Sequence[int]) -> Iterator[str]:
+    def _selinux_errors(self, unusual: Sequence[int]) -> Iterator[str]:
         for host in self._hosts if unusual else ():
             if host.system.limits_haproxy and _is_confined(host, f"haproxy.{self.service}"):
                 yield (
@@ -244,7 +256,7 @@ class _Address:
                 )
 
     def outages(self) -> Iterator[Reason]:
-        holders = [host.name for host in self._holders]
+        holders = [host.name for host in self._hosts_with_address]
         if len(holders) != 1 and any(map(self._is_set_up, self.facts.hosts.values())):
             text = f"no reachable host has the address {self.address} of {self.service}"
             if holders:
@@ -254,27 +266,28 @@ class _Address:
     def addons(self) -> Iterator[Addon]:
         """Yield the add-ons of all hosts, and mark those that must wait as `late`.
 
-        A new address is first tried by one host, while the others go on with the old one. A host
-        that joins later waits until the others send to it, or it would take the address from them.
+        A new address is first tried on one host, while the others keep the old address. A host that
+        joins later waits until the others send VRRP to it. Otherwise it would take over the
+        address.
         """
         is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
-        daemons = {host.name: daemon for host, daemon in self._placed}
-        for place, host in enumerate(self._hosts):
+        daemons = {host.name: daemon for host, daemon in self._daemons_with_hosts}
+        for index, host in enumerate(self._hosts):
             joins = host.name in self._peers and not self._is_set_up(host)
-            late, tried = (place > 0, self.address) if is_new else (joins, "")
-            for addon in self._on(host, daemons.get(host.name)):
+            late, tried = (index > 0, self.address) if is_new else (joins, "")
+            for addon in self._addons_on_host(host, daemons.get(host.name)):
                 yield replace(addon, late=late, free_address=tried)
 
-    def _on(self, host: Host, daemon: Daemon | None) -> Iterator[Addon]:
-        watched = f"{supervisor.unit_name(daemon)}.service" if daemon else ""
-        sign = f"/run/ceph-nfs-{daemon.id}" if daemon else ""
+    def _addons_on_host(self, host: Host, daemon: Daemon | None) -> Iterator[Addon]:
+        watched_unit = f"{supervisor.unit_name(daemon)}.service" if daemon else ""
+        runtime_dir = f"/run/ceph-nfs-{daemon.id}" if daemon else ""
         if self.is_store:
             yield self._haproxy(host)
-            yield from [self._drain(host, watched)] if daemon else ()
-            watched = supervisor.addon_unit(f"haproxy.{self.service}")
-            sign = self._socket.rpartition("/")[0]
+            yield from [self._drain(host, watched_unit)] if daemon else ()
+            watched_unit = supervisor.addon_unit(f"haproxy.{self.service}")
+            runtime_dir = self._socket.rpartition("/")[0]
         if host.name in self._peers:
-            yield self._keepalived(host, watched, sign)
+            yield self._keepalived(host, watched_unit, runtime_dir)
 
     @property
     def _socket(self) -> str:
@@ -355,7 +368,7 @@ class _Address:
             peers=self._gateways,
         )
 
-    def _keepalived(self, host: Host, watched: str, sign: str) -> Addon:
+    def _keepalived(self, host: Host, watched_unit: str, runtime_dir: str) -> Addon:
         name, cidr = f"keepalived.{self.service}", self._own_address(host)
         conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
         reason, files = f"one host of {self.service} has the address {self.address}", {}
@@ -363,7 +376,9 @@ class _Address:
         multicast = len(self._peers) == 1 and _uses_multicast(host, name)
         if not self.is_store:
             reason += "; the servers then restart, and all but one stand by"
-            text = wanted.render("follow.sh", unit=watched, run=run, cluster=self.child.key.name)
+            text = wanted.render(
+                "follow.sh", unit=watched_unit, run=run, cluster=self.child.key.name
+            )
             script = f"{_SCRIPTS}/{name}" if confined else f"{wanted.folder(name)}/follow.sh"
             files[script] = f"#!/usr/bin/bash\n{text}" if confined else text
             follow = script if confined else f"/usr/bin/bash {script}"
@@ -377,13 +392,13 @@ class _Address:
             own=self._peers[host.name],
             peers=self._peers,
             multicast=multicast,
-            sign=sign,
+            sign=runtime_dir,
             patience=3 if self.is_store else _NFS_TIMEOUT,
         )
         unit = wanted.render(
             "unit",
             about=f"the address of {self.service}",
-            order=(f"After={watched}",),
+            order=(f"After={watched_unit}",),
             confined=confined,
             command=(
                 *("/usr/sbin/keepalived", "--dont-fork", "--vrrp", f"--use-file={conf}"),

@@ -1,4 +1,4 @@
-"""The description of one add-on on one host, and what all of them share."""
+"""Describes an add-on (a program such as haproxy) on one host, and has helpers for all add-ons."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
@@ -66,7 +66,11 @@ class Addon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """The add-ons for one purpose. While it is `refused`, all with its `names` stay as they are."""
+    """The add-ons for one purpose, on all hosts.
+
+    If there are validation errors (`refused`), the installed add-ons with these `names` are neither
+    changed nor removed.
+    """
 
     names: Sequence[str]
     addons: Sequence[Addon] = ()
@@ -115,7 +119,7 @@ def with_unreachable_peers(
 ) -> dict[str, str]:
     """Return the peers' addresses by host, plus unreachable hosts that the add-on already has.
 
-    Such a host stays in the files, because it may be back at any time.
+    An unreachable host remains in the configuration files, because it may return at any time.
     """
     unreachable = {host.name for host in facts.hosts.values() if not host.reachable}
     alike = (addon for host in facts.hosts.values() for addon in host.addons if addon.name == name)
