@@ -29,17 +29,18 @@ from orchestrator.planning.proposals import NOTHING, Proposal
 def propose(inputs: Inputs) -> Proposal:
     """Propose one step for CephBlockPools and all other resources.
 
-    There is no step if no host can run `ceph` commands. The search for the cluster reports that.
+    There is no step if no host can run `ceph` commands. The planner that locates the cluster
+    reports that.
     """
     wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
     view = inputs.views.in_service
     if view.cluster is None and layout.admin_host is None:
-        return NOTHING  # what exists is unknown, so each resource would get false advice
+        return NOTHING  # we don't know what exists, so any advice would be misleading
     waits_for_stretch_mode = stretch.blocks_resources(inputs.spec, view)
     if waits_for_stretch_mode and view.cluster:
         return NOTHING  # the planner of stretch mode reports that the resources wait
-    coming = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
-    view = new_daemons.with_ports(view, coming)
+    planned_daemons = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
+    view = new_daemons.with_ports(view, planned_daemons)
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), view.cluster)
     planned = [rule, *plan_each_kind(wanted, view)]
     if waits_for_stretch_mode:
@@ -71,7 +72,10 @@ def _without_impossible_pools(
 
 
 def propose_alone(inputs: Inputs, deleted: Children = ()) -> Proposal:
-    """Propose one step for the resources and the removal of `deleted`, with each one's own plan."""
+    """Propose one step that applies the resources and removes those in `deleted`.
+
+    The proposal also has a separate plan for each resource, from which its status is written.
+    """
     wanted, view = inputs.objects, inputs.views.in_service
     planned, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
@@ -132,7 +136,7 @@ def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:
 
 
 def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
-    """Plan a kind, and set the owner of each loss. The default owner is the first resource."""
+    """Plan one kind, and note which resource causes each data loss. The default is the first."""
     planned, children = kind.plan(wanted, view), wanted.of(kind.name)
     if not losses.planned(planned.changes):
         return planned
@@ -149,7 +153,8 @@ def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
 def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectKey, ObjectPlan]:
     """Return the changes and reasons of each resource, from the result of `plan_each_kind`.
 
-    Resources with one name in Ceph share their changes, which the plan has only once.
+    Resources with the same name in Ceph all get the same changes, although the plan lists these
+    only once.
     """
     plans = {}
     kinds = (kind for kind in CHILDREN if wanted.of(kind.name))

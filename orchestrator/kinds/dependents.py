@@ -1,7 +1,8 @@
-"""Names what stops working when a resource is deleted, although it does not prevent that.
+"""Warns about what will stop working when a resource is deleted, such as NFS exports.
 
-The names come from Ceph, so they include what no manifest describes. What prevents a deletion is in
-`Kind.needed_by`, and what goes with the resource is in its own plan.
+These dependents do not block the deletion; those that do are in `Kind.needed_by`. What is deleted
+along with the resource is in its removal plan. The names come from Ceph, so they include things
+that no manifest describes. Each `_of_*` function yields the dependents of one kind.
 """
 
 import re
@@ -74,7 +75,7 @@ def _of_mirror_daemons(kind: str, _name: str, _child: Child[Any], facts: Facts) 
 def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
     binding = bindings.existing(claim, facts)
     if binding is None or binding.retain or binding.granted:
-        return  # the bucket stays
+        return  # the bucket is not deleted
     for namespace, name, other in bindings.all_recorded(facts):
         if other.granted and (other.store, other.bucket) == (binding.store, binding.bucket):
             yield f"OBC {namespace}/{name}"
@@ -108,7 +109,7 @@ def _exports(filesystem: str, below: str, facts: Facts) -> Iterator[str]:
 
 
 def _users(facts: Facts, *restrictions: str) -> Iterator[str]:
-    """Yield the users whose caps have all these words. Those of exports are named as exports."""
+    """Yield the users whose caps contain all these words, except the users of NFS exports."""
     listed = (export for nfs in _files(facts).nfs.values() for export in nfs.exports.values())
     of_exports = {export.user for export in listed}
     for user in facts.cluster.auth if facts.cluster else ():

@@ -1,4 +1,7 @@
-"""Checks the pools of a new cluster against the OSDs that it is going to have."""
+"""Checks the pools of a new cluster against the OSDs that it is going to have.
+
+So the very first plan can report a pool that will not fit, before any OSD exists.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -51,24 +54,26 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
 
 
 def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
-    """Return a cluster that has only these OSDs, on hosts that are placed by their labels."""
+    """Return a hypothetical cluster with only these OSDs. Host labels give the CRUSH locations."""
     root, names = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
-    places = {
+    crush_locations = {
         str(name): {feasible.ROOT: root, **_location(host)}
         for name, host in facts.hosts.items()
         if name in names
     }
-    return Cluster(fsid=NO_FSID, quorum_names=(), mons=(), osds=tuple(osds), crush_hosts=places)
+    return Cluster(
+        fsid=NO_FSID, quorum_names=(), mons=(), osds=tuple(osds), crush_hosts=crush_locations
+    )
 
 
 def _location(host: Host) -> dict[str, str]:
-    """Return the buckets above a host. Without labels, a line in its ceph.conf stays in force."""
+    """Return a host's CRUSH location: from its labels, or else from its ceph.conf."""
     given = host.conf.crush_location or ""
     return topology.location_from_labels(host) or topology.parse_location(given)
 
 
 def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:
-    """Return the reasons that a plan will give for these pools once the OSDs exist."""
+    """Return the blockers and notices that these pools will get once the OSDs exist."""
     results = [
         (key, *feasible.check_pool(pool.name, pool.spec, cluster)) for key, pool in described_pools
     ]

@@ -15,7 +15,7 @@ from orchestrator.model.platform import Platform
 
 
 def remedy_for_typo(field: str, platform: Platform) -> str:
-    """Say how to correct an immutable field. Where objects are stored, an edit is refused."""
+    """Say how to correct an immutable field. In Kubernetes, the object must be re-created."""
     if platform.stores_objects:
         return f"correct spec.{field}, which is immutable: delete this object and apply it again"
     return f"correct spec.{field}"

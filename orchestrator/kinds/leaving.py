@@ -63,12 +63,14 @@ def report_unlisted(inputs: Inputs) -> Proposal:
     if facts.platform.stores_objects:
         return NOTHING  # in Kubernetes, users delete resources with kubectl
     named = {kind_and_ceph_name(child) for child in inputs.objects.children}
-    left = (child for child in created_resources(facts) if kind_and_ceph_name(child) not in named)
-    labels = list(map(label, left))
-    return Proposal(notices=(_left_notice(labels),)) if labels else NOTHING
+    unlisted = (
+        child for child in created_resources(facts) if kind_and_ceph_name(child) not in named
+    )
+    labels = list(map(label, unlisted))
+    return Proposal(notices=(_unlisted_notice(labels),)) if labels else NOTHING
 
 
-def _left_notice(labels: Sequence[str]) -> Reason:
+def _unlisted_notice(labels: Sequence[str]) -> Reason:
     text = (
         f"{len(labels)} resources are no longer in the manifest, and stay in Ceph. To delete them"
         if labels[1:]
@@ -144,17 +146,17 @@ def _refuse_if_depended_on(
     removal_plans: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete a resource that has dependents, unless the dependents are deleted too."""
-    leaving = {kind_and_ceph_name(child) for child, _ in removal_plans}
-    staying = [
+    deleted = {kind_and_ceph_name(child) for child, _ in removal_plans}
+    remaining = [
         child
         for child in deletable_resources(wanted, facts)
-        if kind_and_ceph_name(child) not in leaving
+        if kind_and_ceph_name(child) not in deleted
     ]
     for child, plan in removal_plans:
         fields = _kind(child).needed_by
         names = [
             label(other)
-            for other in staying
+            for other in remaining
             if other.key.kind in fields
             and child.key.name
             in referenced_names(_kind(other).refers_to(other, fields[other.key.kind]))

@@ -1,4 +1,7 @@
-"""Collects what all objects replicate, for the notes of the plan and the CephCluster's status."""
+"""Collects the state of RBD mirroring, CephFS mirroring and RGW multisite of all resources.
+
+The result becomes notices in the plan, and the field `status.replication` of the CephCluster.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -17,7 +20,7 @@ FIELD = "replication"
 
 
 def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
-    """Return the state of all that the objects replicate. None if Ceph did not answer."""
+    """Return the replication state of all resources, or None if Ceph did not answer."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
     return tuple(
@@ -29,7 +32,7 @@ def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
 
 
 def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield a notice for each problem. They block nothing: a peer must not delay other work."""
+    """Yield a notice for each problem. These are no blockers: a peer must not delay other work."""
     for state in collect(wanted, facts) or ():
         if state.problem:
             code = "ReplicationStuck" if state.health is Health.STUCK else "ReplicationUnknown"
@@ -41,7 +44,7 @@ def into_status(
 ) -> dict[str, Any]:
     """Return the CephCluster's status with a new field `replication` and its condition.
 
-    If `states` is None, all that the status lists becomes unknown.
+    If `states` is None, each existing entry gets the health Unknown.
     """
     listed = status.get(FIELD) or ()
     if states is None:
@@ -66,7 +69,7 @@ def into_status(
 def _entry(state: Replication, last_seen_copy: str) -> dict[str, str]:
     """Return one item of `status.replication`.
 
-    A peer that is down cannot tell its last copy, so the time from the previous status is kept.
+    While a peer is down, the time of its last copy is unknown, so the previous time is kept.
     """
     fields = {
         "kind": state.object.kind,

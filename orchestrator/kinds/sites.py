@@ -147,7 +147,7 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
 
 
 def shared_pool(store: str, cluster: Cluster | None) -> str:
-    """Return the shared pool in which we have put the metadata of a single store, if any."""
+    """Return the shared metadata pool of a standalone store that we set up, or ""."""
     record = records(STORE_LAYOUT, cluster).get(store)
     return "/".join(record.words[1:]) if record else ""
 

@@ -50,9 +50,9 @@ class State:
     - `held`: status conditions about the deletion of the resource. Each condition is a tuple
       (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
     - `risks`: the condition that says which failures can lose the data of its pools
-    - `replications`: what it copies to or from other sites
-    - `leaving`: its removal from Ceph begins
-    - `lost`: what Ceph had lately lost of the resource; None if unknown
+    - `replications`: the state of its mirroring or multisite sync
+    - `leaving`: True when its removal from Ceph begins
+    - `lost`: its recent data losses, such as a pool that had to be re-created; None if unknown
     """
 
     phase: Phase
@@ -66,17 +66,23 @@ class State:
 
 
 def compute_after_run(
-    kind: Kind, child: Child[Any], left: ObjectPlan, facts: Facts, failures: Sequence[Failure]
+    kind: Kind, child: Child[Any], remaining: ObjectPlan, facts: Facts, failures: Sequence[Failure]
 ) -> State:
-    """Compute the state of a resource from a run's failures, and from what is `left` to do."""
+    """Compute a resource's state from a run's failures and from its `remaining` plan."""
     ready = ready_state(kind, child, facts)
-    if left.blocked:
-        waiting = all(reason.transient for reason in left.blocked)
-        phase, text = Phase.PROGRESSING if waiting else Phase.FAILURE, _join_messages(left.blocked)
-    elif left.changes:
-        phase, text = Phase.FAILURE, _explain(_own_causes(left, failures), failures, left.changes)
+    if remaining.blocked:
+        waiting = all(reason.transient for reason in remaining.blocked)
+        phase, text = (
+            Phase.PROGRESSING if waiting else Phase.FAILURE,
+            _join_messages(remaining.blocked),
+        )
+    elif remaining.changes:
+        phase, text = (
+            Phase.FAILURE,
+            _explain(_own_causes(remaining, failures), failures, remaining.changes),
+        )
     else:
-        return replace(ready, message=_join_messages(left.notices))
+        return replace(ready, message=_join_messages(remaining.notices))
     return replace(ready, phase=phase, message=text, risks=None)
 
 
@@ -116,19 +122,29 @@ def state_after_removal(
     """Return the state of a deleted resource after a run. None if its removal is complete."""
     if kind.remove is None:
         raise AssertionError(f"{kind.name} is never removed from Ceph")
-    left = kind.remove(child, facts)
-    if left.changes:
-        return deletion_blocked_state(kind, _own_causes(left, failures), failures, left.changes)
+    remaining = kind.remove(child, facts)
+    if remaining.changes:
+        return deletion_blocked_state(
+            kind, _own_causes(remaining, failures), failures, remaining.changes
+        )
     return (
-        State(phase=Phase.DELETING, message=_join_messages(left.blocked)) if left.blocked else None
+        State(phase=Phase.DELETING, message=_join_messages(remaining.blocked))
+        if remaining.blocked
+        else None
     )
 
 
 def deletion_blocked_state(
-    kind: Kind, causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change] = ()
+    kind: Kind,
+    causes: Sequence[Cause],
+    failures: Sequence[Failure],
+    remaining: Sequence[Change] = (),
 ) -> State:
     """Return the state of a deleted resource that a run has not removed."""
-    text, has_data = _explain(causes, failures, left), NOT_EMPTY in {cause.code for cause in causes}
+    text, has_data = (
+        _explain(causes, failures, remaining),
+        NOT_EMPTY in {cause.code for cause in causes},
+    )
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
     condition = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
     return State(phase=Phase.DELETING, message=text, held=(condition,) if has_data else ())
@@ -175,13 +191,14 @@ def without_private_messages(
 ) -> list[Failure]:
     """Return the failures without the messages that belong to a single resource.
 
-    That resource shows the message in its own status. The others may belong to other tenants.
+    That resource shows the message in its own status. Other resources must not show it, because
+    they may belong to other tenants.
     """
     owned = {
         subject
-        for left in plans
-        if left.changes and not left.blocked
-        for subject in _subjects(left)
+        for remaining in plans
+        if remaining.changes and not remaining.blocked
+        for subject in _subjects(remaining)
     }
     text = "the run has failed at another resource, whose status says why; it is tried again"
     return [
@@ -192,23 +209,25 @@ def without_private_messages(
     ]
 
 
-def _subjects(left: ObjectPlan) -> set[str]:
+def _subjects(remaining: ObjectPlan) -> set[str]:
     return {
-        *left.checked,
-        *(subject for change in left.changes for subject in change.subject.lineage),
+        *remaining.checked,
+        *(subject for change in remaining.changes for subject in change.subject.lineage),
     }
 
 
-def _own_causes(left: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
-    subjects = _subjects(left)
+def _own_causes(remaining: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
+    subjects = _subjects(remaining)
     return [cause for cause in causes_of(failures) if cause.object in subjects]
 
 
-def _explain(causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change]) -> str:
-    """Return a resource's own errors, or else all errors of the run, or else the work left."""
+def _explain(
+    causes: Sequence[Cause], failures: Sequence[Failure], remaining: Sequence[Change]
+) -> str:
+    """Return the resource's own errors, or else all errors of the run, or else its pending work."""
     errors = [*map(str, causes)] or [failure.message for failure in failures]
     needs = (
-        f"{change.action} {change.subject} is still needed: {change.reason}" for change in left
+        f"{change.action} {change.subject} is still needed: {change.reason}" for change in remaining
     )
     return "; ".join(dict.fromkeys(errors or needs))
 

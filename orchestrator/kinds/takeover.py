@@ -84,11 +84,11 @@ def refuse_if_different(
 def leave_in_ceph(
     subject: Subject, *, revoke: str = "", checks: Mapping[str, Mapping[str, Any]] | None = None
 ) -> ObjectPlan:
-    """Return the plan for a deleted resource that we do not own: it deletes nothing, and says so.
+    """Return the plan for a deleted resource that we do not own. It has only a notice.
 
-    - `revoke`: for a user, the command that makes its keys useless
-    - `checks`: for a resource whose daemons or ClientProfile go with it in Kubernetes, the roles
-      that fail while clients have data in it
+    - `revoke`: for a user, the command that revokes its keys
+    - `checks`: roles that fail while clients have data in the resource. They are needed if
+      Kubernetes deletes daemons or a ClientProfile together with the resource.
     """
     text = f"{subject} is not managed here, so it is not deleted. If Ceph has it, it stays"
     text += f", and its keys stay valid. To revoke them, run `{revoke}`" if revoke else ""

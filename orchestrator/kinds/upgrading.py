@@ -1,4 +1,4 @@
-"""Tells an upgrade what it must know from the manifests of the cluster's resources."""
+"""Decides which daemons a Ceph upgrade handles next, taking the child resources into account."""
 
 from functools import partial
 
@@ -24,13 +24,14 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
     marked = mark()
     if marked.upgrade is None or marked.upgrade.current in directives.CORE:
         return marked
-    # MDS, gateways, NFS servers and mirror daemons work with older ones of the other types.
+    # Do not wait for the daemons of blocked resources: MDS, gateways, NFS servers and mirror
+    # daemons all work with older versions of the other types.
     view = View.of(facts)
     return mark({*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)})
 
 
 def _lenient_zones(wanted: Objects) -> set[str]:
-    """Return the zones in which every store accepts the signatures of older gateways."""
+    """Return the zones in which every store accepts request signatures from older gateways."""
     lenient, strict = set[str](), set[str]()
     for store in wanted.of("CephObjectStore"):
         value = options.given_options(store.spec).get(multisite.OPTION, "false")

@@ -48,7 +48,7 @@ class SecretChanges:
     entries: tuple[dict[str, Any], ...] = ()
 
     def after(self, edits: Sequence[Change]) -> "SecretChanges":
-        """Return these changes, or none if they remove a Secret while its user has `edits`.
+        """Return these changes, but postpone a Secret's removal while its user has `edits`.
 
         Ceph may refuse the edits, and the Secret is then still needed.
         """
@@ -75,7 +75,9 @@ def plan_secret(
     renewed: bool = False,
     elsewhere: Iterable[UserSecret] = (),
 ) -> SecretChanges:
-    """Plan to create or update one Secret of a resource. Once it is right, the others go.
+    """Plan to create or update one Secret of a resource.
+
+    Once that Secret is up to date, the resource's other Secrets are removed.
 
     With `renewed=True`, the Secret is passed to the Ansible role even if it seems up to date.
     Use this if the same run creates or changes the user. `elsewhere` has the resource's Secrets

@@ -1,4 +1,8 @@
-"""Plans the Deployments of COSI drivers and NVMe-oF gateways. Both exist only in Kubernetes."""
+"""Plans the Deployments of COSI drivers and NVMe-oF gateways. Both exist only in Kubernetes.
+
+A workload is one such Deployment. It is `held` if it is marked do-not-reconcile, and has a
+`problem` while its pod is not ready.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
@@ -26,10 +30,10 @@ def plan_each(
     Outside Kubernetes, these resources are not supported, so each gets only a notice. The notice
     suggests an alternative, which the caller passes in the argument `instead`.
     """
-    staying = [child for child in children if not child.deleting]
+    active = [child for child in children if not child.deleting]
     if not facts.platform.places_daemons:
-        return ObjectPlan(notices=tuple(_no_equivalent(child, instead) for child in staying))
-    plans = [plan_one(child).about(child.key) for child in staying]
+        return ObjectPlan(notices=tuple(_no_equivalent(child, instead) for child in active))
+    plans = [plan_one(child).about(child.key) for child in active]
     entries = [
         entry
         for child_plan in plans
@@ -91,7 +95,7 @@ def plan(
     present = existing(child, facts)
     pending = list(_creations_and_updates(child, wanted, present, may_restart=may_restart))
     surplus = present.keys() - {entry["name"] for entry in wanted}
-    # A surplus pod that serves goes only when those that stay serve as described.
+    # Remove a surplus pod that is serving only when all remaining pods are up to date and ready.
     served = not pending and not any(_is_starting(present[entry["name"]]) for entry in wanted)
     pending += [
         _removal(child, name)
@@ -104,7 +108,7 @@ def plan(
         blocked=()
         if pending
         else tuple(_waiting(workload) for workload in present.values() if _is_starting(workload)),
-        notices=tuple(_left_alone(workload) for workload in present.values() if workload.held),
+        notices=tuple(_skipped_notice(workload) for workload in present.values() if workload.held),
     )
 
 
@@ -169,6 +173,6 @@ def _waiting(workload: Workload) -> Reason:
     return Reason(code="WorkloadWaits", message=text, transient=True)
 
 
-def _left_alone(workload: Workload) -> Reason:
+def _skipped_notice(workload: Workload) -> Reason:
     text = f"Deployment {workload.name} is marked do-not-reconcile, so it stays as it is"
     return Reason(code="WorkloadLeftAlone", message=text)

@@ -25,7 +25,7 @@ OF_BUCKET = (
     BUCKET_RETENTION,
 )
 OF_PLACE = ("bucketPlacement", "bucketStorageClass")
-"""These choose the pools of a new bucket. A bucket that exists is only compared with them."""
+"""These keys choose the pools of a new bucket. For an existing bucket they are only checked."""
 ENABLED = "Enabled"
 
 _AMOUNT = re.compile(r"-1|[0-9]{1,19}(\.[0-9]{1,9})?([KMGTPE]i|[kMGTPE]|[eE][0-9]{1,2})?")
@@ -33,7 +33,7 @@ _USER = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+=-]*")
 _LARGEST = 2**63 - 1
 _RETENTION = re.compile(r"(GOVERNANCE|COMPLIANCE) ([1-9][0-9]{0,4})([dy])")
 _PERIODS = {"d": ("Days", 36500), "y": ("Years", 100)}
-"""The name of each unit in S3, and the most that S3 allows."""
+"""The name of each retention unit in S3, and its maximum value in S3."""
 
 
 def _amount(text: str) -> int:

@@ -88,8 +88,8 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user), as it is stored in the mons.
 
-    In Kubernetes, a claim can go without its bucket, and be created again under its old name.
-    The new claim gets the old binding only if it asks for that bucket.
+    In Kubernetes, a claim can be deleted while its bucket remains, and then be re-created under the
+    same name. The new claim gets the old binding only if it asks for that bucket.
     """
     binding = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
     if binding is None or not facts.platform.stores_objects:
@@ -99,7 +99,7 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
 
 def _asks_for(claim: Claim, binding: Binding) -> bool:
     spec = claim.spec
-    if spec.bucket_name or claim.deleting:  # a claim that was never bound destroys nothing
+    if spec.bucket_name or claim.deleting:  # deleting an unbound claim must destroy nothing
         return spec.bucket_name == binding.bucket
     generated = names.could_be_generated(binding.bucket, spec.generate_bucket_name)
     return spec.storage_class_name == binding.storage_class and (binding.granted or generated)

@@ -78,18 +78,18 @@ class Context:
     config_map: Mapping[str, str] = field(default_factory=dict)
 
 
-def cluster_namespace(claim: Raw, around: Surroundings) -> str:
+def cluster_namespace(claim: Raw, surroundings: Surroundings) -> str:
     """Return the namespace of the claim's object store.
 
     Return "" if the claim is for another provisioner.
     """
-    if not around.settings.serves_claims:
+    if not surroundings.settings.serves_claims:
         return ""
-    named = _named_object_bucket(claim, around)
+    named = _named_object_bucket(claim, surroundings)
     object_bucket = named if named and is_bound_to(named, claim) else None
     if bound := text_at(object_bucket, "spec", "additionalState", "objectStoreNamespace"):
         return bound
-    storage_class = _storage_class(claim, around)
+    storage_class = _storage_class(claim, surroundings)
     if storage_class is None or not storage_class.is_for_ceph:
         return ""
     return storage_class.namespace or storage_class.provisioner.removesuffix(
@@ -97,31 +97,32 @@ def cluster_namespace(claim: Raw, around: Surroundings) -> str:
     ).rstrip(".")
 
 
-def is_new_and_unserved(claim: Raw, around: Surroundings) -> bool:
-    """Return whether the claim is new, and the operator takes no new claims.
+def is_new_and_unserved(claim: Raw, surroundings: Surroundings) -> bool:
+    """Return whether the claim is new, and the operator is configured to ignore new claims.
 
-    Only an ObjectBucket proves that a claim was taken: a tenant can write annotations and
-    finalizers. A deleted claim needs no proof, because only what the mons record for it is removed.
+    Only an ObjectBucket proves that we have handled a claim before, because a tenant can write
+    annotations and finalizers. A deleted claim needs no proof, because we remove only what is
+    stored for it in the mons' config-key store.
     """
-    if around.settings.serves_claims or text_at(claim, "metadata", "deletionTimestamp"):
+    if surroundings.settings.serves_claims or text_at(claim, "metadata", "deletionTimestamp"):
         return False
-    named = _named_object_bucket(claim, around)
+    named = _named_object_bucket(claim, surroundings)
     return not (named and is_bound_to(named, claim))
 
 
-def read(claim: Raw, around: Surroundings) -> Context:
-    storage_class = _storage_class(claim, around)
-    if not around.platform.stores_objects:
-        return Context(settings=around.settings, storage_class=storage_class)
+def read(claim: Raw, surroundings: Surroundings) -> Context:
+    storage_class = _storage_class(claim, surroundings)
+    if not surroundings.platform.stores_objects:
+        return Context(settings=surroundings.settings, storage_class=storage_class)
     place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    existing = {kind: around.get(kind, *place) for kind in ("Secret", "ConfigMap")}
+    existing = {kind: surroundings.get(kind, *place) for kind in ("Secret", "ConfigMap")}
     owned = {kind: raw for kind, raw in existing.items() if raw and is_owned(raw, claim)}
-    existing["ObjectBucket"] = named = _named_object_bucket(claim, around)
+    existing["ObjectBucket"] = named = _named_object_bucket(claim, surroundings)
     if named and is_bound_to(named, claim):
         owned["ObjectBucket"] = named
     return Context(
-        platform=around.platform,
-        settings=around.settings,
+        platform=surroundings.platform,
+        settings=surroundings.settings,
         storage_class=storage_class,
         object_bucket=_object_bucket(owned["ObjectBucket"]) if "ObjectBucket" in owned else None,
         taken=tuple(kind for kind, raw in existing.items() if raw and kind not in owned),
@@ -157,16 +158,16 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
     return bool(of_ceph) and {"namespace", "name"} <= same and ("uid" in same or restored)
 
 
-def _named_object_bucket(claim: Raw, around: Surroundings) -> Raw | None:
-    if not around.platform.stores_objects:
+def _named_object_bucket(claim: Raw, surroundings: Surroundings) -> Raw | None:
+    if not surroundings.platform.stores_objects:
         return None
     place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    return around.get("ObjectBucket", "", names.object_bucket_name(*place))
+    return surroundings.get("ObjectBucket", "", names.object_bucket_name(*place))
 
 
-def _storage_class(claim: Raw, around: Surroundings) -> BucketClass | None:
+def _storage_class(claim: Raw, surroundings: Surroundings) -> BucketClass | None:
     name = text_at(claim, "spec", "storageClassName")
-    raw = around.get("StorageClass", "", name) if name else None
+    raw = surroundings.get("StorageClass", "", name) if name else None
     if raw is None:
         return None
     return BucketClass(

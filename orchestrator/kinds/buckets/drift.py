@@ -1,6 +1,7 @@
-"""Finds what somebody has changed in the bucket or the user of a bound claim.
+"""Detects manual changes (drift) in the bucket or the S3 user of a bound ObjectBucketClaim.
 
-Only what the claim names is compared. Its application may set a policy or a lifecycle of its own.
+Only the settings in the claim are compared, because its application may set its own policy or
+lifecycle. A `Binding` is what we have stored about the claim: its store, bucket and user.
 """
 
 import json
@@ -23,8 +24,8 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 class Drift:
     """What was changed in a claim's bucket or user behind our back.
 
-    `config` has the keys of `additionalConfig` that differ. `stranger` is another user who now
-    owns the bucket.
+    `config` has the keys of `additionalConfig` that differ. `stranger` is the bucket's new owner,
+    if that is no longer the claim's user.
     """
 
     lost_bucket: bool = False
@@ -83,10 +84,13 @@ def _changed_keys(
     if bucket is None:
         return
     if policy := wanted.get("bucketPolicy"):
-        guests = [guest.user for guest in _guests(facts).get((binding.store, binding.bucket), ())]
-        if not _is_same_policy(bucket.policy, str(policy), guests):
+        grantees = [
+            grantee.user
+            for grantee in _grantees_by_bucket(facts).get((binding.store, binding.bucket), ())
+        ]
+        if not _is_same_policy(bucket.policy, str(policy), grantees):
             yield "bucketPolicy"
-    # A binding that an earlier release has stored has no digest.
+    # A binding that was stored by an earlier release has no lifecycle digest.
     intact = bucket.lifecycle and binding.lifecycle in {"", bucket.lifecycle}
     if "bucketLifecycle" in wanted and not intact:
         yield "bucketLifecycle"
@@ -99,11 +103,11 @@ def _changed_keys(
     yield from (key for key, text in present.items() if key in wanted and asked[key] != text)
 
 
-def _is_same_policy(present: str, wanted: str, guests: Sequence[str]) -> bool:
-    """Return whether two policies are equal, apart from statements that let other claims in."""
+def _is_same_policy(present: str, wanted: str, grantees: Sequence[str]) -> bool:
+    """Return whether two policies are equal, ignoring statements that grant other claims access."""
 
     def is_grant(name: str) -> bool:
-        return name.startswith(OBC_USER_PREFIXES) or name in guests
+        return name.startswith(OBC_USER_PREFIXES) or name in grantees
 
     wanted_rules, present_rules = _statements(wanted), _statements(present)
     return wanted_rules == [
@@ -127,6 +131,6 @@ def _statements(policy: str) -> list[Mapping[str, Any]]:
 
 
 @derived
-def _guests(facts: Facts) -> Mapping[tuple[str, str], Sequence[Binding]]:
+def _grantees_by_bucket(facts: Facts) -> Mapping[tuple[str, str], Sequence[Binding]]:
     granted = (binding for _, _, binding in bindings.all_recorded(facts) if binding.granted)
     return grouped(granted, lambda binding: (binding.store, binding.bucket))

@@ -21,15 +21,19 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     Outside Kubernetes, the endpoint of a new store is not known yet. Host and port are then
     empty, and the Ansible module finds a gateway later.
     """
-    known = list(_endpoints(store, facts))
+    known_endpoints = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]
     advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
-    unsure = not (
+    may_miss_gateways = not (
         advertised
         or facts.platform.has_services
         or all(host.reachable for host in facts.hosts.values())
     )
-    return present if not known or short in known or (unsure and all(present)) else known[0]
+    return (
+        present
+        if not known_endpoints or short in known_endpoints or (may_miss_gateways and all(present))
+        else known_endpoints[0]
+    )
 
 
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
@@ -55,6 +59,7 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
     for host, gateway in sorted(
         our_gateways, key=lambda pair: not pair[1].running or pair[1].stuck
     ):
-        # A new port may be refused, so applications get it only when the gateway has it.
+        # A change of the port may be refused, so applications get the new port only once the
+        # gateway listens on it.
         ports = of_daemon(host, gateway.name) or [wanted]
         yield addresses.of_host(host), str(wanted if wanted in ports else ports[0])

@@ -1,4 +1,4 @@
-"""The settings of a bucket that cannot be taken back: its placement, versions and object lock."""
+"""Checks the irreversible settings of a bucket: its placement, versioning and object lock."""
 
 from collections.abc import Collection, Iterator
 
@@ -10,7 +10,7 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 
 
 def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
-    """Yield an error message for each setting of the claim that its existing bucket cannot get."""
+    """Yield an error message for each setting of the claim that its bucket cannot accept."""
     config = claim.spec.additional_config
     for key, present in zip(OF_PLACE, (bucket.placement, bucket.storage_class), strict=True):
         if config.get(key, "") not in {"", present}:

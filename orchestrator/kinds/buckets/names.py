@@ -42,7 +42,7 @@ def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
 
 
 def could_be_generated(bucket: str, prefix: str) -> bool:
-    """Return whether an earlier claim with this `generateBucketName` can have got the bucket."""
+    """Return whether this bucket name could have been generated from `generateBucketName`."""
     suffix = len(f"-{_SEED}")
     return bool(prefix) and bucket[:-suffix] == prefix[: LONGEST_BUCKET - suffix].rstrip(".")
 

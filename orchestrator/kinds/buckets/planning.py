@@ -1,4 +1,9 @@
-"""Plans the work for ObjectBucketClaims. A problem with one claim does not block the others."""
+"""Plans the work for ObjectBucketClaims. A problem with one claim does not block the others.
+
+A claim's `Binding` names its store, bucket and S3 user. It is saved in the mons' config-key store;
+`cluster.made` has our entries there, or is None if they could not be read. A `Delivery` is the plan
+for giving applications the bucket's address and keys.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
@@ -125,8 +130,10 @@ def _plan_claim(
         return _ClaimPlan(claim=claim, blocked=refused)
     store = stores_by_name.get(binding.store)
     work = _compare(claim, _updated(claim, binding, store, facts), before, facts)
-    waits = tuple(_store_blockers(claim, binding.store, store, usable, facts)) if work.entry else ()
-    return _ClaimPlan(claim=claim, blocked=waits) if waits else work
+    blockers = (
+        tuple(_store_blockers(claim, binding.store, store, usable, facts)) if work.entry else ()
+    )
+    return _ClaimPlan(claim=claim, blocked=blockers) if blockers else work
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
@@ -210,25 +217,26 @@ def _changes(
         *(["reclaimPolicy"] if before.retain != binding.retain else []),
     ]
     reasons = [f"{', '.join(parts)} changed"] if parts else []
-    if by_hand := [name for name in drifted.fields if name not in parts]:
-        reasons.append(contents.differs(by_hand))
+    if changed_by_hand := [name for name in drifted.fields if name not in parts]:
+        reasons.append(contents.differs(changed_by_hand))
     reasons += lasting.effects(claim, changed_keys)
     if reasons:
         yield Change(action=Action.UPDATE, subject=subject, reason="; ".join(reasons))
 
 
 def _save_binding_changes(claim: Claim, binding: Binding, facts: Facts) -> Iterator[Change]:
-    """Yield a change that stores the binding in the mons, if its ObjectBucket is being deleted.
+    """Yield a change that saves the binding in the mons, if its ObjectBucket is being deleted.
 
-    The ObjectBucket may be the only place that names a bucket of Rook, or an admin's `Retain`.
+    The ObjectBucket may be the only place that names a bucket created by Rook, or that has a
+    reclaim policy `Retain` set by an admin.
     """
     stored = bindings.recorded(claim, facts)
-    if _loses_object_bucket(claim) and (stored is None or stored.retain != binding.retain):
+    if _is_object_bucket_deleted(claim) and (stored is None or stored.retain != binding.retain):
         reason = "its ObjectBucket is being deleted, so the mons keep what that says"
         yield Change(action=Action.UPDATE, subject=names.subject(claim), reason=reason)
 
 
-def _loses_object_bucket(claim: Claim) -> bool:
+def _is_object_bucket_deleted(claim: Claim) -> bool:
     object_bucket = context_of(claim).object_bucket
     return object_bucket is not None and object_bucket.deleting
 
@@ -247,7 +255,7 @@ def _validation_errors(claim: Claim, binding: Binding, before: Binding | None) -
 
 
 def _bucket_errors(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str]:
-    """Yield the settings that the existing bucket cannot get.
+    """Yield an error for each setting that cannot be applied to the existing bucket.
 
     Yield nothing for a bucket that the claim has no right to, so as not to reveal its settings.
     """
@@ -271,7 +279,7 @@ def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
     spec, storage_class = claim.spec, claim.context.storage_class
     if spec.storage_class_name != before.storage_class:
         yield "storageClassName", before.storage_class
-    elif storage_class and not claim.uid:  # only in a file can a StorageClass be edited
+    elif storage_class and not claim.uid:  # a StorageClass is editable only in a manifest file
         granted = before.bucket if before.granted else ""
         if storage_class.store != before.store:
             yield f"objectStoreName of StorageClass {storage_class.name}", before.store
@@ -319,7 +327,7 @@ def _impossible(claim: Claim, text: str) -> Reason:
 def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
     if binding := bindings.bound(claim, facts):
         yield from contents.suspension_notices(binding.user, binding.store, facts)
-    if _loses_object_bucket(claim):
+    if _is_object_bucket_deleted(claim):
         name = names.object_bucket_name(claim.key.namespace, claim.key.name)
         text = f"{names.subject(claim)}: its ObjectBucket is being deleted, and the bucket stays. "
         text += f"Let it go with `kubectl patch objectbucket {name} --type=merge --patch "
@@ -328,17 +336,19 @@ def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
     config, storage_class = claim.spec.additional_config, claim.context.storage_class
     unused = [key for key in additional_config.OF_USER if key in config]
     if unused and additional_config.OWNER in config:
-        yield _unused(claim, " and ".join(unused), "the user of bucketOwner keeps its own quotas")
+        yield _unused_field_notice(
+            claim, " and ".join(unused), "the user of bucketOwner keeps its own quotas"
+        )
     if (
         storage_class
         and storage_class.bucket
         and claim.spec.bucket_name not in {"", storage_class.bucket}
     ):
-        yield _unused(
+        yield _unused_field_notice(
             claim, "bucketName", f"its StorageClass gives the bucket {storage_class.bucket}"
         )
 
 
-def _unused(claim: Claim, fields: str, why: str) -> Reason:
+def _unused_field_notice(claim: Claim, fields: str, why: str) -> Reason:
     text = f"{names.subject(claim)}: the orchestrator ignores {fields}, because {why}"
     return Reason(code="BucketClaimFieldUnused", message=text)

@@ -1,6 +1,8 @@
 """Plans the removal of a deleted ObjectBucketClaim.
 
-The plan either deletes the bucket, or only removes the claim's access to the bucket.
+The plan either deletes the bucket, or only removes the claim's access to the bucket. The claim's
+binding (its store, bucket and user) is saved in the mons' config-key store, which the facts have in
+`cluster.made`.
 """
 
 from collections.abc import Iterator

@@ -54,7 +54,7 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
     if not name:
         yield Finding(_CLASS, "is required", "name a StorageClass for buckets")
     elif context.storage_class:
-        for message, remedy in _class_mistakes(context.storage_class, context):
+        for message, remedy in _storage_class_errors(context.storage_class, context):
             yield Finding(_CLASS, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
     elif not context.platform.objects_may_follow:
@@ -63,13 +63,15 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
 
 
-def _class_mistakes(storage_class: BucketClass, context: Context) -> Iterator[tuple[str, str]]:
-    anywhere = not context.platform.has_tenants and storage_class.is_for_ceph
+def _storage_class_errors(
+    storage_class: BucketClass, context: Context
+) -> Iterator[tuple[str, str]]:
+    accepts_any_prefix = not context.platform.has_tenants and storage_class.is_for_ceph
     accepted = _provisioners(storage_class.namespace or "NAMESPACE", context.settings)
     if not (storage_class.store and storage_class.namespace):
         remedy = "give it the parameters objectStoreName and objectStoreNamespace"
         yield "is a StorageClass that names no object store", remedy
-    elif not anywhere and storage_class.provisioner not in accepted:
+    elif not accepts_any_prefix and storage_class.provisioner not in accepted:
         message = f"is a StorageClass of the provisioner {storage_class.provisioner or '(none)'}"
         yield message, f"give it the provisioner {accepted[0]}"
     if storage_class.reclaim_policy not in {"Delete", "Retain"}:
@@ -94,7 +96,7 @@ def _check_bucket_name(claim: Child[ClaimSpec], storage_class: BucketClass) -> I
     spec, path = claim.spec, ("spec", "bucketName")
     remedy = "use 3 to 63 lower-case letters, digits, dashes and dots; at least one letter"
     if storage_class.bucket:
-        return  # as in Rook, the bucket of the class wins
+        return  # as in Rook, the bucket in the StorageClass takes precedence
     if spec.bucket_name:
         if not _BUCKET.fullmatch(spec.bucket_name):
             yield Finding(path, "is not a valid name for a bucket", remedy, spec.bucket_name)

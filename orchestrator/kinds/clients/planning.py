@@ -31,7 +31,10 @@ UNKNOWN = Reason(
 
 NO_FILES = Files()
 NEW_KEY = "its old key no longer works, and applications need the new one"
-"""A lost user never gets its old key back: removing the user is how an admin revokes a key."""
+"""The warning for a re-created user.
+
+It never gets its old key back, because admins revoke a key by removing the user.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,15 +118,15 @@ def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
 def _ciphers(
     changed_clients: list[_Client], listed: Collection[str], cluster: Cluster | None
 ) -> dict[str, list[str]]:
-    """Return the key types that the mons must accept, if a new key needs one they do not yet.
+    """Return the key types that the mons must accept, if a new key needs an additional type.
 
-    The weaker type is not allowed before a client needs it, because Ceph warns of it.
+    A weaker type is allowed only once a client needs it, because Ceph raises a health warning.
     """
     accepted = cluster.ciphers if cluster else ()
-    more = {client.entry.get("key_type") for client in changed_clients}.intersection(
+    missing_types = {client.entry.get("key_type") for client in changed_clients}.intersection(
         listed
     ).difference(accepted)
-    if not more or (cluster and not accepted):
+    if not missing_types or (cluster and not accepted):
         return {}
     return {"clients_ciphers": sorted({*listed, *accepted})}
 
@@ -176,7 +179,7 @@ def _plan_client(
         client, facts, managed=existing_user is not None and "taken_over" not in entry
     )
     if key.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
-        entry["taken_over"] = True  # its owner marker must get the digest of the new key
+        entry["taken_over"] = True  # store the new key's digest in the takeover marker
     user = _Client(
         entry={**entry, **key.options}, changes=(*user_changes, *key.changes), blocked=key.blocked
     )

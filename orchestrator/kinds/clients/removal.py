@@ -54,10 +54,10 @@ def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
     if facts.cluster is None or not users:
         return
     files = (keyring for host in facts.hosts.values() for keyring in host.keyrings)
-    left = users.union(*(keyring.keys for keyring in files))
+    remaining = users.union(*(keyring.keys for keyring in files))
     for entity in facts.cluster.owned.clients:
         name = entity.removeprefix("client.")
-        if entity in left and not rules.name_error(name):
+        if entity in remaining and not rules.name_error(name):
             key = ObjectKey(access.KIND, facts.namespace, name)
             yield Child(key=key, spec=ClientSpec(caps={}))
 

@@ -20,7 +20,7 @@ _RESERVED = re.compile(
     r"admin|rgw.*|rbd-mirror(-peer)?|osd\.\d+|bootstrap-(mds|mgr|mon|osd|rgw|rbd-mirror)"
     r"|ceph-orchestrator-.*"
 )
-_OURS = frozenset(
+_COLLECTOR_USERS = frozenset(
     user.removeprefix("client.") for users in caps.COLLECTORS.values() for user in users
 )
 _LONGEST = 253
@@ -31,7 +31,7 @@ def name_error(name: str) -> str:
     """Return why this Ceph user name is not allowed for a CephClient, or "" if it is allowed."""
     if not _NAME.fullmatch(name):
         return "must begin with a letter, a digit or _, and may only have these and . @ + : -"
-    if _RESERVED.fullmatch(name) or name in _OURS:
+    if _RESERVED.fullmatch(name) or name in _COLLECTOR_USERS:
         return f"is taken: the cluster itself needs the user client.{name}"
     return ""
 

@@ -1,4 +1,4 @@
-"""Plans the Deployment of a CephCOSIDriver."""
+"""Plans the Deployment of a CephCOSIDriver. COSI is the Container Object Storage Interface."""
 
 from dataclasses import replace
 

@@ -1,4 +1,8 @@
-"""Compares a set of daemons with their Deployments. The scheduler chooses their nodes."""
+"""Compares a set of daemons with their Deployments. The scheduler chooses their nodes.
+
+A daemon's `record` is the hash of the configuration that we deployed it with. The `rest` of its
+directive is set while it is suspended, for example during maintenance.
+"""
 
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import rollout
@@ -46,9 +50,10 @@ def _member(
     down = daemon.running_seconds < 0
     why = daemon.not_serving or ("no pod runs" if down else wanted.blocker(daemon))
     outage = rollout.outage(host, daemon, why, view.namespace) if why else None
-    if down:  # if it needs a change, the failure of that change tells more
+    if down:  # if it needs a change, the error of that change is more useful
         outage = None if work else starting or outage
-    # A Deployment without a config hash is Rook's, and its takeover only writes annotations.
+    # A Deployment without a config hash was created by Rook. Taking it over only writes
+    # annotations, and restarts nothing.
     return rollout.Member(
         daemon=daemon,
         down=down,

@@ -1,4 +1,9 @@
-"""Compares a set of daemons with the hosts: where new ones go, and which are changed or removed."""
+"""Plans a set of daemons on hosts: where to create new ones, and which to change or remove.
+
+A daemon's `record` is the hash of the configuration that we deployed it with. Its `directive` says
+whether it is pinned to its version (`held`) or suspended (`rest`). The safety gate decides whether
+a daemon may stop now.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -25,14 +30,14 @@ from orchestrator.planning.users import caps
 from orchestrator.shared.wording import pluralize
 
 
-def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:
-    """Return the ids with this beginning for which Ceph has a user."""
-    users = known.users(kind.about.entity(beginning), facts.cluster)
+def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
+    """Return the daemon ids with the given prefix for which Ceph has a cephx user."""
+    users = known.users(kind.about.entity(prefix), facts.cluster)
     return [user.removeprefix(kind.about.entity("")) for user in users]
 
 
 def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tuple[str, ...]:
-    """Return the ids of daemons that have a key, and may be on a host that does not answer."""
+    """Return the ids of daemons that have a key but were not found, if a host is unreachable."""
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons or all(
         decommissioning.is_drained(facts, name) for name in unreachable
@@ -45,16 +50,16 @@ def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tupl
 class HostSet:
     """A set of daemons on hosts.
 
-    - `labels`: what the rules of affinity take as the labels of its daemons
-    - `keyed`, `new_ids`: for a set without fixed ids, those that have a key, and the ids for
-      new daemons if the given ones are in use
-    - `adopted`: the ids of daemons that others made. They keep their hosts and their ports.
+    - `labels`: the labels of its daemons, which affinity rules match
+    - `keyed`: for a set without fixed ids, the ids that have a cephx key
+    - `new_ids`: for such a set, takes the ids in use and returns ids for new daemons
+    - `adopted`: the ids of daemons that another tool created. Their hosts and ports never change.
     - `grows`: whether daemons may be added
-    - `shares_hosts`: whether several may run on one host, if there is no other
-    - `moves`: whether a daemon gets a successor when its host no longer suits it
-    - `ports`: where each daemon listens; `port_field` returns a port's place in the manifest
+    - `shares_hosts`: whether several daemons may run on one host, if no other host is free
+    - `moves`: whether a daemon is replaced elsewhere when its host stops matching the placement
+    - `ports`: where each daemon listens; `port_field` returns the manifest field of a port
     - `changed_options`: returns the names of the options for which a daemon must restart
-    - `packages`: what a host needs, if that is more than the package of the program's name
+    - `packages`: the packages that a host needs, if they differ from the program's name
     """
 
     wanted: DaemonSet
@@ -78,7 +83,8 @@ class HostSet:
         wanted = self.wanted
         members = [self._member(host, daemon) for host, daemon in self._kept]
         creations = [self._creation(daemon_id, host) for daemon_id, host in self._new.items()]
-        # The keys of former daemons stay, for example after a host was reinstalled.
+        # A key alone does not prove that a daemon is missing: keys of former daemons remain, for
+        # example after a host was reinstalled.
         absent = self._unseen if len(members) < wanted.count else ()
         removals = list(self._removals())
         ordered = self._with_removals_gated(
@@ -97,7 +103,7 @@ class HostSet:
             notices=(*self._port_notices(), *(absences if served else ())),
             new=self._new,
             lacking=lacking,
-            no_place=tuple(self._no_place()) if lacking else (),
+            no_place=tuple(self._placement_problems()) if lacking else (),
             unseen=self._unseen,
             ports_taken=bool(self._port_conflicts),
         )
@@ -110,7 +116,7 @@ class HostSet:
         daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
         return ports.with_reserved_ports(self.view, daemons, self.ports)
 
-    # Which daemons stay, and which go
+    # Which daemons remain, and which are removed
 
     @cached_property
     def _rules(self) -> Rules:
@@ -124,7 +130,7 @@ class HostSet:
 
     @cached_property
     def _staying(self) -> Mapping[str, Host]:
-        """The hosts of the daemons that need no successor, by id."""
+        """The hosts of the daemons that need no replacement, by id."""
         ids = self.wanted.ids
         return {
             daemon.id: host
@@ -141,8 +147,8 @@ class HostSet:
         return unseen(with_keys, {daemon.id for _, daemon in self.wanted.present}, self.view)
 
     @cached_property
-    def _extra(self) -> Sequence[Placed]:
-        """The daemons that are too many: first the evicted, then those that are down or newest."""
+    def _surplus(self) -> Sequence[Placed]:
+        """The surplus daemons: first the evicted ones, then those that are down or newest."""
         wanted = self.wanted
         if wanted.ids:
             return [
@@ -163,19 +169,19 @@ class HostSet:
 
     @cached_property
     def _kept(self) -> Sequence[Placed]:
-        return [placed for placed in self.wanted.present if placed not in self._extra]
+        return [placed for placed in self.wanted.present if placed not in self._surplus]
 
     def _removals(self) -> Iterator[DaemonChange]:
         surplus = (
             f"{self.wanted.count} wanted, {pluralize(len(self.wanted.present), 'exists', 'exist')}"
         )
-        for host, daemon in self._extra:
+        for host, daemon in self._surplus:
             if host.reachable:
                 reason = self._eviction_reason(host, daemon) or surplus
                 change = self._change(Action.REMOVE, daemon.id, host, reason)
                 yield DaemonChange(change=change, host=host.name, entry={"id": daemon.id})
 
-    # Where new daemons go
+    # Where to create new daemons
 
     @cached_property
     def _new(self) -> Mapping[str, Host]:
@@ -184,7 +190,7 @@ class HostSet:
         used = [host.name for host, _ in wanted.present]
         hosts = host_choice.choose(
             len(missing) if wanted.ids else wanted.count - len(placed),
-            [host for host in self._candidates if not self._why_unfit(host)],
+            [host for host in self._candidates if not self._why_unsuitable(host)],
             load=lambda host: used.count(host.name),
             per_host=None if self.shares_hosts else 1,
             rules=self._rules,
@@ -198,29 +204,31 @@ class HostSet:
         eligible = host_choice.eligible_hosts(self.view, self.wanted.type) if self.grows else ()
         return [host for host in eligible if host.reachable and host.name not in used]
 
-    def _why_unfit(self, host: Host) -> Reason | None:
+    def _why_unsuitable(self, host: Host) -> Reason | None:
         about = self.wanted.type.about
         subject = f"{about.singular} of {self.wanted.owner}"
         if not supervisor.can_run(host, about.program):
             packages = self.packages or f"the package {about.program}"
             text = f"{about.program} is not installed; install {packages} to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)
-        rival = ports.blocking_port(host, subject, self.ports)
-        return self._port_in_use(host, f"no place for {subject}", rival) if rival else None
+        conflict = ports.blocking_port(host, subject, self.ports)
+        return self._port_in_use(host, f"no place for {subject}", conflict) if conflict else None
 
     def _creation(self, daemon_id: str, host: Host) -> DaemonChange:
         change = self._change(Action.CREATE, daemon_id, host, self.wanted.reason)
         return self._work(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
-    def _no_place(self) -> Iterator[Reason]:
-        yield from filter(None, map(self._why_unfit, self._candidates))
+    def _placement_problems(self) -> Iterator[Reason]:
+        yield from filter(None, map(self._why_unsuitable, self._candidates))
         chosen = tuple(self._new.values())
         fit = [
-            host for host in self._candidates if not self._why_unfit(host) and host not in chosen
+            host
+            for host in self._candidates
+            if not self._why_unsuitable(host) and host not in chosen
         ]
         yield from host_rules.excluded_host_reasons(self._rules, fit, chosen)
 
-    # What the daemons that stay need
+    # Changes to the remaining daemons
 
     @cached_property
     def _gate(self) -> gate.Gate:
@@ -259,7 +267,7 @@ class HostSet:
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:
-                return member  # or clients would find some daemons at the old port, some at the new
+                return member  # wait, or clients would see a mix of old and new ports
             work = self._work(repair.change, daemon.id, host)
             blocker = self._gate.blocker(daemon.name) if repair.restarts else None
             return replace(member, work=work, restarts=repair.restarts, blocker=blocker)
@@ -270,18 +278,20 @@ class HostSet:
     def _absences(
         self, members: Sequence[rollout.Member], unseen: Sequence[str]
     ) -> Iterator[Reason]:
-        """Warn if clients depend on hosts that are switched off, or may be at any moment."""
+        """Warn if all daemons are on hosts that are unreachable or in maintenance."""
         if any(member.serves and not member.rest for member in members):
             return
         in_maintenance = {request.host for request in decommissioning.maintenances(self.view)}
-        away = [
+        unavailable = [
             f"{daemon.name} is on {host.name}, which is in maintenance"
             for host, daemon in self._kept
             if host.name in in_maintenance
         ]
-        away += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
-        if away:
-            text = f"{self.wanted.owner}: {'; '.join(away)}. No other daemon serves its clients"
+        unavailable += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
+        if unavailable:
+            text = (
+                f"{self.wanted.owner}: {'; '.join(unavailable)}. No other daemon serves its clients"
+            )
             yield Reason(code="NoDaemonLeft", message=text)
 
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
@@ -292,16 +302,16 @@ class HostSet:
         repair = needed_repair(host, daemon, directive, record=record, fsid=fsid, mons=mons)
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
-            why = self._difference(host, daemon)
-            if why and daemon.described:  # the repair knows the earlier values too
+            why = self._changed_setting(host, daemon)
+            if why and daemon.described:  # the repair's text also has the old values
                 return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
             why = daemon.not_serving
         change = replace(self._change(Action.RESTART, daemon.id, host, why), stops=daemon.name)
         return Repair(change=change, restarts=True, conf_only=False) if why else repair
 
-    def _difference(self, host: Host, daemon: Daemon) -> str:
-        """Return the changed setting for which a daemon restarts, or "". New limits need none."""
+    def _changed_setting(self, host: Host, daemon: Daemon) -> str:
+        """Return the changed setting that requires a restart, or "". Resource limits do not."""
         if daemon.id in self.adopted:
             return ""
         old, new = (
@@ -329,13 +339,13 @@ class HostSet:
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
         return {
-            daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", rival)
+            daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", conflict)
             for host, daemon in self._with_our_ports
-            if (rival := ports.blocking_port(host, daemon.name, self.ports))
+            if (conflict := ports.blocking_port(host, daemon.name, self.ports))
         }
 
-    def _port_in_use(self, host: Host, subject: str, rival: HeldPort) -> Reason:
-        return ports.in_use(host, subject, rival, self.port_field(rival.port))
+    def _port_in_use(self, host: Host, subject: str, conflict: HeldPort) -> Reason:
+        return ports.in_use(host, subject, conflict, self.port_field(conflict.port))
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
         return firewall.blocked_ports(
@@ -344,9 +354,9 @@ class HostSet:
 
     def _port_notices(self) -> Iterator[Reason]:
         for host, daemon in () if self._port_conflicts else self._with_our_ports:
-            rivals = ports.rivals(host, daemon.name, self.ports)
-            if rival := next((other for other in rivals if not other.listens), None):
-                yield ports.contested(host, daemon.name, rival)
+            conflicts = ports.rivals(host, daemon.name, self.ports)
+            if conflict := next((other for other in conflicts if not other.listens), None):
+                yield ports.contested(host, daemon.name, conflict)
         for host in (*(host for host, _ in self._with_our_ports), *self._new.values()):
             if not host.firewall_managed and (closed := self._closed_ports(host)):
                 yield firewall.closed_ports_notice(host, closed, f"{self.wanted.owner} is served")

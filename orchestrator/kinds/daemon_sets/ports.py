@@ -1,4 +1,7 @@
-"""Keeps the ports of daemons apart from all others on their host."""
+"""Detects port conflicts between a daemon and the other programs on its host.
+
+`host.held_ports` has the ports that are in use (`listens`) or reserved for a daemon.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -16,17 +19,17 @@ def of_daemon(host: Host, name: str) -> list[int]:
 
 
 def rivals(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPort]:
-    """Yield what else has one of the ports that the daemon `name` wants, now or after a start."""
+    """Yield the ports of other programs that conflict with those that the daemon wants."""
     for other in host.held_ports:
         if other.daemon != name and any(_overlap(other, port) for port in wanted):
             yield other
 
 
 def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort | None:
-    """Return another program's port that keeps the daemon `name` from its wanted ports, or None.
+    """Return another program's port that blocks a wanted port of the daemon `name`, or None.
 
-    A daemon gets no port that is reserved for another one. But if both have it in their
-    configuration already, the one that listens keeps it.
+    A daemon never gets a port that is reserved for another daemon. But if both already have the
+    port in their configuration, the daemon that listens on it wins.
     """
     for port in wanted:
         own_ports = [
@@ -65,9 +68,9 @@ def with_reserved_ports(
 ) -> View:
     """Return a view in which the ports are reserved for these daemons, to plan the next set."""
     changed = {}
-    for place, name in daemons:
-        host = view.hosts[place]
+    for host_name, name in daemons:
+        host = view.hosts[host_name]
         new = (port for port in wanted if port.port not in of_daemon(host, name))
         if more := [replace(port, daemon=name, listens=False) for port in new]:
-            changed[place] = replace(host, held_ports=(*host.held_ports, *more))
+            changed[host_name] = replace(host, held_ports=(*host.held_ports, *more))
     return view.expecting(changed)

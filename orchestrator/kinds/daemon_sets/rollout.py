@@ -1,8 +1,8 @@
-"""Decides which changes to a set of daemons are made now, so that its clients stay served.
+"""Orders the changes to a set of daemons, so that its clients are served throughout.
 
-1. New daemons, and all that are down, are set up together. No client loses anything by that.
-2. A daemon that serves is restarted alone, and only while the others serve.
-3. Surplus daemons are removed last, when the daemons that stay serve.
+1. New daemons and daemons that are down are set up together, because no client uses them.
+2. Serving daemons are restarted one at a time, and only while the others are serving.
+3. Surplus daemons are removed last, once the remaining daemons are serving.
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,11 +18,11 @@ from orchestrator.planning import gate
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A daemon that stays in its set.
+    """A daemon that remains in its set.
 
-    - `down`: no client can be using it. One that merely fails to answer may be busy.
-    - `outage`: tells the user that it does not serve
-    - `work`: the change that it needs; `restarts` if that may stop its process
+    - `down`: no client can be using it. A daemon that merely fails to answer may just be busy.
+    - `outage`: the message for the user if it is not serving
+    - `work`: the change that it needs. `restarts` is True if that may stop its process.
     - `blocker`: why the safety gate does not let it stop now
     - `rest`: set if the daemon is suspended, as on a host in maintenance
     """
@@ -47,7 +47,7 @@ def plan(
     removals: Sequence[DaemonChange],
     unseen: Sequence[str] = (),
 ) -> SetPlan:
-    """Put the changes in order. `unseen` has the ids of daemons on hosts that do not answer."""
+    """Put the changes in order. `unseen` has the ids of daemons on unreachable hosts."""
     queue = sorted(
         (member for member in members if member.work and member.restarts and not member.down),
         key=lambda member: (member.serves, member.daemon.id in wanted.last),
@@ -58,7 +58,8 @@ def plan(
         *(member.work for member in members if member.work and member not in queue),
     )
     awaited = _awaited(members, queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen])
-    # Ask the safety gate here. Later it would delay the whole step, with all other resources.
+    # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
+    # including the work of all other resources.
     delays = [
         gate.delay([member.daemon.name], member.blocker) for member in queue[:1] if member.blocker
     ]
@@ -87,8 +88,8 @@ def _awaited(
 ) -> list[str]:
     """Return the names of the daemons that must serve before another one may stop.
 
-    A daemon that waits for its own restart is not awaited: it is first in the queue. One that is in
-    maintenance or unreachable is awaited only if no other daemon would serve meanwhile.
+    We do not wait for a daemon that itself needs a restart: it is first in the queue. We wait for a
+    suspended or unreachable daemon only if no other daemon would serve in the meantime.
     """
     idle = [member for member in members if not member.serves and member not in queue]
     failed = [str(member.daemon.name) for member in idle if not member.rest]
@@ -114,9 +115,11 @@ def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
 
 
 def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
-    """Yield the outages that are not `reported` yet, as of a store that left the manifest.
+    """Yield the outages that are not `reported` yet.
 
-    In Kubernetes there are none, because daemons go with their resource.
+    An example is a gateway of an object store that was dropped from the manifest.
+
+    In Kubernetes there are no such outages, because daemons are deleted with their resource.
     """
     for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
         for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):

@@ -22,7 +22,7 @@ class DaemonSet:
     - `describe`: returns a daemon as input for its role, with its config hash in `record`
     - `reason`: what the plan says about a new daemon
     - `last`: the ids of daemons that restart after the others
-    - `blocker`: returns why Ceph's maps do not show a daemon at work, or ""
+    - `blocker`: returns why Ceph's maps do not show a daemon as working, or ""
     """
 
     type: DaemonType
@@ -56,10 +56,10 @@ class SetPlan:
     - `work`, `surplus`: the daemons that the next step sets up, and those that it removes
     - `restarts`: whether `work` may stop a daemon that clients use
     - `later`: the changes that follow, one at a time
-    - `blocked`: what keeps the set from being done. It holds up no other work of the resource.
+    - `blocked`: why the set cannot be completed. It blocks no other work of the resource.
     - `new`: the host of each new daemon
-    - `lacking`: how many daemons have no host; `no_place` says why hosts were passed over
-    - `unseen`: the ids of daemons that may be on a host that does not answer
+    - `lacking`: how many daemons have no host; `no_place` says why hosts were rejected
+    - `unseen`: the ids of daemons that may be on an unreachable host
     - `ports_taken`: whether a daemon cannot get the ports of the manifest
     """
 

@@ -1,4 +1,8 @@
-"""Plans the removal of the subvolume group of a deleted CephFilesystemSubVolumeGroup."""
+"""Plans the removal of the subvolume group of a deleted CephFilesystemSubVolumeGroup.
+
+We remove only a group that is marked as ours in the mons' config-key store. `cluster.made` has
+those entries, or is None if they could not be read.
+"""
 
 from collections.abc import Iterator
 

@@ -1,7 +1,7 @@
 """Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-An entry in the mons' config-key store marks each group that is ours. The present settings of a
-group come from an MDS.
+An entry in the mons' config-key store (`cluster.made`) marks each group that we manage. The current
+settings of a group are read from an MDS (`cluster.files.trees`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -117,8 +117,8 @@ def client_profile(child: Child[GroupSpec]) -> ClientProfile:
 def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the status fields that are specific to a CephFilesystemSubVolumeGroup."""
     del facts
-    way, value = (child.spec.pinning.chosen or SPREAD)[0]
-    return {"info": {"pinning": f"{way}={value:g}"}}
+    pin_type, value = (child.spec.pinning.chosen or SPREAD)[0]
+    return {"info": {"pinning": f"{pin_type}={value:g}"}}
 
 
 def _stored_hash(child: Child[GroupSpec], facts: Facts) -> str:
@@ -131,7 +131,7 @@ def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
 
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     name, filesystem = group_name(child), child.spec.filesystem_name
-    stored_hash, limit = _stored_hash(child, facts), _limit(_quota_bytes(child.spec))
+    stored_hash, limit = _stored_hash(child, facts), _quota_text(_quota_bytes(child.spec))
     subject = Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem))
     creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
     if not stored_hash and name != CSI:
@@ -154,20 +154,20 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
 def _differences(spec: GroupSpec, group: SubvolumeGroup) -> Iterator[str]:
     """Describe each setting of the manifest that somebody has changed in Ceph."""
     if _quota_bytes(spec) not in (0, group.quota):
-        yield f"{_limit(_quota_bytes(spec))} instead of {_limit(group.quota)}"
+        yield f"{_quota_text(_quota_bytes(spec))} instead of {_quota_text(group.quota)}"
     if _pool_name(spec) not in ("", group.pool):
         yield f"the pool {spec.data_pool_name} instead of {group.pool or 'none'}"
-    for way, value in spec.pinning.chosen:
-        if f"{group.pins.get(way, value):g}" != f"{value:g}":
-            yield f"the pinning {way}={value:g} instead of {group.pins[way]:g}"
+    for pin_type, value in spec.pinning.chosen:
+        if f"{group.pins.get(pin_type, value):g}" != f"{value:g}":
+            yield f"the pinning {pin_type}={value:g} instead of {group.pins[pin_type]:g}"
 
 
-def _limit(size: int) -> str:
+def _quota_text(size: int) -> str:
     return f"at most {wording.format_bytes(size)}" if size else "no limit"
 
 
 def _pool_name(spec: GroupSpec) -> str:
-    """Return the name of the group's pool, or "" if there is none. Ceph also takes a pool's id."""
+    """Return the name of the group's pool, or "" if it is unset or given as a pool id."""
     return "" if spec.data_pool_name.isdigit() else spec.data_pool_name
 
 
@@ -199,10 +199,12 @@ def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Itera
             yield Reason(code="FilesUnread", message=text, object=child.key)
 
 
-def _resets(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
-    """Return the options with which an edited group becomes what a new one would be.
+def _reset_options(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
+    """Return the options that reset fields which were removed from the manifest to their defaults.
 
-    A group of somebody else keeps the settings that its manifest does not name.
+    This is not done for a group that we took over.
+
+    Such a group keeps the settings that its manifest does not name.
     """
     if not _is_edited(child, facts) or takeover.was_taken_over(record_key(child), facts.cluster):
         return {}
@@ -248,7 +250,7 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
     )
     return {
         **module_input(child),
-        **_resets(child, facts),
+        **_reset_options(child, facts),
         **takeover.module_option(child),
         **({"ours": True} if ours else {}),
     }
@@ -257,13 +259,13 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
 def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
     """Return the subvolume group as input for the Ansible module `ceph_subvolume_group`."""
     spec = child.spec
-    way, value = (spec.pinning.chosen or SPREAD)[0]
+    pin_type, value = (spec.pinning.chosen or SPREAD)[0]
     given = {
         "filesystem": spec.filesystem_name,
         "name": group_name(child),
         "size": _quota_bytes(spec),
         "pool": spec.data_pool_name,
-        "pinning": way,
+        "pinning": pin_type,
         "pinned": f"{value:g}",
     }
     return {**given, "record": config_hash(**given)}

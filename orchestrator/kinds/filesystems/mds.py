@@ -83,7 +83,7 @@ class Daemons:
             labels={pods.FILESYSTEM: self.name},
             adopted=self.adopted,
             shares_hosts=True,
-            moves=False,  # two MDS of one name would push each other out of the map
+            moves=False,  # two MDS with the same name would evict each other from the FSMap
         ).plan
 
     @property

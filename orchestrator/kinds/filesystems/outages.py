@@ -1,4 +1,4 @@
-"""Reports filesystems that an admin has closed or removed. Only an admin can safely undo that."""
+"""Reports filesystems that an admin has taken offline or removed. Only an admin may undo that."""
 
 from collections.abc import Iterator, Sequence
 from shlex import quote
@@ -9,9 +9,10 @@ from orchestrator.model.plan import Reason
 
 
 def closed(filesystem: Filesystem) -> Iterator[Reason]:
-    """Yield a blocker for each setting with which an admin has closed the filesystem.
+    """Yield a blocker for each setting with which an admin has taken the filesystem offline.
 
-    Ceph's repair tools need a closed filesystem. An MDS that joins meanwhile would damage it.
+    Ceph's repair tools need an offline filesystem. An MDS that joins during a repair would damage
+    it.
     """
     for setting in filesystem.reopened_by:
         text = (
@@ -23,7 +24,7 @@ def closed(filesystem: Filesystem) -> Iterator[Reason]:
 
 
 def removed(name: str, pools: Sequence[str], cluster: Cluster | None) -> Iterator[Reason]:
-    """Refuse a new filesystem on the pools of a former one. `pools` begins with its metadata.
+    """Refuse to create a filesystem on the pools of a removed one. `pools[0]` is for metadata.
 
     Ceph refuses it too, but advises `--force`, which loses all files.
     """

@@ -113,7 +113,7 @@ def usable_filesystem_names(wanted: Objects, view: View) -> frozenset[str]:
 
 
 def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
-    """Yield the MDS that no run touches, because the takeover of their filesystem is refused."""
+    """Yield the MDS that we leave untouched because their filesystem's takeover is refused."""
     for filesystem in (_ComparedFilesystem(child, wanted, view) for child in wanted.of(KIND)):
         reasons = (*filesystem.blocked, *filesystem.pool_plan.blocked)
         if not filesystem.is_ours and not all(reason.transient for reason in reasons):
@@ -416,8 +416,11 @@ def _roles(filesystems: list[_ComparedFilesystem]) -> dict[str, dict[str, Any]]:
     if stored:
         roles[pools.ROLE] = {pools.VARIABLE: stored}
     if settings or any(filesystem.work for filesystem in filesystems):
-        alone = [filesystem.reduced for filesystem in filesystems if filesystem.reduced]
-        roles["mds"] = {"mds_settings": settings, **({"mds_alone": alone} if alone else {})}
+        single_mds = [filesystem.reduced for filesystem in filesystems if filesystem.reduced]
+        roles["mds"] = {
+            "mds_settings": settings,
+            **({"mds_alone": single_mds} if single_mds else {}),
+        }
     if changed:
         roles["filesystems"] = {
             "filesystems_wanted": changed,
@@ -439,10 +442,10 @@ def _mds_pods_variable(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]
 
 
 def _pool_entries(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
-    made: list[dict[str, Any]] = filesystem.pool_plan.roles.get(pools.ROLE, {}).get(
+    entries: list[dict[str, Any]] = filesystem.pool_plan.roles.get(pools.ROLE, {}).get(
         pools.VARIABLE, []
     )
-    return made
+    return entries
 
 
 def _removal_variables(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]:

@@ -48,19 +48,19 @@ class Renamed:
         self._first = attached[0] if attached else ""
         self._dropped = [] if self.new else [pool for pool in self.left if pool in tagged]
         other_metadata = bool(filesystem and names and filesystem.metadata_pool != names[0])
-        self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
+        self._skipped = {*self.new, *(names[:1] if other_metadata else ())}
 
     def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
         """Return the manifest's pools to create or update.
 
         Pools that seem to be renamed are skipped.
         """
-        return [pool for pool in wanted if pool.name not in self._unmade]
+        return [pool for pool in wanted if pool.name not in self._skipped]
 
     @property
     def notices(self) -> Iterator[Reason]:
         for pool in self._dropped:
-            way_out = (
+            remedy = (
                 "Ceph can never detach the first data pool, so name it in dataPools again"
                 if pool == self._first
                 else "To remove it, first move all files out of it, or they are lost. Then run "
@@ -69,7 +69,7 @@ class Renamed:
             )
             text = (
                 f"pool {pool} is no longer in the dataPools of filesystem {self._name}. It stays "
-                f"attached with its data, and its settings are no longer managed. {way_out}"
+                f"attached with its data, and its settings are no longer managed. {remedy}"
             )
             yield Reason(code="DataPoolNotInManifest", message=text)
 
@@ -109,7 +109,7 @@ def refuse_if_reordered(
         for name in filter(numbered.fullmatch, filesystem.data_pools)
         if name in by_name
     ]
-    fitting = {
+    matching_pools = {
         entry.name: {
             pool.name
             for pool in numbered_pools
@@ -120,8 +120,8 @@ def refuse_if_reordered(
     named = {
         entry.name for entry in wanted if isinstance(entry.spec, NamedPool) and entry.spec.name
     }
-    settled = named | {name for name, pools in fitting.items() if name in pools}
-    for name, pools in fitting.items():
+    settled = named | {name for name, pools in matching_pools.items() if name in pools}
+    for name, pools in matching_pools.items():
         if name not in settled and pools - settled:
             text = (
                 f"filesystem {filesystem.name}: "

@@ -40,8 +40,8 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     name, spec = child.key.name, child.spec
     asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
-    stays = asked or not spec.data_pools
-    data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
+    is_preserved = asked or not spec.data_pools
+    data = () if is_preserved else tuple(_storage_to_delete(child, facts, cluster))
     existing = known.filesystems(cluster).get(name)
     work = f"the search for subvolumes before filesystem {name} is deleted"
     if (
@@ -54,7 +54,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         return _leave_in_ceph(existing, facts, cluster)
     entry: dict[str, Any] = {
         "name": name if data or existing else "",
-        "preserve": stays,
+        "preserve": is_preserved,
         "pools": [subject.name for subject in data if subject.noun is Noun.POOL],
         **({"mirrored": True} if data and mirroring.target_of(child).record(facts) else {}),
         **_mds_leftovers(name, facts, cluster),
@@ -80,9 +80,10 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
 
 
 def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> ObjectPlan:
-    """Plan to leave a filesystem that is not ours in Ceph, after a check for subvolumes.
+    """Plan to leave a filesystem that we do not manage in Ceph, after a check for subvolumes.
 
-    Kubernetes deletes Rook's MDS with the resource, so subvolumes block the deletion all the same.
+    Subvolumes still block the deletion, because Kubernetes deletes Rook's MDS pods together with
+    the resource.
     """
     name = filesystem.name
     if cluster.made is None:

@@ -1,4 +1,4 @@
-"""Finds fields of a filesystem that are valid alone, but not together.
+"""Validates combinations of fields in a CephFilesystem.
 
 Rook refuses such manifests too.
 """

@@ -40,7 +40,7 @@ def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon]
 def plan_hosts(
     kind: DaemonType, child: Child[MirrorSpec], cluster: CephClusterSpec, view: View
 ) -> SetPlan:
-    """Plan at most one daemon for a host. We take over those of others that have a wanted id."""
+    """Plan at most one daemon on each host. A foreign daemon with a wanted id is taken over."""
     ids = daemon_ids(kind, child.spec.daemons)
     present = [
         (host, daemon) for host, daemon in view.daemons(kind) if daemon.record or daemon.id in ids
@@ -94,7 +94,7 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan
 
 
 def _why_not_working(facts: Facts, daemon: Daemon) -> str:
-    """Return a complaint if Ceph's service map lacks the daemon, or else "".
+    """Return an error text if the daemon is missing from Ceph's service map, or else "".
 
     A mirror daemon registers there when it has begun its work.
     """

@@ -53,7 +53,7 @@ def _second_mirror_reason(child: Child[MirrorSpec], first: str) -> Reason:
 
 
 def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] = ()) -> ObjectPlan:
-    """Turn the plan of the set into input for the role. A daemon that moves keeps its user."""
+    """Convert the daemons' plan into input for the role. A moved daemon keeps its Ceph user."""
 
     def typed(listed: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
         return (replace(work, entry={"type": str(kind), **work.entry}) for work in listed)

@@ -1,4 +1,8 @@
-"""Compares the mirroring settings in a manifest with the stored settings and with Ceph's state."""
+"""Compares the mirroring settings in a manifest with the stored settings and with Ceph's state.
+
+`target.record` returns the settings that we last applied, from the mons' config-key store.
+`target.state` returns what Ceph reports now.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,4 +1,8 @@
-"""Evaluates whether the images of a pool and the directories of a filesystem are being copied."""
+"""Evaluates whether the images of a pool and the directories of a filesystem are being copied.
+
+`target.record` returns the mirroring settings that we last applied, and `target.state` what Ceph
+reports now. Each check yields a `_Result`, and the worst result is reported.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
@@ -32,9 +36,9 @@ _LOST_PEER = _Result(Health.STUCK, "Ceph has lost a peer. The next run imports i
 
 def of_images(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Yield the health of a pool or namespace, unless it has no peer and no mirrored image."""
-    whole = Target(POOL, target.name)
-    state, pool = target.state(facts), whole.state(facts)
-    has_peer = pool.info.get("peers") or whole.record(facts).peers
+    pool_target = Target(POOL, target.name)
+    state, pool = target.state(facts), pool_target.state(facts)
+    has_peer = pool.info.get("peers") or pool_target.record(facts).peers
     if target.record(facts) and (has_peer or state.images or state.error):
         times = (group.copied for group in state.copies.groups)
         yield _worst(owner, target.thing, _image_results(target, state, pool), times)
@@ -50,7 +54,8 @@ def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[
         yield _Result(Health.STUCK, "it has no peer. Name one in mirroring.peers of the pool")
     peer_reports = any(group.there != "down" for group in state.copies.groups)
     for answer in (*pool.peers.values(), state.copies):
-        # If the peer's daemon reports to us, only the host that asked cannot reach the peer.
+        # If the peer's daemon reports to us, the link works: only the host that ran the query
+        # cannot reach the peer.
         if not (answer.problem == "unreachable" and peer_reports):
             yield _of_answer(answer)
     details = f"See `rbd mirror pool status {target.key.partition('/')[2]} --verbose`"
@@ -82,7 +87,7 @@ def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Result
 
 
 def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
-    """Yield the health of each directory that a filesystem sends. A receiver cannot list them."""
+    """Yield the health of each mirrored directory. Only the source cluster can list them."""
     state, record = target.state(facts), target.record(facts)
     if not (record.peers or (record and state.peers)):
         return
@@ -133,9 +138,9 @@ def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Result:
     if fails:
         why = "a snapshot waits, and cephfs-mirror fails"
         return _Result(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART}")
-    # A directory may have to wait for its turn, so progress in any of them counts.
-    moved = max(copy.waiting, *(other.written for other in peer.directories))
-    idle = datetime.fromisoformat(checked) - datetime.fromisoformat(moved)
+    # A directory may be queued behind others, so progress in any of them counts.
+    last_progress = max(copy.waiting, *(other.written for other in peer.directories))
+    idle = datetime.fromisoformat(checked) - datetime.fromisoformat(last_progress)
     if idle > timedelta(minutes=_IDLE_MINUTES):
         why = f"a snapshot waits, and nothing has arrived for {_IDLE_MINUTES} minutes"
         return _Result(Health.STUCK, f"{why}. See the log of cephfs-mirror, or restart it")
@@ -161,7 +166,7 @@ def _of_answer(answer: Copies) -> _Result:
 def _worst(
     owner: ObjectKey, subject: str, results: Iterable[_Result], times: Iterable[str]
 ) -> Replication:
-    """Return the first of the worst results, with the oldest time. An unknown time is oldest."""
+    """Return the worst result, with the oldest copy time. An unknown time counts as the oldest."""
     health, why, code = max(results, key=lambda result: result.health.rank, default=_FINE)
     oldest = min(times, default="")
     return Replication(

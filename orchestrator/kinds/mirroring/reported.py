@@ -23,13 +23,13 @@ def poll_seconds(check: DaemonCheck = _USUAL) -> float | None:
 def of_images(target: Target, facts: Facts) -> dict[str, Any]:
     """Return the mirroring status fields of a pool or RADOS namespace."""
     state = target.state(facts)
-    info = _only(state.info, "mode", "site_name")
+    info = _pick(state.info, "mode", "site_name")
     names = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
-    peers = [_only(peer, *names) for peer in state.info.get("peers") or ()]
-    items = [_only(schedule, "interval", "start_time") for schedule in state.schedules]
+    peers = [_pick(peer, *names) for peer in state.info.get("peers") or ()]
+    items = [_pick(schedule, "interval", "start_time") for schedule in state.schedules]
     scheduled = {"pool": target.name, "namespace": target.namespace or "-", "image": "-"}
-    summary = _only(state.summary, "health", "daemon_health", "image_health", "states")
-    return _checked(
+    summary = _pick(state.summary, "health", "daemon_health", "image_health", "states")
+    return _with_check_time(
         target,
         facts,
         mirroringInfo={**info, "peers": peers},
@@ -50,12 +50,12 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
         for daemon in state.daemons
     ]
     names = ("fs", "path", "rel_path", "schedule", "retention")
-    return _checked(
+    return _with_check_time(
         target,
         facts,
         mirroringStatus={"daemonsStatus": daemons},
         snapshotScheduleStatus={
-            "snapshotSchedules": [_only(schedule, *names) for schedule in state.schedules]
+            "snapshotSchedules": [_pick(schedule, *names) for schedule in state.schedules]
         },
     )
 
@@ -79,15 +79,15 @@ def _own_filesystems(daemon: Mapping[str, Any], target: Target) -> Iterator[dict
     for filesystem in daemon.get("filesystems") or ():
         if filesystem.get("name") == target.name:
             peers = [_peer(peer) for peer in filesystem.get("peers") or ()]
-            yield {**_only(filesystem, "filesystem_id", "name", "directory_count"), "peers": peers}
+            yield {**_pick(filesystem, "filesystem_id", "name", "directory_count"), "peers": peers}
 
 
 def _peer(peer: Mapping[str, Any]) -> dict[str, Any]:
-    remote = _only(peer.get("remote") or {}, "client_name", "cluster_name", "fs_name")
-    return {**_only(peer, "uuid", "stats"), "remote": remote}
+    remote = _pick(peer.get("remote") or {}, "client_name", "cluster_name", "fs_name")
+    return {**_pick(peer, "uuid", "stats"), "remote": remote}
 
 
-def _checked(target: Target, facts: Facts, **fields: Mapping[str, Any]) -> dict[str, Any]:
+def _with_check_time(target: Target, facts: Facts, **fields: Mapping[str, Any]) -> dict[str, Any]:
     """Return the given status fields, each with the time of the last check.
 
     If Ceph did not answer, each field has the error message instead of its values.
@@ -100,5 +100,5 @@ def _checked(target: Target, facts: Facts, **fields: Mapping[str, Any]) -> dict[
     return {name: {**(problem or values), **time} for name, values in fields.items()}
 
 
-def _only(values: Mapping[str, Any], *names: str) -> dict[str, Any]:
+def _pick(values: Mapping[str, Any], *names: str) -> dict[str, Any]:
     return {name: values[name] for name in names if values.get(name) is not None}

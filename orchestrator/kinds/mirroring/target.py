@@ -33,8 +33,8 @@ class Target:
 
     @property
     def thing(self) -> Subject:
-        whole = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
-        return Subject(Noun.NAMESPACE, self.namespace, whole) if self.namespace else whole
+        parent = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
+        return Subject(Noun.NAMESPACE, self.namespace, parent) if self.namespace else parent
 
     def record(self, facts: Facts) -> MirroringRecord:
         """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.

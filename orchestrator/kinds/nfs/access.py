@@ -1,4 +1,4 @@
-"""Says where clients mount the exports of a CephNFS. They need no key."""
+"""Returns the address at which clients mount the exports of a CephNFS. They need no key."""
 
 from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.nfs.spec import NfsSpec

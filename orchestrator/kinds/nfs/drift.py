@@ -1,4 +1,8 @@
-"""Compares the exports of a CephNFS with what Ceph has: objects, keys, directories and mounts."""
+"""Detects where Ceph differs from the exports of a CephNFS.
+
+It checks the RADOS objects in the pool `.nfs`, the exports' cephx keys, their directories, and
+whether the servers have mounted them.
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -14,7 +18,7 @@ _MOST_NAMES = 5
 
 
 class InCeph:
-    """What Ceph has of one CephNFS. Whatever could not be read counts as unchanged."""
+    """The state of one CephNFS in Ceph. Anything that could not be read counts as unchanged."""
 
     def __init__(self, name: str, facts: Facts) -> None:
         self._name, self._cluster = name, facts.cluster
@@ -26,7 +30,7 @@ class InCeph:
         return self._objects is not None and export.pseudo_path not in self.exports
 
     def damage(self, servers: Collection[str]) -> str:
-        """Return why the shared objects would keep one of these servers from starting, or ""."""
+        """Return why a damaged RADOS object would stop these servers from starting, or ""."""
         if self._objects is None:
             return ""
         if not self._objects.is_whole:
@@ -35,28 +39,33 @@ class InCeph:
         return lost and f"the grace database lacks {lost}, which could not start"
 
     def difference(self, export: Export, serving: int) -> str:
-        """Return why an export that we have written needs work, or "". `serving` counts servers."""
+        """Return why an export of ours must be rewritten, or "".
+
+        `serving` is the number of servers that should have loaded it.
+        """
         stored = self.exports.get(export.pseudo_path)
         if stored is None:
             return "it is gone from Ceph" if self.lacks(export) else ""
         if changed := ", ".join(_changed_settings(export, stored)):
             return f"somebody has changed its {changed} in Ceph"
-        problem = self._defect(stored) or self._replacement(export)
+        problem = self._load_error(stored) or self._replaced_root_reason(export)
         mounts = self._tree(stored.filesystem).mounts
         if not problem and mounts is not None and mounts.get(stored.user, 0) < serving:
             return f"{mounts.get(stored.user, 0)} of {serving} running servers have loaded it"
         return problem
 
     def would_hide_others(self, export: Export) -> bool:
-        """Return whether the export must be made anew, above one that servers have loaded."""
+        """Return whether the export must be re-created, and other exports are nested below it."""
         stored = self.exports.get(export.pseudo_path)
-        stays = (
+        is_intact = (
             stored is not None
             and (stored.filesystem, stored.path) == (export.filesystem_name, export.path)
             and stored.has_key
             and not self.has_lost_directory(export)
         )
-        return not stays and any(path.startswith(f"{export.pseudo_path}/") for path in self.exports)
+        return not is_intact and any(
+            path.startswith(f"{export.pseudo_path}/") for path in self.exports
+        )
 
     def has_lost_filesystem(self, export: Export) -> bool:
         stored = self.exports.get(export.pseudo_path)
@@ -80,15 +89,15 @@ class InCeph:
             )
             yield Reason(code="NfsDirectoryCreated", message=text)
         for path, stored in self.exports.items():
-            if path not in ours and stored.filesystem and (why := self._defect(stored)):
+            if path not in ours and stored.filesystem and (why := self._load_error(stored)):
                 text = (
                     f"export {path} of {self._name} was not made here, and a server cannot load it "
                     f"again: {why}. Repair that, or remove it with `ceph nfs export rm`"
                 )
                 yield Reason(code="NfsExportBroken", message=text)
 
-    def _defect(self, stored: NfsExport) -> str:
-        """Return why a server that starts cannot load the export, or ""."""
+    def _load_error(self, stored: NfsExport) -> str:
+        """Return why a restarted server could not load the export, or ""."""
         if stored.filesystem not in known.filesystems(self._cluster):
             return f"its filesystem {stored.filesystem} is gone"
         if self._tree(stored.filesystem).lacks(stored.path):
@@ -103,7 +112,7 @@ class InCeph:
             return f"its user {stored.user} has lost caps, and the repair needs a restart"
         return "" if stored.has_key else f"Ceph no longer has its key of {stored.user}"
 
-    def _replacement(self, export: Export) -> str:
+    def _replaced_root_reason(self, export: Export) -> str:
         root, name = self._root(export), export.filesystem_name
         if root and root.filesystem_id != known.filesystems(self._cluster)[name].id:
             return f"filesystem {name} was made again, so the servers restart afterwards"

@@ -41,7 +41,10 @@ def records(name: str, facts: Facts) -> dict[str, str]:
 def to_write(
     child: Child[NfsSpec], facts: Facts, filesystems: Collection[str], serving: int = 0
 ) -> Iterator[ExportChange]:
-    """Yield the work for new, edited and damaged exports. `serving` servers must load them."""
+    """Yield the changes for new, edited and damaged exports.
+
+    `serving` is the number of servers that must load them.
+    """
     name = child.key.name
     stored, in_ceph = records(name, facts), InCeph(name, facts)
     for export in child.spec.exports:

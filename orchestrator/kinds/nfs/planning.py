@@ -112,7 +112,7 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) ->
     """Compare each CephNFS with its current state in the cluster.
 
     Two NFS servers on one host cannot share a port. So a new server is placed on a host where its
-    port is still free, also of the RGWs that the same step creates.
+    port is still free. The ports of RGWs that the same step creates count as taken.
     """
     filesystems = usable_filesystem_names(wanted, view)
     if not view.platform.places_daemons:
@@ -141,7 +141,8 @@ class _Nfs:
         self.key, self.servers, self._filesystems = child.key, server_plan, filesystems
         self._forbidden = _is_module_forbidden(wanted)
         self._in_ceph = InCeph(self._name, facts)
-        # A server that is about to start or to go says nothing about an export.
+        # Count the servers that should have loaded the exports only if no server is about to start
+        # or stop.
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
         is_settled = has_pool and not server_plan.changes and not server_plan.later
@@ -150,19 +151,19 @@ class _Nfs:
         if not exports.awaits_new(child, facts, filesystems):
             self._pending += tuple(exports.to_remove(self._name, child.spec.exports, facts))
         work = f"each export of CephNFS {self._name}"
-        self._unloaded = failed_modules.blocking_reasons(facts, MODULE, work)
-        self.exports = () if self._forbidden or self._unloaded else self._pending
+        self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, work)
+        self.exports = () if self._forbidden or self._module_blockers else self._pending
         leaving = [removal.id for removal in server_plan.surplus]
         ids = {*servers.existing(self._name, facts), *(server.id for server in server_plan.work)}
         self._members = sorted(ids - set(leaving))
         placed = {*ids, *server_plan.unseen}
         self.is_possible = bool(placed)
-        self._gone = [
+        self._vanished_ids = [
             server_id
             for server_id in servers.recorded(self._name, facts)
             if server_id not in placed
         ]
-        self.former = [*leaving, *self._gone]
+        self.former = [*leaving, *self._vanished_ids]
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -173,9 +174,11 @@ class _Nfs:
 
     @property
     def may_evict_sessions(self) -> bool:
-        """Whether a server goes or may get another name, and all that stay will then be running.
+        """Whether the CephFS sessions of dead servers may be evicted after this run.
 
-        The session of a server that comes back protects the locks of its clients.
+        That is needed if a server is removed or may get another name. It is safe only if all
+        remaining servers will be running: the session of a server that is merely down protects the
+        locks of its clients.
         """
         present = servers.existing(self._name, self._facts)
         changed = {work.id for work in self.servers.work} & set(present)
@@ -195,7 +198,7 @@ class _Nfs:
             *self._object_changes(),
             *(export.change for export in self.exports),
             *self.servers.changes,
-            *map(user_removal, self._gone),
+            *map(user_removal, self._vanished_ids),
         )
 
     def _object_changes(self) -> Iterator[Change]:
@@ -232,7 +235,7 @@ class _Nfs:
         yield from self.servers.blocked
         yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
         if self._pending:
-            yield from self._unloaded
+            yield from self._module_blockers
         if self._forbidden and self._pending:
             text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, but "
             yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules turns it off")

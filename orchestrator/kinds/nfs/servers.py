@@ -50,17 +50,17 @@ def with_keys(name: str, facts: Facts) -> list[str]:
 
 def recorded(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers that we have set up. Each must still have its Ceph user."""
-    made = known.records("NfsServer", facts.cluster)
-    return [server_id for server_id in with_keys(name, facts) if server_id in made]
+    stored = known.records("NfsServer", facts.cluster)
+    return [server_id for server_id in with_keys(name, facts) if server_id in stored]
 
 
 def unseen(name: str, facts: Facts) -> list[str]:
-    """Return the ids of servers that may be on a host that does not answer."""
+    """Return the ids of servers that may be on an unreachable host."""
     return list(on_hosts.unseen(with_keys(name, facts), existing(name, facts), facts))
 
 
 def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
-    """Count the servers that should have the exports. A standby has none."""
+    """Count the servers that should have loaded the exports. A standby loads none."""
     placed = existing(child.key.name, facts).values()
     hosts = [host for host, server in placed if host.reachable and server.serves]
     if _has_failover(child, facts):
@@ -82,7 +82,8 @@ def _has_failover(child: Child[NfsSpec], facts: Facts) -> bool:
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
     """Return the settings that an NFS server reads only when it starts.
 
-    `remount` changes with what running servers cannot follow, such as a filesystem made again.
+    `remount` is a stored value that changes when the servers must restart, for example after their
+    filesystem was re-created.
     """
     level = spec.server.log_level or "NIV_INFO"
     of_spec = {"port": spec.server.port, "log_level": level, "principal": spec.principal}

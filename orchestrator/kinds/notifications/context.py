@@ -1,4 +1,4 @@
-"""What a CephBucketTopic needs to know of other objects: its Secrets and its store."""
+"""Reads what a CephBucketTopic needs from other objects: its Secrets and its object store."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

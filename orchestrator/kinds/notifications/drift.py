@@ -10,13 +10,13 @@ from orchestrator.model.applications.store_contents import Notification
 
 _DEFAULT_EVENTS = ("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
 _GARBLED = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
-"""The two names of one event that is not compared, because Ceph cannot read its name back."""
+"""Two spellings of one event. It is not compared, because Ceph reports its name incorrectly."""
 
 
 def of_topic(
     settings: Mapping[str, Any], login: Mapping[str, str], present: Mapping[str, str]
 ) -> list[str]:
-    """Name the settings that differ. `login` has the digests of what comes from Secrets."""
+    """Return the names of the settings that differ. `login` has the digests of Secret values."""
     uri = urlsplit(settings["uri"])
     texts = {
         "uri": uri._replace(netloc=uri.netloc.rpartition("@")[2]).geturl(),
@@ -33,7 +33,11 @@ def of_topic(
 def of_notification(
     spec: NotificationSpec, notifications_named: Sequence[Notification]
 ) -> list[str]:
-    """Name the fields that differ. A bucket can have the same id once for each topic."""
+    """Return the names of the fields that differ.
+
+    `notifications_named` has the bucket's notifications with this id. There can be one for each
+    topic.
+    """
     if [present.topic for present in notifications_named] != [spec.topic]:
         return ["topic"]
     (present,), wanted = notifications_named, spec.filter

@@ -57,7 +57,7 @@ def unusable_reason(topic: Child[TopicSpec], part: str, user: str, facts: Facts)
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
-    """Return the digests that the facts show if the topic has this user name and password."""
+    """Return the digests of the user name and password, in the form that Ceph's facts use."""
     if facts.platform.has_secrets:
         return {part: secret_value.in_ceph for part, secret_value in _secrets_of(topic).items()}
     return digests(topic, facts)

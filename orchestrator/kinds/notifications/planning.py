@@ -1,6 +1,7 @@
 """Plans the work for CephBucketNotifications.
 
-An ObjectBucketClaim selects a notification with a label. Both must be in the same namespace.
+An ObjectBucketClaim (OBC) selects a notification with a label. Both must be in the same namespace.
+`records` reads our entries in the mons' config-key store, which say what we have set up so far.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -62,7 +63,7 @@ def _without_waiting(merged: ObjectPlan) -> ObjectPlan:
     )
 
 
-class _Neighbours:
+class _NamespaceResources:
     """The topics and claims of one namespace."""
 
     def __init__(self, children: Sequence[Child[Any]]) -> None:
@@ -75,14 +76,16 @@ class _Neighbours:
 
 
 @derived
-def _neighbours(wanted: Objects) -> Mapping[str, _Neighbours]:
+def _neighbours(wanted: Objects) -> Mapping[str, _NamespaceResources]:
     present = (child for child in wanted.children if not child.deleting)
     by_namespace = grouped(present, lambda child: child.key.namespace)
-    return {namespace: _Neighbours(children) for namespace, children in by_namespace.items()}
+    return {
+        namespace: _NamespaceResources(children) for namespace, children in by_namespace.items()
+    }
 
 
 @derived
-def _described_buckets(neighbours: _Neighbours, facts: Facts) -> frozenset[tuple[str, str]]:
+def _described_buckets(neighbours: _NamespaceResources, facts: Facts) -> frozenset[tuple[str, str]]:
     return frozenset(_buckets(neighbours.claims, facts))
 
 
@@ -103,7 +106,7 @@ class _Notification:
     """Compares one CephBucketNotification with the notifications that we set up on buckets."""
 
     child: Child[NotificationSpec]
-    neighbours: _Neighbours
+    neighbours: _NamespaceResources
     facts: Facts
 
     @property
@@ -120,7 +123,7 @@ class _Notification:
         return self.neighbours.claims_by_label.get(self._label, ())
 
     @cached_property
-    def _joined(self) -> list[Claim]:
+    def _subscribed_claims(self) -> list[Claim]:
         return [
             claim for claim in self._labelled if claim.labels[self._label] == self.child.key.name
         ]
@@ -145,27 +148,31 @@ class _Notification:
             yield replace(self._impossible(text), dangling=True)
         elif self._ready_topic is None:
             store = self._topic.spec.object_store_name
-            yield from (why for claim in self._joined for why in self._misfits(claim, store))
+            yield from (
+                why
+                for claim in self._subscribed_claims
+                for why in self._incompatibilities(claim, store)
+            )
             yield self._waits(f"its topic {name}")
         else:
-            for claim in self._joined:
+            for claim in self._subscribed_claims:
                 yield from self._plan_claim(claim, self._ready_topic)
 
     def _plan_claim(
         self, claim: Claim, topic: NotificationRecord
     ) -> Iterator[NotificationChange | Reason]:
         bound, name = bindings.bound(claim, self.facts), claim.key.name
-        if misfits := list(self._misfits(claim, topic.store)):
-            yield from misfits
+        if incompatibilities := list(self._incompatibilities(claim, topic.store)):
+            yield from incompatibilities
         elif bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
             yield self._waits(f"the bucket of OBC {name}")
         else:
             yield from self._plan_bucket(claim, bound, topic)
 
-    def _misfits(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
+    def _incompatibilities(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
         """Yield why the claim's bucket cannot send events to the topic.
 
-        For a claim that is not bound yet, its StorageClass tells the store and the bucket.
+        For a claim that is not bound yet, the store and the bucket come from its StorageClass.
         """
         name, storage_class = claim.key.name, claim.context.storage_class
         if bound := bindings.bound(claim, self.facts):
@@ -223,10 +230,13 @@ class _Notification:
         exists but its manifest is missing or invalid, we cannot read the labels. In that case the
         bucket keeps the notification.
         """
-        joined, claimed = _buckets(self._joined, self.facts), _claimed_buckets(self.facts)
+        subscribed, claimed = (
+            _buckets(self._subscribed_claims, self.facts),
+            _claimed_buckets(self.facts),
+        )
         for record in self._records.values():
             place = (record.store, record.bucket)
-            if place in joined:
+            if place in subscribed:
                 new = self._ready_topic
                 if new and new.store == record.store and new.name != record.topic:
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)

@@ -20,7 +20,7 @@ _NO_EVENTS = "the bucket no longer sends these events"
 def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
     """Return the plan that removes a topic, and our notifications that use the topic.
 
-    The notifications must go too. Before Ceph 19, a notification keeps sending events after
+    The notifications must be removed too. Before Ceph 19, a notification keeps sending events after
     its topic is deleted.
     """
     if facts.cluster is None or records.are_unknown(facts):

@@ -83,9 +83,10 @@ def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
 
 
 def _is_ecmascript(pattern: str) -> bool:
-    """Check the syntax. We never apply the pattern to a text.
+    """Return whether the pattern is valid in ECMAScript. It is only compiled, never applied.
 
-    It is read as bytes, as in the gateway. Python needs milliseconds for each range of Unicode.
+    It is compiled as bytes, as in the gateway. That also avoids slow Unicode ranges, each of which
+    takes Python milliseconds.
     """
     narrow = _CODE_POINT.sub(lambda code: rf"\x{code[1] or 'ff'}", pattern)
     try:

@@ -1,6 +1,7 @@
-"""Refuses a topic with a dot in its name, unless the gateways are told to allow that.
+"""Refuses a topic with a dot in its name, unless `rgw_relaxed_topic_names` is set.
 
-A topic of Kafka has the same name as the bucket topic, so a user cannot always choose another.
+That option matters for Kafka: the bucket topic must have the name of the Kafka topic, so the user
+cannot always choose another name.
 """
 
 import re

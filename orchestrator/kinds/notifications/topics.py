@@ -1,4 +1,8 @@
-"""Plans the work for CephBucketTopics. Each topic waits for its object store."""
+"""Plans the work for CephBucketTopics. Each topic waits for its object store.
+
+A `NotificationRecord` is our entry for a topic in the mons' config-key store. It has a hash of the
+settings that we last applied.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -38,7 +38,7 @@ _FIXED: Sections = {
 
 
 def _line(name: str, value: object) -> str:
-    """Return an option for Python's configparser, in which a single `%` begins a reference."""
+    """Return one line for Python's configparser. `%` is doubled to prevent interpolation."""
     return f"{name} = {str(value).replace('%', '%%')}\n"
 
 

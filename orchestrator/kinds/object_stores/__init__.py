@@ -22,7 +22,7 @@ from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child
 
 _SECRET_SECONDS = 60.0
-"""No watch reports the Secrets that users make, so the operator reads them this often."""
+"""The interval for polling the Secrets that users create, because no watch covers them."""
 
 
 def _referred_name(child: Child[Any], field: str) -> object:

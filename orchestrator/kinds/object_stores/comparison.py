@@ -38,7 +38,9 @@ from orchestrator.shared.stored import RGW_ROOT_POOL
 class ComparedStore:
     """Compares a CephObjectStore with its current state in the cluster.
 
-    If `root` is true, the plan for this store includes the shared pool `.rgw.root`.
+    If `root` is true, the plan for this store includes the shared pool `.rgw.root`. `stored` is the
+    plan for the store's pools. `adopted` has the ids of gateways that another tool created. `site`
+    is its realm, zone group and zone, if it uses a CephObjectZone.
     """
 
     def __init__(
@@ -71,9 +73,8 @@ class ComparedStore:
         self.gateways = self._gateways(self.spec)
         self.refused_pools: tuple[Reason, ...] = ()
         all_pools_exist = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
-        if (
-            self.stored.blocked and self.gateways.present and all_pools_exist
-        ):  # its clients need no change
+        if self.stored.blocked and self.gateways.present and all_pools_exist:
+            # A refused pool change must not block a store that works.
             self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
         self._withheld = self._withhold_later_fields()
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
@@ -89,16 +90,20 @@ class ComparedStore:
         return Gateways(store=self.name, spec=spec, cluster=cluster, view=facts, site=self.site)
 
     def _withhold_later_fields(self) -> list[str]:
-        """Drop the fields that would restart gateways only because this release knows them.
+        """Ignore spec fields that older releases ignored, if applying them would restart gateways.
 
-        Return the paths of the dropped fields.
+        So an upgrade of the orchestrator alone restarts nothing. Adopted gateways never get these
+        fields. Returns the paths of the ignored fields.
 
-        Earlier releases stored no settings beside a daemon's hash, and refused stores with Vault.
+        We recognize a gateway of an older release because no settings are stored with its config
+        hash. Those releases refused stores with Vault, so such a store is not affected.
         """
         daemons = [daemon for _, daemon in self.gateways.present]
-        old = daemons and all(daemon.record and not daemon.described for daemon in daemons)
+        is_from_older_release = daemons and all(
+            daemon.record and not daemon.described for daemon in daemons
+        )
         asked = takeover.is_allowed(self._child) or vault.of_store(self.spec)
-        if not self.adopted and (asked or not old):
+        if not self.adopted and (asked or not is_from_older_release):
             return []
         earlier = self._gateways(unbuilt.without_later_fields(self.spec, self._platform))
         if not self.adopted and (earlier.plan.changes or not self.gateways.plan.changes):
@@ -137,7 +142,7 @@ class ComparedStore:
             yield from self._own_zone_blockers()
         yield from self.secrets.missing()
         yield from self.secrets.lost_names(confirmations.names_to_lose(self._child.annotations))
-        if self.gateways.plan.work:  # else an expired certificate would also hold up new users
+        if self.gateways.plan.work:  # an expired certificate must not block new users
             yield from self.secrets.certificate_refusals()
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.shortfall()
@@ -182,7 +187,7 @@ class ComparedStore:
 
     @property
     def endpoints(self) -> list[str] | None:
-        """The URLs at which other zones reach the gateways. None if that is not sure yet."""
+        """The URLs at which other zones reach the gateways. None if they are not certain yet."""
         if isinstance(self.gateways, PodGateways):
             return [secrets.endpoint(self._child)]
         if advertised := addresses.advertised(self.spec):

@@ -1,4 +1,8 @@
-"""Looks up what Ceph has in an object store, and compares a user with its manifest."""
+"""Looks up an object store's users, buckets and topics in the facts, and describes drift.
+
+In these mappings, the value None means that Ceph confirmed that the item does not exist. A missing
+key means that it was not read.
+"""
 
 import base64
 import hashlib
@@ -38,12 +42,12 @@ def digest_of_data(encoded: str) -> str:
 
 
 def edited(fields: list[str]) -> str:
-    """Return the reason for an edit of the manifest, whose values cannot be shown."""
+    """Return the plan's text for an edited manifest. It names the fields, but not the values."""
     return f"new {', '.join(fields)}" if fields else NOT_APPLIED
 
 
 def differs(fields: list[str]) -> str:
-    """Return the reason for a change that puts these fields back."""
+    """Return the plan's text for a change that reverts these fields to the manifest."""
     return f"Ceph differs in {', '.join(fields)}"
 
 

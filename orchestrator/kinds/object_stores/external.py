@@ -1,4 +1,7 @@
-"""Plans a store with `externalRgwEndpoints`. Its users and claims go through its admin API."""
+"""Plans an object store with `externalRgwEndpoints`, whose RGWs we do not manage.
+
+Its users and ObjectBucketClaims are created through the RGW admin API.
+"""
 
 from orchestrator.kinds import known, sites
 from orchestrator.kinds.object_stores import reported
@@ -49,10 +52,10 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
 
 
 def is_usable(store: Store, facts: Facts) -> bool:
-    """Return whether users and buckets can be made in the store, now or after this run.
+    """Return whether users and buckets can be created in the store, now or after this run.
 
-    It is not usable while a change is pending, so that applications keep their address until the
-    gateways have answered at the new one.
+    A new store is usable after this run. A known store is not usable while a change is pending, so
+    that applications keep the old address until the gateways have answered at the new one.
     """
     return sites.is_external(store.key.name, facts.cluster) != bool(plan(store, facts).changes)
 

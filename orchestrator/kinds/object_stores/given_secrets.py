@@ -1,4 +1,4 @@
-"""Reads the values that a resource takes from Secrets of its own namespace, as digests."""
+"""Reads digests of the Secret values that a resource refers to, in its own namespace."""
 
 import base64
 import hashlib
@@ -28,7 +28,7 @@ class SecretDigests:
     version: str
     in_ceph: str = ""
     encrypted: str = ""
-    """Says with which tool the value is still encrypted."""
+    """An error text if the value is still encrypted. It names the encryption tool."""
 
 
 def is_secret_name(name: str) -> bool:
@@ -65,7 +65,10 @@ def read(resource: Raw, reference: Raw, around: Surroundings) -> SecretDigests |
 def unusable_reason(
     name: str, secret_value: SecretDigests | None, user: str, facts: Facts
 ) -> Reason | None:
-    """Return why `user` cannot have a value that exists, in its namespace or in the inventory."""
+    """Return why an existing Secret value cannot be used, or None.
+
+    `user` names the resource that needs the value, for the message.
+    """
     if not facts.platform.has_secrets:
         return unreadable_secrets.refusal(name, user, facts)
     if secret_value and secret_value.encrypted:

@@ -54,7 +54,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
 def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site | None:
     """Return the CephObjectZone that the store uses, or None for a standalone store.
 
-    A CephObjectZone and its pools stay when the store is deleted.
+    A CephObjectZone and its pools are preserved when the store is deleted.
     """
     store = child.key.name
     has_own = owners.managed_pools(planning.KIND, store, cluster)
@@ -90,8 +90,8 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
     layouts = sites.records(STORE_LAYOUT, facts.cluster)
     sharing = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
-    made = (name for name in sharing if not layouts[name].taken)
-    for name in (*made, *known.records(EXTERNAL_STORE, facts.cluster)):
+    created = (name for name in sharing if not layouts[name].taken)
+    for name in (*created, *known.records(EXTERNAL_STORE, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):
@@ -99,8 +99,10 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
             map(owners.was_taken_over, owners.managed_pools(planning.KIND, name, facts.cluster))
         ):
             continue
-        stay = owners.must_preserve(owners.created_pools(planning.KIND, name, facts.cluster))
-        spec = ObjectStoreSpec(metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=stay)
+        preserve = owners.must_preserve(owners.created_pools(planning.KIND, name, facts.cluster))
+        spec = ObjectStoreSpec(
+            metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=preserve
+        )
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
         if plan(child, facts, facts.cluster).changes:
             yield child

@@ -1,4 +1,8 @@
-"""Compares the `sharedPools` of a single object store with where its zone has its data."""
+"""Compares the `sharedPools` of a standalone object store with the pools that its zone uses.
+
+A layout maps each part of the zone, such as its metadata or a storage class, to a location of the
+form `POOL:NAMESPACE`.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -45,7 +49,7 @@ class StoreLayout:
 
     def refusals(self) -> Iterator[Reason]:
         if self._present["metadata"].partition(":")[0] not in known.pools(self._cluster):
-            return  # a zone that was just begun has no data
+            return  # the zone's creation has only just begun, so it has no data
         for part, place in self._wanted():
             if (present := self._present.get(part, place)) != place:
                 text = (

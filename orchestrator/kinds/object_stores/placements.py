@@ -18,10 +18,10 @@ Ceph reads a slash as the start of the class, and trims spaces in a header.
 def blockers(
     placement: str, storage_class: str, store: Child[ObjectStoreSpec], facts: Facts
 ) -> Iterator[tuple[str, bool]]:
-    """Yield (message, is coming) if the store's zone lacks this placement or storage class.
+    """Yield (message, is_planned) if the store's zone lacks this placement or storage class.
 
-    "Is coming" means that the manifest is about to add it. An empty name fits all. If the zone was
-    not read, yield nothing, and the gateway decides.
+    `is_planned` is True if the manifest is about to add it. An empty name matches any placement or
+    class. If the zone could not be read, yield nothing and let the gateway decide.
     """
     if not (placement or storage_class) or is_external(store.spec):
         return
@@ -30,14 +30,14 @@ def blockers(
     classes = (part.removeprefix("class ") for part in layout if part.startswith("class "))
     present = [(place, name) for name, _, place in (part.partition(" of ") for part in classes)]
     planned = shared_pools.layout("", store.spec.shared_pools).get("placements", {})
-    coming = [(place, name) for place, parts in planned.items() for name in parts["classes"]]
+    in_manifest = [(place, name) for place, parts in planned.items() for name in parts["classes"]]
     if facts.cluster is None and not store.spec.zone.name:
-        present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *coming})
+        present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *in_manifest})
 
-    def fits(pair: tuple[str, str]) -> bool:
+    def matches(pair: tuple[str, str]) -> bool:
         return placement in {"", pair[0]} and storage_class in {"", pair[1]}
 
-    if not present or any(map(fits, present)):
+    if not present or any(map(matches, present)):
         return
     asked = " with ".join(
         f"{noun} {name}"
@@ -45,7 +45,7 @@ def blockers(
         if name
     )
     text = f"object store {store.key.name} has no {asked}"
-    if any(map(fits, coming)):
+    if any(map(matches, in_manifest)):
         yield f"{text} yet", True
     else:
         known = ", ".join(sorted(map("/".join, present)))

@@ -68,7 +68,11 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
 
 class Usability(Enum):
-    """Whether a store can get users and buckets. A run waits for COMING, but not for REFUSED."""
+    """Whether users and buckets can be created in a store.
+
+    COMING means that it is only temporarily blocked, so a run waits for it. A run does not wait for
+    a REFUSED store.
+    """
 
     USABLE = auto()
     COMING = auto()
@@ -80,16 +84,18 @@ def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
 
     The keys are the names of the stores in the manifest.
     """
-    elsewhere = {
+    external_stores = {
         store.key.name: Usability.USABLE if external.is_usable(store, view) else Usability.COMING
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return elsewhere | {store.name: _usability(store) for store in _compare_stores(wanted, view)}
+    return external_stores | {
+        store.name: _usability(store) for store in _compare_stores(wanted, view)
+    }
 
 
 def _usability(store: ComparedStore) -> Usability:
-    """Return whether a store can get users and buckets.
+    """Return whether users and buckets can be created in a store.
 
     If its gateways exist, a problem with their Secrets does not count.
     """
@@ -108,7 +114,11 @@ def _concerns_only_gateways(reason: Reason) -> bool:
 
 
 def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> str:
-    """Say what a user or a claim waits for. An external store is Ready without its Secret."""
+    """Return the message for a user or an OBC that waits for its store.
+
+    An external store is Ready even without its admin Secret, so the message names that Secret if it
+    is missing.
+    """
     lacks = external.plan(store, facts).notices if is_external(store.spec) else ()
     return "; ".join(
         (
@@ -119,7 +129,7 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
 
 
 def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
-    """Yield the running gateways that no run touches, because their store is blocked."""
+    """Yield the running gateways that we leave untouched because their store is blocked."""
     for store in (store for store in _compare_stores(wanted, view) if store.blocked):
         yield from (
             daemon.name for _, daemon in store.gateways.present if daemon.running_seconds >= 0
@@ -181,8 +191,10 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
     if zones := [store.entry for store in stores if not store.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
-    if hidden := [setting for store in stores for setting in store.secret_settings.values()]:
-        roles[ROLE] = {**roles[ROLE], "object_stores_secret_settings": hidden}
+    if secret_settings := [
+        setting for store in stores for setting in store.secret_settings.values()
+    ]:
+        roles[ROLE] = {**roles[ROLE], "object_stores_secret_settings": secret_settings}
     if any(store.gateways.plan.changes for store in stores):
         settings = [
             {"section": section, "name": name, "value": value}

@@ -34,15 +34,19 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if not facts.platform.deletes_like_rook:
         return host_removal.plan(child, facts, cluster)
-    return _like_rook(child, cluster)
+    return _plan_in_kubernetes(child, cluster)
 
 
-def _like_rook(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     if site := host_removal.served_site(child, cluster):
-        left = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
+        has_leftovers = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
             child.key.name, cluster
         )
-        return _removal(child, {"pools": [], **site.as_input}, cluster) if left else ObjectPlan()
+        return (
+            _removal(child, {"pools": [], **site.as_input}, cluster)
+            if has_leftovers
+            else ObjectPlan()
+        )
     if sites.kind_with_name(child.key.name, cluster):
         # The realm, zone and pools of this name belong to other resources.
         serves = _has_leftovers(child.key.name, [], cluster)
@@ -76,9 +80,10 @@ def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
 
 
 def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
-    """Plan to leave a store that is not ours in Ceph, after a check for buckets.
+    """Plan to leave a store that we do not manage in Ceph, after a check for buckets.
 
-    Kubernetes deletes Rook's gateways with the resource, so buckets block the deletion anyway.
+    Buckets still block the deletion, because Kubernetes deletes Rook's gateways together with the
+    resource.
     """
     store, spec = child.key.name, child.spec
     if cluster.made is None:

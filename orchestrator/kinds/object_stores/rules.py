@@ -1,4 +1,4 @@
-"""Finds fields of an object store that are valid alone, but not together.
+"""Validates combinations of fields in a CephObjectStore.
 
 Rook refuses such manifests too.
 """
@@ -121,7 +121,7 @@ def _check_keystone(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _option_texts(spec: ObjectStoreSpec) -> Iterator[tuple[Path, str]]:
-    """Yield the free texts that become the value of an option, or an item of its list."""
+    """Yield each free-form value that becomes a Ceph option, or an item in a list option."""
     for field, given in _option_maps(spec).items():
         yield from ((("gateway", field, name), value) for name, value in given.items())
     if keystone := spec.auth.keystone:

@@ -62,7 +62,7 @@ def pool_names(shared: SharedPools) -> list[str]:
 
 
 def must_be_replicated(shared: SharedPools) -> list[str]:
-    """Return the shared pools that hold indexes, which erasure coded pools cannot."""
+    """Return the shared pools that store indexes. These must not be erasure coded."""
     names = [shared.metadata_pool_name]
     for placement in shared.pool_placements:
         names += [placement.metadata_pool_name, placement.data_non_ec_pool_name]
@@ -80,7 +80,7 @@ def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
     pool, default = metadata_pool(shared), _default_placement(shared)
     if shared.metadata_pool_name:
         placements.setdefault(DEFAULT, _plain_placement(zone, shared))
-    elif default:  # Ceph always wants a placement of this name
+    elif default:  # Ceph requires a placement with this name
         placements.setdefault(DEFAULT, placements[default.name])
     zone_layout = {
         "pools": {field: f"{pool}:{zone}.{name}" for field, name in _METADATA.items() if pool},

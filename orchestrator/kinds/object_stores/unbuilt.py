@@ -72,7 +72,10 @@ def ignored_field_notices(
 
 
 def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
-    """Return the spec without the fields that neither adopted nor older gateways have got."""
+    """Return the spec without the fields that were implemented in later releases.
+
+    Adopted gateways, and those of older releases, were set up without these fields.
+    """
     fields = {section: set(names) for section, names in _LATER_FIELDS.items()}
     fields["gateway"] |= set() if platform.has_secrets else {"ssl_certificate_ref"}
     sections = {
@@ -84,7 +87,7 @@ def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
 
 
 def later_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
-    """Return the paths of the fields that `without_later_fields` takes out."""
+    """Return the paths of the fields that `without_later_fields` removes."""
     new, old = (
         variant.model_dump(by_alias=True, include=set(_LATER_FIELDS))
         for variant in (spec, without_later_fields(spec, platform))

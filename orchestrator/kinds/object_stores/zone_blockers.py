@@ -80,13 +80,13 @@ def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reas
 
 def of_group(group: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     subject = f"zone group {group.key.name}"
-    yield from _moved(group, 1, group.spec.realm, facts)
+    yield from _parent_change_blockers(group, 1, group.spec.realm, facts)
     yield from wait_for(subject, REALM, group.spec.realm, wanted, facts)
 
 
 def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     subject, described = f"zone {zone.key.name}", described_pools(zone)
-    yield from _moved(zone, 2, zone.spec.zone_group, facts)
+    yield from _parent_change_blockers(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
     yield from pools.plan_pools(described, facts.cluster, crush_roots.of_cluster(wanted)).blocked
     yield from pool_blockers(subject, "ZoneImpossible", zone, wanted, facts)
@@ -95,7 +95,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def pool_blockers(
     subject: str, code: str, zone: Child[Any], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
-    """Name the missing and the unfit pools of a zone, or of a store with a zone of its own."""
+    """Yield blockers for missing or unsuitable pools of a zone, or of a standalone store."""
     for name in shared_pools.must_be_replicated(zone.spec.shared_pools):
         given = (pool.spec for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == name)
         present = known.pools(facts.cluster).get(name)
@@ -128,18 +128,20 @@ def block_pools(wanted: Objects) -> frozenset[str]:
     return frozenset(map(pools.pool_name, wanted.of(pools.KIND)))
 
 
-def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
+def _parent_change_blockers(
+    child: Child[Any], index: int, parent: str, facts: Facts
+) -> Iterator[Reason]:
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
     `parent` is the realm or zone group in the manifest. We compare it with the parent that
     we stored when `child` was created. `word` is the index of that name in the stored record.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
-    if record and record.finished and record.words[word] != parent:
+    if record and record.finished and record.words[index] != parent:
         text = (
-            f"{Subject(NOUNS[child.key.kind], child.key.name)} belongs to {record.words[word]}, "
+            f"{Subject(NOUNS[child.key.kind], child.key.name)} belongs to {record.words[index]}, "
             "and cannot "
-            f"move to {parent}. Write {record.words[word]} again, or delete it first"
+            f"move to {parent}. Write {record.words[index]} again, or delete it first"
         )
         yield Reason(code="ZoneImpossible", message=text)
 

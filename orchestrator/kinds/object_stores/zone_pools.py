@@ -22,7 +22,7 @@ DATA = "buckets.data"
 LEAST_PGS = "8"
 APPLICATION = "rgw"
 _COPIES = 3
-_PLACE_OF_COPIES = ("replicated", "failure_domain", "crush_root", "device_class")
+_PLACEMENT_FIELDS = ("replicated", "failure_domain", "crush_root", "device_class")
 
 
 class WithPools(Protocol):
@@ -59,12 +59,14 @@ def wanted_pools(
     If `root` is true, include the pool `.rgw.root`.
     """
     described = {} if shared_pools.metadata_pool(spec.shared_pools) else dict(pools_in_spec(spec))
-    note = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
+    owner_tag = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
     if metadata := described.get("metadataPool"):
         for name in (*([RGW_ROOT_POOL] if root else []), *pool_names(zone)[:-1]):
-            yield metadata_pool(name, metadata, note)
+            yield metadata_pool(name, metadata, owner_tag)
     if data := described.get("dataPool"):
-        yield WantedPool(name=pool_names(zone)[-1], application=APPLICATION, spec=data, owner=note)
+        yield WantedPool(
+            name=pool_names(zone)[-1], application=APPLICATION, spec=data, owner=owner_tag
+        )
 
 
 def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
@@ -91,15 +93,15 @@ def has_root(facts: Facts) -> bool:
 def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
     """Return the settings for the pool `.rgw.root`.
 
-    Use the first `metadataPool` of a zone or store, or its shared pool for metadata. Without
-    any, use Ceph's default pool size.
+    Use the first `metadataPool` of a zone or store, or its shared pool for metadata. If there is
+    neither, use Ceph's default pool size.
     """
     for child in (*wanted.of(sites.ZONE), *wanted.of("CephObjectStore")):
         if described := dict(pools_in_spec(child.spec)).get("metadataPool"):
             return described
         shared = shared_pools.metadata_pool(child.spec.shared_pools)
         for pool in (pool for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == shared):
-            return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACE_OF_COPIES})
+            return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACEMENT_FIELDS})
     if facts.cluster is None:
         return PoolSpec(replicated=Replicated(size=_COPIES))
     hosts = [osd.host for osd in facts.cluster.osds if osd.in_]

@@ -68,13 +68,16 @@ def _describe_redundancy(spec: PoolSpec) -> str:
         )
     copies = wording.pluralize(spec.replicated.size, "replica", "replicas")
     spread = f", no two in the same {spec.failure_domain}" if spec.replicated.size > 1 else ""
-    each, hybrid = spec.replicated.replicas_per_failure_domain or 1, spec.replicated.hybrid_storage
+    per_domain, hybrid = (
+        spec.replicated.replicas_per_failure_domain or 1,
+        spec.replicated.hybrid_storage,
+    )
     if hybrid:
         first, others = hybrid.primary_device_class, hybrid.secondary_device_class
         disks = f", the first on disks of the class {first} and the others on {others}"
         return f"{copies}{disks}"
-    if each > 1:
-        spread = f", {each} in each {spec.failure_domain}"
+    if per_domain > 1:
+        spread = f", {per_domain} in each {spec.failure_domain}"
     return f"{copies}{spread}{disks}"
 
 

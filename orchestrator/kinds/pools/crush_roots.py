@@ -1,4 +1,4 @@
-"""Chooses the CRUSH root of pools that name none, from the cluster's `storage.config.crushRoot`."""
+"""Chooses the CRUSH root for pools without `crushRoot`, from `storage.config.crushRoot`."""
 
 from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import Cluster, Pool
@@ -16,27 +16,28 @@ def of_cluster(wanted: Objects) -> str:
 
 
 def of_pool(cluster_root: str, existing: Pool | None, cluster: Cluster | None) -> str:
-    """Return the root of a pool whose manifest names none.
+    """Return the CRUSH root for a pool whose manifest sets none.
 
-    Only the pool's own manifest moves its data, so the cluster's root is for new pools alone.
-    Hosts do not follow a root that was named after they got their OSDs, and then pools do not.
+    An existing pool keeps its root, because only the pool's own manifest may move its data. Hosts
+    are not moved to a cluster root that was set after they got their OSDs. If all OSDs are
+    therefore still in the default root, new pools use that root too.
     """
     if cluster is None or cluster_root == DEFAULT:
         return cluster_root
     if existing and (rule := redundancy.find_rule(existing.rule, cluster)):
         return rule.root
-    return DEFAULT if _with_osds(cluster) == {DEFAULT} else cluster_root
+    return DEFAULT if _roots_with_osds(cluster) == {DEFAULT} else cluster_root
 
 
 def plan_cephs_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
-    """Point Ceph's own rule to the cluster's root, if it points to one without OSDs.
+    """Point Ceph's default CRUSH rule to the cluster's root, if its own root has no OSDs.
 
     Pools that no manifest describes, such as `.mgr` and `.nfs`, use this rule. Their placement
-    groups would never become active.
+    groups would otherwise never become active.
     """
     if cluster is None or cluster.pools is None or "pools" not in cluster.df:
         return ObjectPlan()
-    rule, roots = redundancy.find_rule(DEFAULT_RULE, cluster), _with_osds(cluster)
+    rule, roots = redundancy.find_rule(DEFAULT_RULE, cluster), _roots_with_osds(cluster)
     if rule is None or rule.root != DEFAULT or DEFAULT in roots or cluster_root not in roots:
         return ObjectPlan()
     if any(
@@ -50,5 +51,5 @@ def plan_cephs_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     return ObjectPlan(changes=(change,), roles=roles)
 
 
-def _with_osds(cluster: Cluster) -> set[str]:
+def _roots_with_osds(cluster: Cluster) -> set[str]:
     return {cluster.crush_hosts.get(osd.host, {}).get("root", "") for osd in cluster.osds} - {""}

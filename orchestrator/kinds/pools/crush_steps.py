@@ -28,13 +28,13 @@ def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
             f"chooseleaf firstn 0 type {domain}",
             EMIT,
         )
-    each = copies.replicas_per_failure_domain or 1
-    if each > 1:
+    per_domain = copies.replicas_per_failure_domain or 1
+    if per_domain > 1:
         disks = f" class {spec.device_class}" if spec.device_class else ""
         return (
             f"take {spec.crush_root}{disks}",
             f"choose firstn 0 type {domain}",
-            f"chooseleaf firstn {each} type {copies.sub_failure_domain}",
+            f"chooseleaf firstn {per_domain} type {copies.sub_failure_domain}",
             EMIT,
         )
     return ()
@@ -67,5 +67,5 @@ def rule_name_suffix(spec: PoolSpec) -> str:
     if copies.hybrid_storage:
         hybrid = copies.hybrid_storage
         return f"{hybrid.primary_device_class}-{hybrid.secondary_device_class}"
-    each = copies.replicas_per_failure_domain or 1
-    return f"{each}-{copies.sub_failure_domain}" if each > 1 else ""
+    per_domain = copies.replicas_per_failure_domain or 1
+    return f"{per_domain}-{copies.sub_failure_domain}" if per_domain > 1 else ""

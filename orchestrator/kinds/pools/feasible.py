@@ -52,24 +52,26 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     if not cluster.crush_hosts:
         return (), ()  # Ceph did not report where its OSDs are
     domains = _usable_domains(spec, cluster)
-    wanted, least = _required_domain_counts(spec)
+    wanted, minimum = _required_domain_counts(spec)
     disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
     noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
-    there = f"{wording.pluralize(len(domains), noun)}{'' if noun == 'OSD' else disks}"
-    there += f" in the root {spec.crush_root}" if spec.crush_root != crush_roots.DEFAULT else ""
-    there = f"there {'is' if len(domains) == 1 else 'are'} {there}"
+    available_text = f"{wording.pluralize(len(domains), noun)}{'' if noun == 'OSD' else disks}"
+    available_text += (
+        f" in the root {spec.crush_root}" if spec.crush_root != crush_roots.DEFAULT else ""
+    )
+    available_text = f"there {'is' if len(domains) == 1 else 'are'} {available_text}"
     needed = wording.pluralize(wanted, "failure domain")
-    if len(domains) < least:
+    if len(domains) < minimum:
         text = (
             f"pool {name} needs {needed} of the type {spec.failure_domain}, and "
-            f"{there}: nothing could be written. Add disks, or use fewer replicas or a "
+            f"{available_text}: nothing could be written. Add disks, or use fewer replicas or a "
             "narrower failureDomain"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:
         text = (
             f"pool {name} lacks replicas until there are {needed} of the type "
-            f"{spec.failure_domain}; {there}"
+            f"{spec.failure_domain}; {available_text}"
         )
         return (), (Reason(code="PoolUndersized", message=text),)
     return (), ()
@@ -82,12 +84,14 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
     """
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
-        each = coded.crush_osds_per_failure_domain or 1
+        per_domain = coded.crush_osds_per_failure_domain or 1
         chunks = coded.data_chunks + coded.coding_chunks
-        least = coded.data_chunks + min(1, coded.coding_chunks - 1)
-        return coded.crush_num_failure_domains or -(-chunks // each), -(-least // each)
-    size, each = spec.replicated.size, spec.replicated.replicas_per_failure_domain or 1
-    return -(-size // each), -(-(size - size // 2) // each)
+        minimum = coded.data_chunks + min(1, coded.coding_chunks - 1)
+        return coded.crush_num_failure_domains or -(-chunks // per_domain), -(
+            -minimum // per_domain
+        )
+    size, per_domain = spec.replicated.size, spec.replicated.replicas_per_failure_domain or 1
+    return -(-size // per_domain), -(-(size - size // 2) // per_domain)
 
 
 def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
@@ -96,8 +100,8 @@ def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
     With `replicasPerFailureDomain`, each domain must have room for several replicas. For example,
     with 2 replicas per rack, a rack counts only if it has at least 2 hosts.
     """
-    each = spec.replicated.replicas_per_failure_domain or 1
-    below = spec.replicated.sub_failure_domain if each > 1 else OSD
+    per_domain = spec.replicated.replicas_per_failure_domain or 1
+    below = spec.replicated.sub_failure_domain if per_domain > 1 else OSD
     domain_pairs = {
         (_domain(osd, spec.failure_domain, cluster), _domain(osd, below, cluster))
         for osd in cluster.osds
@@ -106,7 +110,7 @@ def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
         and cluster.crush_hosts.get(osd.host, {}).get(ROOT) == spec.crush_root
     }
     counts = Counter(name for name, _ in domain_pairs if name)
-    return frozenset(name for name, count in counts.items() if count >= each)
+    return frozenset(name for name, count in counts.items() if count >= per_domain)
 
 
 def _domain(osd: Osd, level: str, cluster: Cluster) -> str:

@@ -1,4 +1,8 @@
-"""Uses what the mons store about a pool to find lost pools, and settings that must be restored."""
+"""Detects lost pools, and pool settings that must be reset because the manifest dropped them.
+
+For each pool, the mons' config-key store has its id and the values that its settings had before we
+changed them (`earlier_values`).
+"""
 
 from dataclasses import replace
 
@@ -23,7 +27,7 @@ _TEXT_PARAMETERS = (
 
 
 def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
-    """Mark the creation of a pool if Ceph has had this pool before."""
+    """Mark a pool's creation as a data loss if the pool existed before."""
     pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).pool_id
     if pool_id is None and name not in _lost_unlisted_pools(cluster):
         return creation
@@ -34,9 +38,9 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 
 @derived
 def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
-    """Return the names of lost pools in a cluster of an earlier release, which stored no pool ids.
+    """Return the names of lost pools, if the cluster's release stored no pool ids yet.
 
-    A lost pool leaves an unused CRUSH rule of its name.
+    We recognize a lost pool by the unused CRUSH rule of the same name.
     """
     requests = cluster.requests
     if not requests.are_known or any(scope.startswith(_SCOPE) for scope in requests.earlier_values):
@@ -67,7 +71,7 @@ def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
 
 
 def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
-    """Return the spec as if it named the earlier values. So they get all checks of an edit."""
+    """Return the spec with the values to restore, so that they are checked like any edit."""
     if not dropped.back:
         return spec
     quotas = {name: int(value) for name, value in dropped.back.items() if name in POOL_QUOTAS}

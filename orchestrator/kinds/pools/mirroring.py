@@ -45,20 +45,22 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
 
     `children` are the pools that will exist after this run.
     """
-    on = [child for child in children if is_mirrored(child)]
-    pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in on]
+    mirrored = [child for child in children if is_mirrored(child)]
+    pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in mirrored]
     key = peer_key.plan(wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans))
     yield from (key, *pool_plans)
-    for child, pool_plan in zip(on, pool_plans, strict=True):
+    for child, pool_plan in zip(mirrored, pool_plans, strict=True):
         renewed = bool(pool_plan.changes or key.changes)
         yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).about(child.key)
         yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
-    if on:
+    if mirrored:
         owner, renewed = (
             tokens.cluster_as_owner(wanted),
             any(part.changes for part in (key, *pool_plans)),
         )
-        yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed).about(on[0].key)
+        yield tokens.plan_secret(owner, pool_target(mirrored[0]), facts, renewed=renewed).about(
+            mirrored[0].key
+        )
     shared = _mirrored_pools(wanted)
     for child in children:
         if pool_target(child) not in shared:
@@ -81,7 +83,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
         **takeover.module_option(child),
     }
     for namespace in _mirrored_namespaces(wanted).get(target.name, ()):
-        if namespace_target(namespace) == target and _fits(namespace, child):
+        if namespace_target(namespace) == target and _modes_agree(namespace, child):
             unnamed = _namespace_entry(namespace)
             more = [
                 schedule for schedule in unnamed["schedules"] if schedule not in entry["schedules"]
@@ -142,12 +144,12 @@ def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:
         return f"its pool is not mirrored. Set mirroring.enabled in {pool.key}"
     if first.spec.mirroring != child.spec.mirroring:
         return f"{first.key} names the same namespace with other settings. Make them agree"
-    if not namespace_target(child).namespace and not _fits(child, pool):
+    if not namespace_target(child).namespace and not _modes_agree(child, pool):
         return f"{pool.key} has another mode for the same images. Give it the mode {_INIT_ONLY}"
     return ""
 
 
-def _fits(unnamed: Namespace, pool: Pool) -> bool:
+def _modes_agree(unnamed: Namespace, pool: Pool) -> bool:
     return pool.spec.mirroring.mode in {_INIT_ONLY, _namespace_entry(unnamed)["mode"]}
 
 
@@ -220,6 +222,6 @@ def pool_replication(child: Pool, facts: Facts) -> Iterable[Replication]:
 
 
 def namespace_replication(child: Namespace, facts: Facts) -> Iterable[Replication]:
-    """Return the health of a named namespace. The pool reports that of the unnamed one."""
+    """Return the health of a named RADOS namespace. The pool reports the default namespace."""
     target = namespace_target(child)
     return health.of_images(child.key, target, facts) if target.namespace else ()

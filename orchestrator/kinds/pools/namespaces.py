@@ -1,7 +1,7 @@
 """Plans the work for CephBlockPoolRadosNamespaces. A pool is created before its namespaces.
 
-We store an owner marker in the mons for each RADOS namespace that we create. Whether the
-namespace still exists is read from its pool.
+We store an owner marker in the mons' config-key store (`cluster.made`) for each RADOS namespace
+that we create. Whether the namespace still exists is read from its pool.
 """
 
 from collections.abc import Iterator
@@ -53,7 +53,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         changes=tuple(_change(child, facts.cluster) for child in missing.values()),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if missing else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(_unread_pools(children, facts.cluster)),
+        notices=tuple(_unread_pool_notices(children, facts.cluster)),
     )
     usable = [child for child in children if not blocked[child.key]]
     return join((stored, *mirroring.plan_namespaces(usable, wanted, facts)))
@@ -88,7 +88,7 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
 
 def _leave_in_ceph(pool: str, name: str, cluster: Cluster) -> ObjectPlan:
     existing = known.pools(cluster).get(pool)
-    if existing is None or existing.erasure_coded:  # such a pool has no namespaces of images
+    if existing is None or existing.erasure_coded:  # it cannot have RBD namespaces
         return ObjectPlan()
     checks = {ROLE: {"rados_namespaces_removed": [{"pool": pool, "name": name}]}}
     return takeover.leave_in_ceph(_subject(pool, name), checks=checks)
@@ -133,7 +133,10 @@ def _is_named(child: Child[NamespaceSpec]) -> bool:
 
 @derived
 def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
-    """Return our namespaces that are there. A pool that did not answer has lost none."""
+    """Return the RADOS namespaces that we have finished creating and that still exist.
+
+    If a pool cannot be read, assume that its namespaces exist.
+    """
     if cluster is None:
         return frozenset()
     listed = {
@@ -145,7 +148,7 @@ def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
     )
 
 
-def _unread_pools(
+def _unread_pool_notices(
     children: list[Child[NamespaceSpec]], cluster: Cluster | None
 ) -> Iterator[Reason]:
     for child in children:
@@ -165,14 +168,14 @@ def _managed_namespaces(
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
     prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
-    places = (
+    markers = (
         (key.split("/", 2), text)
         for key, text in (cluster.made or {}).items()
         if key.startswith(f"{KIND}/")
     )
     return frozenset(
         (pool, name)
-        for (_, pool, name), text in places
+        for (_, pool, name), text in markers
         if text.removeprefix(TAKEN_PREFIX) in {f"{prefix}{ids.get(pool)}" for prefix in prefixes}
     )
 
@@ -215,8 +218,8 @@ def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
         action=Action.CREATE, subject=_subject(pool, name), reason=reason, object=child.key
     )
     record = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
-    is_there = cluster and name in (cluster.rados_namespaces.get(pool) or ())
-    if is_there and not record:
+    exists = cluster and name in (cluster.rados_namespaces.get(pool) or ())
+    if exists and not record:
         return replace(takeover.announcement(creation.subject), object=child.key)
-    is_lost = record and not record.startswith(NEW_MARK) and not is_there
+    is_lost = record and not record.startswith(NEW_MARK) and not exists
     return losses.mark(creation) if is_lost else creation

@@ -74,7 +74,7 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """Return the pools that the given resource created or took over."""
-    if kind not in _KINDS:  # thousands of users and claims need no search
+    if kind not in _KINDS:  # skip the search for thousands of users and OBCs
         return ()
     return tuple(_pools_by_owner(cluster).get((kind, name), ()))
 
@@ -99,8 +99,10 @@ def is_disposable(pool: Pool, cluster: Cluster) -> bool:
 
     It may delete a pool that we created, and a pool that is empty.
     """
-    filled = cluster.df.get("pools")
-    return not was_taken_over(pool) or (filled is not None and pool.name not in filled)
+    pools_with_data = cluster.df.get("pools")
+    return not was_taken_over(pool) or (
+        pools_with_data is not None and pool.name not in pools_with_data
+    )
 
 
 def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:

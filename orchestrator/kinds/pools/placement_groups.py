@@ -21,7 +21,7 @@ class Budget:
 
     def __init__(self, cluster: Cluster) -> None:
         self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
-        self._most = cluster.pg_limit or pg_counts.usual_limit(cluster)
+        self._default_limit = cluster.pg_limit or pg_counts.usual_limit(cluster)
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -48,12 +48,12 @@ class Budget:
         Return a reason if the new total would exceed `mon_max_pg_per_osd`. `pools_label` describes
         the pools in the reason's message, for example "all planned pools".
         """
-        each = (self._used + added_replicas) // self._osds
-        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._most)
-        if not added_replicas or each <= limit:
+        per_osd = (self._used + added_replicas) // self._osds
+        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._default_limit)
+        if not added_replicas or per_osd <= limit:
             return ()
         text = (
-            f"with {pools_label} each OSD would have {each} placement groups, and "
+            f"with {pools_label} each OSD would have {per_osd} placement groups, and "
             f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
         )
         return (Reason(code="TooManyPlacementGroups", message=text),)
@@ -82,10 +82,10 @@ def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int
 
 
 def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
-    """Return `pg_num` and `pgp_num` of the spec, if the autoscaler would undo them.
+    """Return the names `pg_num` and `pgp_num`, if the autoscaler would undo the spec's values.
 
-    We leave these out. Otherwise we and the autoscaler would set them in turns, and move data
-    for ever.
+    We do not set these parameters. Otherwise we and the autoscaler would keep changing them back
+    and forth, and move data forever.
     """
     if {**pool.parameters, **spec.parameters}.get("pg_autoscale_mode") != "on":
         return ()

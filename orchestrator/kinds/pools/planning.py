@@ -72,14 +72,14 @@ class WantedPool:
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
-    stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
-    names = {entry["name"] for entry in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
+    pools_plan, cluster = plan_without_mirroring(wanted, facts), facts.cluster
+    names = {entry["name"] for entry in pools_plan.roles.get(ROLE, {}).get(VARIABLE, ())}
     existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
     for pool in filter(None, existing):
         if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
             names.add(pool.name)
     usable = [child for child in wanted.of(KIND) if pool_name(child) in names]
-    return join((stored, *mirroring.plan_pools(usable, wanted, facts)))
+    return join((pools_plan, *mirroring.plan_pools(usable, wanted, facts)))
 
 
 def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -149,7 +149,12 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> 
 def resolve(
     wanted: WantedPool, existing: Pool | None, cluster: Cluster | None, root: str
 ) -> WantedPool:
-    """Fill in what the pool's spec leaves to the cluster, and let `parameters.size` win."""
+    """Return the pool with its effective spec.
+
+    This fills in the CRUSH root and the stretch rule, lets `parameters.size` override
+    `replicated.size`, resets settings that the manifest has dropped, and leaves out a `pg_num` that
+    the autoscaler would undo.
+    """
     spec = crush_steps.in_stretch_mode(wanted.spec, cluster)
     values: dict[str, Any] = {
         "crush_root": spec.crush_root or crush_roots.of_pool(root, existing, cluster)
@@ -162,10 +167,12 @@ def resolve(
     if existing and cluster:
         dropped = history.dropped_settings(spec, existing, cluster)
     spec = history.with_earlier_values(spec, dropped)
-    if left := left_to_autoscaler(spec, existing) if existing else ():
-        kept = {name: value for name, value in spec.parameters.items() if name not in left}
+    if autoscaled_names := left_to_autoscaler(spec, existing) if existing else ():
+        kept = {
+            name: value for name, value in spec.parameters.items() if name not in autoscaled_names
+        }
         spec = spec.model_copy(update={"parameters": kept})
-    return replace(wanted, spec=spec, dropped=dropped, autoscaled=bool(left))
+    return replace(wanted, spec=spec, dropped=dropped, autoscaled=bool(autoscaled_names))
 
 
 def _reserve_placement_groups(
@@ -194,7 +201,7 @@ class _ComparedPool:
         )
         self.blocked, undersized = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
         if existing and changes.immutable_difference(spec, existing):
-            self.blocked = undersized = ()  # they would be about a pool that will not exist
+            self.blocked = undersized = ()  # they describe a pool that will never exist
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
             *undersized,
@@ -220,7 +227,7 @@ class _ComparedPool:
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
         if self.changes and (moves := pool_edits.of_pool(wanted.spec, existing, self.rule)):
-            # Ceph makes a pool's changes together, so the first one stands for all.
+            # All changes of a pool are applied together, so attach the data movement to the first.
             self.changes = (replace(self.changes[0], moves=moves), *self.changes[1:])
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),

@@ -1,4 +1,4 @@
-"""Describes how the change of a pool makes data move, as input for the forecast."""
+"""Describes a pool change that moves data, as input for the forecast of data movement."""
 
 from typing import Any
 

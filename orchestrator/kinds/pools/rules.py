@@ -23,7 +23,7 @@ from orchestrator.model.spec import CephClusterSpec
 
 _LEAST_DATA, _LEAST_CODING = 2, 1
 _STRETCH_SIZE = 4
-_WHOLE_PARAMETERS = frozenset({"min_size", "pg_num", "pg_num_max", "pg_num_min"})
+_INTEGER_PARAMETERS = frozenset({"min_size", "pg_num", "pg_num_max", "pg_num_min"})
 _RATIO = re.compile(r"\+?([0-9]{1,20}(\.[0-9]{0,30})?|\.[0-9]{1,30})([eE][+-]?[0-9]{1,2})?")
 _REDUNDANT_SIZES = tuple(map(str, range(2, 11)))
 
@@ -77,7 +77,10 @@ def _check_safe_size(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _check_size_parameter(spec: PoolSpec) -> Iterator[Finding]:
-    """Refuse what Ceph refuses as a parameter. So nothing gets around `requireSafeReplicaSize`."""
+    """Require `parameters.size` to be from 2 to 10, or equal to `replicated.size`.
+
+    So this parameter cannot bypass `requireSafeReplicaSize`.
+    """
     size = spec.parameters.get("size")
     if spec.is_replicated and size not in {None, str(spec.replicated.size), *_REDUNDANT_SIZES}:
         remedy = "remove it, and use replicated.size"
@@ -85,10 +88,10 @@ def _check_size_parameter(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _check_numeric_parameters(spec: PoolSpec) -> Iterator[Finding]:
-    """Refuse text where the plan and the creation of the pool need a number."""
+    """Require numbers for the parameters that we use to plan and create the pool."""
     for name, value in spec.parameters.items():
         path, text = ("parameters", name), value.strip()
-        if name in _WHOLE_PARAMETERS and not is_whole(text):
+        if name in _INTEGER_PARAMETERS and not is_whole(text):
             yield Finding(path, "must be a whole number", "write only digits", value)
         elif name == "target_size_ratio" and not _RATIO.fullmatch(text):
             yield Finding(path, "must be a number", 'write one such as "0.5"', value)

@@ -1,4 +1,4 @@
-"""Says what can be lost after a change that lowers the safety of a pool with data."""
+"""Describes the risks of a change that makes a pool with data less safe, such as a lower size."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -21,10 +21,10 @@ _UNSAFE = {
 
 
 def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[str, str]:
-    """Map settings, such as `min_size`, to what can be lost once they are as the manifest says.
+    """Map each setting, such as `min_size`, to the risk of applying the manifest's value.
 
-    `moves` says whether the pool gets a CRUSH rule that is built from the manifest. A pool counts
-    as empty only if Ceph said so.
+    `moves` is True if the pool gets a new CRUSH rule from the manifest. An empty pool has no risks,
+    but a pool counts as empty only if Ceph has reported its usage.
     """
     if "pools" in cluster.df and not redundancy.has_data(pool, cluster):
         return {}

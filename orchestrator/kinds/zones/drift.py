@@ -14,7 +14,7 @@ from orchestrator.model.objects import Child, Objects
 
 GONE = "it is gone from Ceph, so its RGWs would not start again"
 REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"
-"""Gateways need a restart: each watches an object of the realm, and stops if that is deleted."""
+"""Gateways need a restart: each watches a RADOS object of the realm, until that is deleted."""
 
 
 def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
@@ -27,10 +27,13 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
         return ""
     if not realm.exists:
         return REALM_GONE
-    # If several ask to be the default, each run would take it from the other.
-    rivals = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
-    alone = [rival.key for rival in rivals if rival.spec.default_realm] == [child.key]
-    return "it is no longer the default realm" if alone and not realm.default else ""
+    # Report this only if no other resource asks to be the default realm. Otherwise each run would
+    # switch the default back and forth.
+    candidates = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
+    is_only_default = [
+        candidate.key for candidate in candidates if candidate.spec.default_realm
+    ] == [child.key]
+    return "it is no longer the default realm" if is_only_default and not realm.default else ""
 
 
 def of_group(child: Child[ZoneGroupSpec], facts: Facts) -> str:

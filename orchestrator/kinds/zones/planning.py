@@ -83,7 +83,9 @@ def _module_input(
     """
     endpoints = list(zone.spec.custom_endpoints) or urls
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
-    reached = stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
+    endpoints_hash = (
+        stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
+    )
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)
     settings = config_hash(keys=dict(zone_blockers.given_keys(realm, facts)), layout=layout)
     return {
@@ -93,9 +95,9 @@ def _module_input(
         "pools": zone_blockers.needed_pools(zone),
         "layout": layout,
         "endpoints": endpoints,
-        "try_endpoints": bool(zone.spec.custom_endpoints),  # our own gateways start after this
+        "try_endpoints": bool(zone.spec.custom_endpoints),  # ours are not running yet
         "pull": realm.spec.pull.endpoint,
-        "record": f"{settings}/{site.realm}/{site.zonegroup}/{reached}",
+        "record": f"{settings}/{site.realm}/{site.zonegroup}/{endpoints_hash}",
         **realms.keys_input(realm, facts),
         **takeover.module_option(zone),
     }

@@ -1,7 +1,10 @@
 """Plans the removal of zones, zone groups and realms from this cluster.
 
-The Ansible role refuses to remove a master zone while other zones depend on it. The
-role also refuses to delete the pools of a zone while they may have the only copy of an object.
+The Ansible role refuses to remove a master zone while other zones depend on it. The role also
+refuses to delete the pools of a zone while they may have the only copy of an object.
+
+`record.words` is our entry for the resource in the mons' config-key store. For a zone or a zone
+group, it includes the names of the parents.
 """
 
 from collections.abc import Iterator
@@ -42,9 +45,9 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
         entry["pools"] = pools = _pools_to_delete(
             child, cluster, taken=facts.platform.deletes_like_rook
         )
-        given_up = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
-        entry |= {"lose_buckets": given_up} if given_up else {}
-        reason = _loss(pools, given_up, cluster)
+        buckets_to_lose = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
+        entry |= {"lose_buckets": buckets_to_lose} if buckets_to_lose else {}
+        reason = _data_loss_text(pools, buckets_to_lose, cluster)
     elif others := ", ".join(_other_zones(entry, cluster)):
         reason += f"; other sites keep it for {others}"
     change = Change(action=Action.REMOVE, subject=subject, reason=reason)
@@ -61,11 +64,13 @@ def _other_zones(entry: dict[str, Any], cluster: Cluster) -> list[str]:
     )
 
 
-def _loss(pools: list[str], given_up: list[str], cluster: Cluster) -> str:
+def _data_loss_text(pools: list[str], buckets_to_lose: list[str], cluster: Cluster) -> str:
     if not pools:
         return "its pools stay with their data"
     text = f"{removal.data_loss_message(pools, cluster)} here; other zones must have each object"
-    return f"{text}, except in the buckets {', '.join(given_up)}" if given_up else text
+    return (
+        f"{text}, except in the buckets {', '.join(buckets_to_lose)}" if buckets_to_lose else text
+    )
 
 
 def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:
@@ -96,9 +101,9 @@ def created_groups(facts: Facts) -> Iterator[Child[ZoneGroupSpec]]:
 def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
     for key, record in _created(ZONE, facts):
         pools = owners.created_pools(ZONE, key.name, facts.cluster) if facts.cluster else ()
-        stay = owners.must_preserve(pools) or not pools
+        preserve = owners.must_preserve(pools) or not pools
         yield Child(
-            key=key, spec=ZoneSpec(zone_group=record.words[2], preserve_pools_on_delete=stay)
+            key=key, spec=ZoneSpec(zone_group=record.words[2], preserve_pools_on_delete=preserve)
         )
 
 

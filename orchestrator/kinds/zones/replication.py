@@ -1,4 +1,4 @@
-"""Evaluates how well a zone copies from the other zones. Each site reports what it receives."""
+"""Evaluates the multisite sync status of a zone. Each zone reports only what it receives."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -14,7 +14,7 @@ from orchestrator.model.objects import Child
 
 POLL_SECONDS = 60.0
 _STUCK_MINUTES = 15
-"""Gateways ask for changes every 20 seconds, and take over from a dead one after 2 minutes."""
+"""Far above normal delays: RGWs poll every 20 seconds, and replace a dead RGW in 2 minutes."""
 _CHECK = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
 _RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
 _HEALTH_BY_STATE = {

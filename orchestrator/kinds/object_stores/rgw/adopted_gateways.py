@@ -37,10 +37,10 @@ class AdoptedGateways(Gateways):
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
         adopted = (pair for pair in self.view.daemons(RGW) if pair[1].id in self.ids)
-        return (*adopted, *self._made_here)
+        return (*adopted, *self._created_by_us)
 
     @property
-    def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
+    def _created_by_us(self) -> tuple[tuple[Host, Daemon], ...]:
         named = existing_gateways(self.store, self.view)
         return tuple(pair for pair in named if pair[1].id not in self.ids)
 

@@ -1,4 +1,8 @@
-"""What the gateways of a store take from Secrets: options and files. A plan has only digests."""
+"""Plans the options and files that the gateways of an object store get from Secrets.
+
+A plan has only digests of the values. In Kubernetes we also store a "note" in the mons' config-key
+store: the digest of the first TLS certificate, and the host names that it serves.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -25,7 +29,7 @@ AUTHORITIES = "cabundle"
 
 
 def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
-    """Return the Secrets that the operator must read. The kubelet reads the others."""
+    """Return the Secrets that the operator must read. The kubelet mounts the others itself."""
     if store.spec.gateway.external_rgw_endpoints:
         return external.secret_names(store)
     sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
@@ -48,7 +52,7 @@ def mount_path(mount: VolumeMount) -> str:
 
 @dataclass(frozen=True)
 class GatewaySecrets:
-    """Compares the Secrets that a store names with those that exist, and with the mons."""
+    """Compares the Secrets that a store refers to with the existing ones, and with the mons."""
 
     store: str
     spec: ObjectStoreSpec
@@ -70,7 +74,7 @@ class GatewaySecrets:
 
     @cached_property
     def _files(self) -> dict[str, SecretValue]:
-        """The files from Secrets, by name. A name that is a path is where a host's RGW sees it."""
+        """The files from Secrets, by name. On hosts, an absolute name is the path that RGW sees."""
         files = _files_everywhere(self.spec)
         if not self.facts.platform.has_secrets:
             files |= self._certificate()
@@ -130,24 +134,27 @@ class GatewaySecrets:
         return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
 
     @property
-    def _noted(self) -> CertificateNote:
-        """What the mons have stored about the pods' certificate. The facts lack the pods' files."""
+    def _stored_note(self) -> CertificateNote:
+        """The note about the pods' certificate. It is needed because we cannot read their files."""
         note = self.facts.requests.certificates.get(self.store)
         return note if note and self._certificate_name else CertificateNote()
 
     @property
     def _first_certificate(self) -> str:
-        return self._noted.digest
+        return self._stored_note.digest
 
     def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
-        """Plan to store the digest of the pods' first certificate, and the names that they serve.
+        """Plan to store the digest of the pods' first certificate, and its host names.
 
-        Only a later certificate changes the pods. So those of Rook or of 0.1 need no restart.
+        The pods restart only when the certificate differs from that first one. So pods that were
+        created by Rook or by release 0.1 need no restart.
         """
         names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
         note = {"digest": self._first_certificate or self._mounted_certificate}
         note |= {"names": " ".join(names)} if names else {}
-        needs_note = not self._first_certificate or (is_served and note != self._noted.document)
+        needs_note = not self._first_certificate or (
+            is_served and note != self._stored_note.document
+        )
         if not (needs_note and self._mounted_certificate):
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
@@ -161,7 +168,7 @@ class GatewaySecrets:
         )
 
     def with_new_certificate(self, change: Change) -> Change:
-        """Add to a gateway's change which certificate it gets, if that is another one."""
+        """Extend the text of a gateway's change with its new certificate, if it gets one."""
         host = self.facts.hosts.get(change.host) if change.host else None
         served = host.served_certificates.get(change.subject, "") if host else ""
         is_new = change.action is Action.CREATE or any(
@@ -173,14 +180,14 @@ class GatewaySecrets:
     def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
         if self._certificate_name:
             served = certificates.names_of_store(self.store, self.facts)
-            served.update(self._noted.names)
+            served.update(self._stored_note.names)
             user = f"object store {self.store}"
             yield from certificates.lost_names(
                 self._certificate_name, user, served, confirmed, self.facts
             )
 
     def certificate_refusals(self) -> Iterator[Reason]:
-        """Say why no gateway may start with the certificate."""
+        """Yield the reasons why no gateway may start with the certificate."""
         name, cluster = self._certificate_name, self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)
         is_gone = not (self._mounted_certificate or unreadable_secrets.find(name, self.facts))
@@ -206,7 +213,7 @@ class GatewaySecrets:
                 )
 
     def settings(self, ids: Iterable[str]) -> dict[str, dict[str, Any]]:
-        """Return what these gateways need in the mons, by `SECTION/NAME`."""
+        """Return the gateways' secret options for the mon config database, by `SECTION/NAME`."""
         return {
             f"{section}/{name}": {"section": section, "name": name, "secret": source.as_input}
             for section in map(DaemonType.RGW.about.entity, sorted(ids))
@@ -214,7 +221,7 @@ class GatewaySecrets:
         }
 
     def differences(self, ids: Iterable[str]) -> list[str]:
-        """Return the options that the mons must get, or lose."""
+        """Return the names of the options to set or remove in the mon config database."""
         wanted, cluster = self.settings(ids), self.facts.cluster
         recorded = takeover.stored_record(f"GatewaySecrets/{self.store}", cluster).split()
         config = cluster.config if cluster and wanted else ()

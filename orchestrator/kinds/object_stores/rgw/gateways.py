@@ -1,4 +1,7 @@
-"""Describes the gateways of an object store on hosts, as a set of daemons."""
+"""Describes the gateways of an object store on hosts, as a set of daemons.
+
+A gateway's `record` is the hash of its configuration, by which later plans detect changes.
+"""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
@@ -53,11 +56,11 @@ class Gateways:
 
     @property
     def _conf_options(self) -> dict[str, str]:
-        return self._sync_on | options.ceph_conf_options(self.store, self.spec, self.site)
+        return self._sync_override | options.ceph_conf_options(self.store, self.spec, self.site)
 
     @cached_property
-    def _sync_on(self) -> dict[str, str]:
-        """Overrule a `false` that the mons hold for these gateways, as Rook stores it."""
+    def _sync_override(self) -> dict[str, str]:
+        """The option that overrides `rgw_run_sync_thread=false`, if Rook left that in the mons."""
         config = self.view.cluster.config if self.site and self.view.cluster else ()
         return {
             setting.name: "true"
@@ -106,7 +109,7 @@ class Gateways:
 
     @cached_property
     def plan(self) -> SetPlan:
-        plan, settings = self.on_hosts.plan, self._conf_options  # they leave ceph.conf with it
+        plan, settings = self.on_hosts.plan, self._conf_options  # to remove from ceph.conf
         surplus = (
             replace(work, entry={"id": work.id, "settings": settings}) for work in plan.surplus
         )
@@ -151,7 +154,7 @@ class Gateways:
         return resources.read(given.limits, given.requests)
 
     def _given(self, name: str) -> dict[str, Any]:
-        """Return the parts of a gateway's description that only some stores have."""
+        """Return the optional parts of a gateway's description: environment, files and mounts."""
         secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.view)
         environment = secrets.environment
         if self.spec.gateway.ca_bundle_ref:
@@ -174,7 +177,7 @@ class Gateways:
         if options.has_https_on_hosts(self.spec):
             shown["securePort"] = str(self.spec.gateway.secure_port)
             shown["tls"] = options.tls_settings(self.spec) or "default"
-        if not options.custom_frontends(self.spec):  # ours only repeat these
+        if not options.custom_frontends(self.spec):  # our default only repeats the above
             shown.pop(options.FRONTENDS, None)
         return Description(record, shown)
 

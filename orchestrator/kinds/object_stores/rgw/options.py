@@ -25,7 +25,10 @@ _LOGGING = {
 }
 """The logging options that Rook always sets for its gateways."""
 _WITHOUT_S3 = ("swift", "swift_auth", "admin", "sts", "iam", "notifications")
-"""Rook's list also has `s3website`, with which Ceph serves all of S3."""
+"""The APIs to enable if S3 is disabled.
+
+Rook also lists `s3website`. We leave it out, because with it Ceph serves all of S3.
+"""
 _KEYSTONE_LOGIN = {
     "rgw_keystone_admin_domain": "OS_PROJECT_DOMAIN_NAME",
     "rgw_keystone_admin_password": "OS_PASSWORD",
@@ -33,7 +36,7 @@ _KEYSTONE_LOGIN = {
     "rgw_keystone_admin_user": "OS_USERNAME",
 }
 FILES_ON_HOSTS = "/var/lib/ceph/radosgw/ceph-$id/given-"
-"""How the paths of files from Secrets begin. Ceph replaces `$id`."""
+"""The path prefix of the files that come from Secrets. Ceph replaces `$id`."""
 _FILES_IN_PODS = "/etc/vault/rgw/"
 
 
@@ -119,7 +122,7 @@ def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[t
     for use in vault.of_store(spec):
         yield from use.options.items()
         yield from ((option, f"{files}{option}") for option in use.files)
-    if spec.auth.keystone:  # Ceph 20 has only this version, and its mons refuse the option
+    if spec.auth.keystone:  # set at start, because Ceph 20's mons refuse this option
         yield "rgw_keystone_api_version", "3"
     if spec.gateway.ops_log_sidecar:
         yield from (("rgw_enable_ops_log", "true"), ("rgw_ops_log_file_path", log))
@@ -170,7 +173,7 @@ def command_line_options(
 
 def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     """Return the options that gateways in Kubernetes read from the mon config database."""
-    # Rook stores this option too, and its `false` would stay in effect if we said nothing.
+    # Always set this option: Rook stores it too, and its `false` would otherwise remain in effect.
     sync = {"rgw_run_sync_thread": "true", **_sync_options(spec)}
     usual = {**_LOGGING, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
     secret = secret_options(spec)

@@ -83,7 +83,8 @@ class PodGateways:
             reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._starting)
-        # The role also writes the Deployment, which gets a new image only when an upgrade says so.
+        # Changing options also rewrites the Deployment. So wait while the gateways are pinned to
+        # their version: only an upgrade may give them a new image.
         pinned = any(self.view.directive(host, daemon).held for host, daemon in self.present)
         names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
         if plan.work or pinned or directives.is_image_ahead(self.view) or not names:
@@ -146,10 +147,10 @@ class PodGateways:
             "host_network": gateway.host_network,
             "service": service,
             "path": options.health_probe_path(self.spec),
-            **{name: value for name, value in self._given().items() if value},
+            **{name: value for name, value in self._optional_settings().items() if value},
         }
 
-    def _given(self) -> dict[str, Any]:
+    def _optional_settings(self) -> dict[str, Any]:
         """Return the settings that only some stores have."""
         gateway, log = self.spec.gateway, self.spec.gateway.ops_log_sidecar
         secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.view)

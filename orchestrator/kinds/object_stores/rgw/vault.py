@@ -15,7 +15,7 @@ _CERTIFICATES = {
     "VAULT_CLIENT_CERT": ("ssl_clientcert", "cert"),
     "VAULT_CLIENT_KEY": ("ssl_clientkey", "key"),
 }
-"""Each of these settings names a Secret. Here are Ceph's option for it, and the Secret's key."""
+"""Maps each setting that names a Secret to Ceph's option suffix and the key in the Secret."""
 
 
 @dataclass(frozen=True, slots=True)

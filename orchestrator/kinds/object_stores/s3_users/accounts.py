@@ -1,4 +1,8 @@
-"""Plans the work for CephObjectStoreAccounts, and their removal."""
+"""Plans the work for CephObjectStoreAccounts, and their removal.
+
+We track each account in the mons' config-key store. `cluster.made` has those entries, or is None if
+they could not be read.
+"""
 
 import hashlib
 from collections.abc import Iterator, Mapping
@@ -126,24 +130,24 @@ def _plan_account(
     entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
     changes = list(_changes(account, entry, facts))
     secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
-    shown = secret.entries and entry["root_display_name"]
+    needs_root_keys = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],
         "object_users_secrets": list(secret.entries),
-        "object_users_shown": [{"name": entry["root_user"], **place}] if shown else [],
+        "object_users_shown": [{"name": entry["root_user"], **place}] if needs_root_keys else [],
     }
 
 
 def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
     name, root = account.key.name, account.spec.root_user
-    number, user = ids(account, facts)
-    shown = root.display_name or f"root-{name}"[:_LONGEST_DISPLAY_NAME]
+    account_id, user = ids(account, facts)
+    display_name = root.display_name or f"root-{name}"[:_LONGEST_DISPLAY_NAME]
     values = {
         "display_name": account.spec.name or name,
-        "root_display_name": "" if root.skip_create else shown,
+        "root_display_name": "" if root.skip_create else display_name,
     }
-    record = f"{config_hash(**values)}/{number}/{user}"
-    return {"name": name, "id": number, "root_user": user, **values, "record": record}
+    record = f"{config_hash(**values)}/{account_id}/{user}"
+    return {"name": name, "id": account_id, "root_user": user, **values, "record": record}
 
 
 def _subject(account: Account) -> Subject:
@@ -240,8 +244,8 @@ def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
     if qualified_name(account) not in records(cluster):
         revoke = "radosgw-admin user suspend --uid USER"
         return takeover.leave_in_ceph(_subject(account), revoke=revoke)
-    number, user = ids(account, facts)
-    entry = {"name": account.key.name, "store": store, "id": number, "root_user": user}
+    account_id, user = ids(account, facts)
+    entry = {"name": account.key.name, "store": store, "id": account_id, "root_user": user}
     entry |= foreign_gateways.realm_input(store, facts)
     reason = "applications with the keys of its root user lose their access"
     change = Change(action=Action.REMOVE, subject=_subject(account), reason=reason)

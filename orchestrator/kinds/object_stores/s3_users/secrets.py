@@ -25,7 +25,7 @@ def _present(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
 
 
 def key_names(store: str, user: str) -> dict[str, str]:
-    """Return the ids of a user's two keys. They name the store, as users are unique only there."""
+    """Return the ids of a user's two keys. They include the store, where user names are unique."""
     return {"AccessKey": f"{store}/{user}/access_key", "SecretKey": f"{store}/{user}/secret_key"}
 
 
@@ -59,7 +59,7 @@ def plan_secret(
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
-    """Return the digest of the key that a Secret must have. Any valid key may stay there."""
+    """Return the digest of the key that the Secret must get, or {} if its key is still valid."""
     present = contents.of_store(owner.spec.store, facts).users.get(user)
     given = {secret.values.get("SecretKey") for secret in _present(owner, facts)}
     if present and present.keys and given.isdisjoint(present.keys):

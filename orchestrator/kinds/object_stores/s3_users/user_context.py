@@ -1,4 +1,4 @@
-"""What a CephObjectStoreUser needs to know of the Secrets in its namespace."""
+"""Reads the Secrets that a CephObjectStoreUser needs from its own namespace."""
 
 import base64
 import json
@@ -14,9 +14,9 @@ from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
 
 MOST_KEYS = 16
-"""The most items in `spec.keys`. Each key costs the operator two requests in every pass."""
+"""The maximum length of `spec.keys`. Each key costs the operator two requests in every pass."""
 MOST_FIELDS = 64
-"""The most fields that we read of a Secret. A tenant could add thousands to fill our memory."""
+"""The maximum number of fields read from a Secret. A tenant could add thousands of them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -25,7 +25,7 @@ class Context:
 
     - `given`: the values of `spec.keys`, by the Secret's name and key
     - `tenant`: the user's namespace, if it is not the cluster's
-    - `delivered`: a tenant's Secret. The facts have only those of the cluster's namespace.
+    - `delivered`: the Secret that we wrote for a tenant. The facts lack other namespaces' Secrets.
     """
 
     given: Mapping[tuple[str, str], given_secrets.SecretDigests] = field(default_factory=dict)
@@ -82,6 +82,6 @@ def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
 
 
 def _digest(data: Mapping[str, str]) -> str:
-    """Return the digest that the module `ceph_kubernetes_secret` notes on each of its Secrets."""
+    """Return the digest that the module `ceph_kubernetes_secret` annotates its Secrets with."""
     texts = {key: base64.b64decode(text).decode(errors="replace") for key, text in data.items()}
     return contents.digest(json.dumps(texts, sort_keys=True))

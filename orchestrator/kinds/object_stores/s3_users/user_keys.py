@@ -30,7 +30,7 @@ def _digest(user: User, source: SecretValue, facts: Facts) -> str:
 
 
 def digests(user: User, facts: Facts) -> dict[str, str]:
-    """Return the digest of each secret key, by that of its access key."""
+    """Map the digest of each access key to the digest of its secret key."""
     return {
         _digest(user, access, facts): _digest(user, secret, facts)
         for access, secret in _pairs(user)

@@ -1,4 +1,8 @@
-"""Keeps the S3 users of different namespaces apart. In a store, all share one list of names."""
+"""Isolates the CephObjectStoreUsers of different Kubernetes namespaces from each other.
+
+S3 user names are unique within a store, so two namespaces can compete for a name. A "tenant" is a
+namespace other than the CephCluster's. Tenants' users get no admin rights.
+"""
 
 from collections.abc import Iterator, Mapping
 
@@ -13,7 +17,7 @@ from orchestrator.shared.stored import NEW_MARK, OBC_USER_PREFIXES
 
 KIND = "CephObjectStoreUser"
 TRUSTED = "ceph-orchestrator/trusted-namespaces"
-"""An annotation of a store. Users in these namespaces may do all that the cluster's own may."""
+"""A store's annotation that lists the namespaces whose users have no tenant restrictions."""
 RESERVED = frozenset({"rgw-admin-ops-user", "anonymous", "dashboard", "dashboard-admin", "cosi"})
 
 
@@ -28,7 +32,7 @@ def _owners(cluster: Cluster | None) -> Mapping[str, str]:
     return {
         name: tenants.get(name, "")
         for name, text, _ in sites.records_in_stores(KIND, cluster)
-        if text != NEW_MARK or name not in tenants  # anybody may have made it since
+        if text != NEW_MARK or name not in tenants  # if unfinished, anybody may own it now
     }
 
 
@@ -46,17 +50,19 @@ def _is_allowed(user: User, store: Child[ObjectStoreSpec]) -> bool:
     return not allowed.isdisjoint({user.key.namespace, "*"})
 
 
-def _is_first(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts) -> bool:
+def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts) -> bool:
     if facts.platform.has_tenants and _name(user) in _owners(facts.cluster):
         return is_owner(user, facts.cluster)
     named = wanted.named(KIND, user.key.name)
-    rivals = [rival for rival in named if _name(rival) == _name(user) and _is_allowed(rival, store)]
+    competitors = [
+        rival for rival in named if _name(rival) == _name(user) and _is_allowed(rival, store)
+    ]
 
     def rank(rival: User) -> tuple[bool, bool, str]:
         namespace = rival.key.namespace
         return namespace != store.key.namespace, not user_context.of(rival).delivered, namespace
 
-    return min(rivals, key=rank, default=user).key == user.key
+    return min(competitors, key=rank, default=user).key == user.key
 
 
 def blockers(
@@ -67,16 +73,16 @@ def blockers(
             f"object store {store.key.name} takes no users from the namespace "
             f"{user.key.namespace}; add it to allowUsersInNamespaces of the store"
         )
-    elif not _is_first(user, store, wanted, facts):
+    elif not _wins_name(user, store, wanted, facts):
         yield "another namespace has a user of this name in the store; choose another name"
-    elif is_restricted(user, store) and (powers := ", ".join(_powers(user))):
+    elif is_restricted(user, store) and (rights := ", ".join(_extra_rights(user))):
         yield (
-            f"with {powers} it could reach the data of others. Change that, or let an admin add "
+            f"with {rights} it could reach the data of others. Change that, or let an admin add "
             f"{user.key.namespace} to the annotation {TRUSTED} of the store"
         )
 
 
-def _powers(user: User) -> Iterator[str]:
+def _extra_rights(user: User) -> Iterator[str]:
     name = user.key.name
     if name in RESERVED or name.startswith(OBC_USER_PREFIXES) or name.endswith("-system-user"):
         yield "this name"

@@ -41,7 +41,8 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
 def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
     """Return `<store>/<user>`, with `<tenant>:` in front for a user of another namespace.
 
-    Without the prefix, a tenant's resource could keep another namespace's user from being deleted.
+    Without the prefix, a tenant's resource with the same name could block the deletion of another
+    namespace's user.
     """
     name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
     return f"{tenant}:{name}" if tenant else name

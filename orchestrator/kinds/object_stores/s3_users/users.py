@@ -97,7 +97,8 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             ),
         )
         for user in unblocked
-        # A tenant gets keys only after the mons have recorded that the user is the tenant's.
+        # Write a tenant's Secret only in a later run, after the mons' config-key store says that
+        # this tenant owns the user.
         if not (user_context.of(user).tenant and user.key in changed_keys)
     ]
     variables = _variables(changed, work, wanted, view)
@@ -125,7 +126,7 @@ def _variables(
     They list the users and the Secrets to create or update.
     """
     entries = [entry for _, secret in secret_changes for entry in secret.entries]
-    shown = [
+    users_needing_keys = [
         {"name": user.key.name, "store": user.spec.store}
         | foreign_gateways.realm_input(user.spec.store, facts, objects)
         for user, secret in secret_changes
@@ -133,18 +134,24 @@ def _variables(
     ]
     wanted = [
         _entry(user, objects, facts)
-        | _rights(user, objects, facts)
+        | _access_options(user, objects, facts)
         | foreign_gateways.realm_input(user.spec.store, facts, objects)
         for user in changed_users
     ]
     return {
         **({"object_users_wanted": wanted} if wanted else {}),
-        **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
+        **(
+            {"object_users_secrets": entries, "object_users_shown": users_needing_keys}
+            if entries
+            else {}
+        ),
     }
 
 
-def _rights(user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts) -> dict[str, Any]:
-    """Return the module options that say whose Secrets to read, and when to take a user over."""
+def _access_options(
+    user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts
+) -> dict[str, Any]:
+    """Return the module options that say which Secrets to read, and when a takeover is allowed."""
     store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
     given = {
         "namespace": facts.platform.has_secrets and user.spec.keys and user.key.namespace,
