@@ -1,7 +1,7 @@
 """The planners of the CephCluster, and the passes over the whole plan.
 
-They depend only on the manifests and the facts: no client, clock, file or logger is imported here.
-`reconcile/planner.py` is the entry, and has the tables that say which of them run.
+Planning depends only on the manifests and the facts: no client, clock, file or logger is imported.
+The entry point is `reconcile/planner.py`, which lists the planners and passes that run.
 """
 
 from collections.abc import Collection

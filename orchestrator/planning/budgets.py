@@ -1,7 +1,8 @@
-"""Plans the disruption budgets of OSDs and mons, and the flag `noout` of a drained domain.
+"""Plans the PodDisruptionBudgets of OSDs and mons, and `noout` for a drained failure domain.
 
-They protect against evictions by others, so they must not wait for other work. The operator runs
-this step in a loop of its own. Any other run begins with it.
+The budgets protect against evictions such as `kubectl drain`, so they must not wait for other
+work. The operator runs this step in a separate loop; any other run has it as its first step.
+In the facts, the budgets appear as a service of one node, whose `notes` record the current drain.
 """
 
 from collections.abc import Iterator
@@ -26,7 +27,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     host, service = next(_reported_budgets(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
         return NOTHING
-    wanted, again = WantedService(name=BUDGETS, present=False), None
+    wanted, recheck_seconds = WantedService(name=BUDGETS, present=False), None
     if spec.disruption_management.manage_pod_budgets:
         rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
         if rules is None:
@@ -34,11 +35,11 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         wanted = _service(rules)
         if rules.noout and _has_lost_noout(service, rules.draining, facts.cluster):
             service = replace(service, drifted=(f"noout of {rules.draining} was unset",))
-        again = drains.recheck_seconds(spec) if rules.is_temporary else None
+        recheck_seconds = drains.recheck_seconds(spec) if rules.is_temporary else None
     elif service.notes.get("noout") == "true":
         wanted = replace(wanted, settings={"released": [service.notes["draining"]]})
     if (change := change_of(host, service, wanted)) is None:
-        return Proposal(again=again)
+        return Proposal(again=recheck_seconds)
     step = HostStep(
         phase=Phase.BUDGETS,
         changes=(change,),
@@ -47,7 +48,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         admin_host=host.name,
         services=(HostServices(host=host.name, services=(wanted,)),),
     )
-    return Proposal(steps=(step,), again=again)
+    return Proposal(steps=(step,), again=recheck_seconds)
 
 
 def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
@@ -62,7 +63,7 @@ def propose(inputs: Inputs) -> Proposal:
 
 
 def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
-    """Yield the budgets with the node that reports them for the namespace. Bare hosts have none."""
+    """Yield the node that reports the namespace's budgets, and the budgets. Kubernetes only."""
     return (
         (host, service)
         for host in facts.hosts.values()
@@ -73,11 +74,11 @@ def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
 
 def _service(rules: drains.EvictionRules) -> WantedService:
     """Return the desired state of the budgets. The hash omits `released`, a one-time action."""
-    lasting = {name: value for name, value in rules.settings.items() if name != "released"}
+    hashed_settings = {name: value for name, value in rules.settings.items() if name != "released"}
     return WantedService(
         name=BUDGETS,
         present=True,
-        record=config_hash(service=BUDGETS, **lasting),
+        record=config_hash(service=BUDGETS, **hashed_settings),
         settings=rules.settings,
         reason=rules.reason,
     )

@@ -1,4 +1,8 @@
-"""The planners of the CephCluster's own daemons and settings. The subpackages have the rules."""
+"""The planners of the CephCluster's own daemons and settings.
+
+Each function collects steps and messages from the subpackages, which contain the actual rules.
+The admin host is the host that runs `ceph` commands; there is none if the mons lack a quorum.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -43,32 +47,32 @@ FIRST_QUORUM = Reason(
 
 def propose_mons(inputs: Inputs) -> Proposal:
     """Propose the steps that create, repair and remove mons. They need no quorum."""
-    context, places = inputs.location.context, inputs.location.mons
-    if context is None or places is None:
+    context, mon_locations = inputs.location.context, inputs.location.mons
+    if context is None or mon_locations is None:
         return NOTHING
     spec, view, fsid = context.spec, context.view, context.fsid
-    with_damage = inputs.views.in_service
+    view_with_damaged_mons = inputs.views.in_service
     steps = (
         *mon_pvcs.steps(context),
-        *mon_stores.steps(with_damage, fsid, places, context.admin_host),
-        *mons.steps(view, fsid, places, _initial_settings(context)),
+        *mon_stores.steps(view_with_damaged_mons, fsid, mon_locations, context.admin_host),
+        *mons.steps(view, fsid, mon_locations, _initial_settings(context)),
     )
     proposal = Proposal(
         steps=autoscaler.with_pause(steps, view),
         blocked=(
             *budgets.drained_node_reasons(spec, view),
-            *mon_pvcs.blocking_reasons(context, forming=places.forming),
+            *mon_pvcs.blocking_reasons(context, forming=mon_locations.forming),
             *deleted_pvcs.lost_osd_reasons(view),
-            *places.blocked,
-            *mons.postponed_restart_reasons(view, fsid, places),
-            *mon_stores.store_problem_reasons(with_damage),
+            *mon_locations.blocked,
+            *mons.postponed_restart_reasons(view, fsid, mon_locations),
+            *mon_stores.store_problem_reasons(view_with_damaged_mons),
             *unreachable_host_reasons(view),
             *_unanswered_query_reasons(view),
         ),
         notices=(
-            *places.notices,
+            *mon_locations.notices,
             *mon_pvcs.notices(context),
-            *failover_notices.notices(spec, view, places),
+            *failover_notices.notices(spec, view, mon_locations),
         ),
     )
     return proposal if inputs.layout.admin_host else _without_quorum(proposal, view)
@@ -88,15 +92,17 @@ def _initial_settings(context: Context) -> mons.InitialSettings:
 
 def _without_quorum(proposal: Proposal, facts: Facts) -> Proposal:
     """Return the mons' proposal with the reason why nothing else is planned."""
-    if hopeless := census.hopeless_reason(facts):
-        return replace(proposal, steps=(), blocked=(hopeless, *unreachable_host_reasons(facts)))
+    if unrecoverable := census.hopeless_reason(facts):
+        return replace(
+            proposal, steps=(), blocked=(unrecoverable, *unreachable_host_reasons(facts))
+        )
     if proposal.steps:
         return replace(proposal, notices=(*proposal.notices, FIRST_QUORUM))
     return replace(proposal, blocked=(*proposal.blocked, _no_quorum(facts)))
 
 
 def require_admin_host(inputs: Inputs, otherwise: Reason = FIRST_QUORUM) -> Proposal:
-    """Return a veto with its reasons if the cluster has no admin host to run `ceph` commands."""
+    """Block all steps, and report why, if there is no admin host to run `ceph` commands."""
     if inputs.layout.admin_host:
         return NOTHING
     blocked = (*inputs.location.findings.blocked, *propose_mons(inputs).blocked)
@@ -168,21 +174,21 @@ def report_daemons(inputs: Inputs, context: Context) -> Proposal:
 @needs_admin_host
 def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that create, start, restart and remove OSDs."""
-    disks, devices = osds.plan_osds(context), context.disk_inventory.devices
+    osd_plan, devices = osds.plan_osds(context), context.disk_inventory.devices
     return Proposal(
         steps=(
-            *disks.claims,
-            *autoscaler.with_pause(disks.steps, context.view),
+            *osd_plan.claims,
+            *autoscaler.with_pause(osd_plan.steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),
-            *bootstrap_users.steps(context, disks.steps),
+            *bootstrap_users.steps(context, osd_plan.steps),
         ),
-        later=disks.later,
-        blocked=disks.blocked,
-        notices=(*disks.notices, *osd_memory.notices(context.spec, context.view, devices)),
+        later=osd_plan.later,
+        blocked=osd_plan.blocked,
+        notices=(*osd_plan.notices, *osd_memory.notices(context.spec, context.view, devices)),
         devices=devices,
-        restarts=disks.restarts,
-        asks=disks.asks,
+        restarts=osd_plan.restarts,
+        asks=osd_plan.asks,
     )
 
 

@@ -20,11 +20,12 @@ KnownOsds = Mapping[OsdId, Osd] | None
 class Context:
     """The data that every planning rule needs.
 
+    - `view`: the facts, plus what this plan has already decided about hosts and daemons
     - `fsid`: None until a new cluster has an fsid
     - `mons`: all mons that the cluster should have
     - `admin_host`: the host on which `ceph` commands run
     - `mgrs`: the host of each mgr, by mgr id; omits pods with their own IP address
-    - `names_to_lose`: the names that may be dropped from the dashboard's next certificate
+    - `names_to_lose`: names that the user allows us to omit from the dashboard's next certificate
     """
 
     spec: CephClusterSpec

@@ -23,11 +23,11 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementD
     """
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     spec = host_names.resolve_in_spec(spec, usable)
-    survey = DiskInventory(spec=spec, facts=usable, fsid=plan.fsid)
+    disk_inventory = DiskInventory(spec=spec, facts=usable, fsid=plan.fsid)
     return (
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
-        *_explain_osds(survey),
+        *_explain_osds(disk_inventory),
         *(
             PlacementDecision(daemon=kind, host=name, standing=PlacementResult.EXCLUDED, reason=why)
             for name, why in cluster_hosts.unrelated_hosts(facts)
@@ -40,11 +40,11 @@ def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[PlacementDecision
     chosen = _chosen_hosts(rules.kind, plan)
     hosts = rules.facts.hosts
     added = [hosts[name] for name in chosen if name in hosts]
-    ranks = _score_texts(rules)
+    score_texts = _score_texts(rules)
     for host in hosts.values():
         standing, reason = _unreachable_finding(host) or _finding(rules, host, chosen, added)
         if standing in {PlacementResult.CHOSEN, PlacementResult.FITS}:
-            reason += ranks.get(host.name, "")
+            reason += score_texts.get(host.name, "")
         yield PlacementDecision(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
 
 
@@ -99,19 +99,19 @@ def _score_texts(rules: Rules) -> dict[HostName, str]:
     }
 
 
-def _explain_osds(survey: DiskInventory) -> Iterator[PlacementDecision]:
-    for host in survey.facts.hosts.values():
-        standing, reason = _unreachable_finding(host) or _disk_finding(survey, host)
+def _explain_osds(disk_inventory: DiskInventory) -> Iterator[PlacementDecision]:
+    for host in disk_inventory.facts.hosts.values():
+        standing, reason = _unreachable_finding(host) or _disk_finding(disk_inventory, host)
         yield PlacementDecision(
             daemon=DaemonType.OSD, host=host.name, standing=standing, reason=reason
         )
 
 
-def _disk_finding(survey: DiskInventory, host: Host) -> Finding:
-    decisions = survey.decisions[host.name]
+def _disk_finding(disk_inventory: DiskInventory, host: Host) -> Finding:
+    decisions = disk_inventory.decisions[host.name]
     existing = sorted({osd for decision in decisions for osd in decision.osds})
     new_count = sum(1 for decision in decisions if decision.wanted)
-    why = survey.exclusion(host)
+    why = disk_inventory.exclusion(host)
     if new_count:
         return PlacementResult.CHOSEN, f"{new_count} device{'s' if new_count > 1 else ''} selected"
     if existing:

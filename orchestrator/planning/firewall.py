@@ -82,18 +82,20 @@ def _names(host: Host) -> Sequence[str]:
 
 
 def creation_blockers(context: Context) -> Iterator[Reason]:
-    """Report the hosts whose firewall would keep a new cluster from forming.
+    """Report the hosts whose firewall would prevent the creation of a new cluster.
 
-    Daemons take the lowest free ports of their range, so a closed end of it does no harm yet.
+    Daemons take the lowest free ports of their range, so only the first port must be open.
     """
     hosts = context.view.hosts.values()
     for host in hosts if len(hosts) > 1 else ():
         if not host.closed_ports or host.firewall_managed or host.firewall_unmanaged:
             continue
         needed = set(_needed_ports(context, host))
-        vital = [f"{mon.ports.v2}/tcp" for mon in context.mons if mon.host == host.name]
-        vital += [port.partition("-")[0] for port in DaemonType.OSD.about.ports if port in needed]
-        if blocked_ports(host, vital):
+        essential_ports = [f"{mon.ports.v2}/tcp" for mon in context.mons if mon.host == host.name]
+        essential_ports += [
+            port.partition("-")[0] for port in DaemonType.OSD.about.ports if port in needed
+        ]
+        if blocked_ports(host, essential_ports):
             why = closed_ports_notice(host, blocked_ports(host, needed), "Ceph's daemons listen")
             advice = "If your rules let the other hosts in already, set ceph_firewall: unmanaged"
             yield replace(why, message=f"{why.message}. {advice}")
@@ -139,8 +141,8 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
     for daemon in host.daemons:
         if daemon.type in _WITH_RANGE:
             yield from daemon.type.about.ports
-    for mgr, place in context.mgrs.items():
-        if place == host.name:
+    for mgr, mgr_host in context.mgrs.items():
+        if mgr_host == host.name:
             yield from DaemonType.MGR.about.ports
             yield from _web_ports(context, mgr)
     if any(decision.wanted for decision in context.disk_inventory.decisions.get(host.name, ())):

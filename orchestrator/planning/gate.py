@@ -1,8 +1,8 @@
 """The gate: decides whether a daemon may stop now, whichever operation wants to stop it.
 
-Planners propose steps, and each step names the daemons that it stops. The gate is asked last. It
-counts the daemons that are down, and also those with a planned outage: a host in maintenance may be
-switched off at any moment, and a cordoned node may be drained. Ceph does not know of these outages.
+Planners propose steps, and each step names the daemons that it stops. The gate then postpones the
+unsafe steps. It counts the daemons that are down, and also those with a planned outage, of which
+Ceph is unaware: a host in maintenance may be switched off, and a cordoned node may be drained.
 
 The replicas of each placement group are too many to keep in the facts. They are counted during fact
 gathering (`ok_to_stop.py`), and the modules run `ceph osd ok-to-stop` right before they act.
@@ -36,7 +36,7 @@ from orchestrator.planning.placement import placing, tolerations
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
 _HOST_BOUND_TYPES = (DaemonType.MON, DaemonType.OSD)
-"""Their data ties them to their host. Kubernetes starts other daemons on any node."""
+"""Their data ties these daemons to their host. Kubernetes can start other daemons on any node."""
 
 _MIN_REDUNDANT_MONS = 3
 
@@ -60,7 +60,7 @@ class Gate:
     def blocker(self, name: str) -> Reason | None:
         """Return why this daemon must not restart now, or None if it may.
 
-        A daemon that does not serve may always restart, unless it could not start again.
+        A daemon that is not serving clients may always restart, unless it could not start again.
         """
         return (
             next(self._restart_blockers(name), None)
@@ -71,7 +71,7 @@ class Gate:
     def blocker_of_rescue(self, name: str) -> Reason | None:
         """Return why this mon must not restart now to let another mon into the quorum.
 
-        That the other mon is out of quorum is no blocker here, because the restart repairs it.
+        The other mon being out of quorum does not block this restart, which is meant to fix that.
         """
         return next(
             (why for why in self._restart_blockers(name) if why.code != "MonOutOfQuorum"), None
@@ -159,13 +159,13 @@ class Gate:
     def _osd_outage_blockers(self) -> list[Reason]:
         """The first planned outage of an OSD, if there is one. It blocks the stop of any OSD.
 
-        `ceph osd ok-to-stop` assumes that the other OSDs stay up, but a drain evicts them in turn.
+        `ceph osd ok-to-stop` assumes that all other OSDs stay up, but a drain will evict some.
         """
         names = (name for name in (*self._serving, *self._evicted) if name.startswith("osd."))
         return list(self._planned_outages_of(names))[:1]
 
     def _mon_restart_blockers(self, mon: str) -> Iterator[Reason]:
-        """Yield the blockers of this mon's restart, if the other mons are no reliable majority.
+        """Yield the blockers of this mon's restart, unless the other mons are a reliable majority.
 
         The blockers are planned outages, and mons that are out of quorum. If there are neither, the
         mon may restart even if that interrupts the quorum. Otherwise no mon of a cluster with one
@@ -184,7 +184,7 @@ class Gate:
                 yield _transient_reason(code="MonOutOfQuorum", message=why)
 
     def _too_few_mons_blocker(self, name: str) -> Reason | None:
-        """Return a blocker for a mon's restart while there are under three mons and more will come.
+        """Block a mon's restart while there are fewer than three mons, but the manifest wants 3+.
 
         That happens after a recovery. Once the other mons exist, the restart keeps the quorum.
         """
@@ -214,7 +214,7 @@ class Gate:
         return 2 * sum(f"mon.{name}" not in self._planned_outages for name in quorum) > members
 
     def _last_of_service_blockers(self, name: str, stopping: Collection[str]) -> Iterator[Reason]:
-        rows = self._rows if self._planned_outages else ()
+        rows = self._daemon_rows if self._planned_outages else ()
         own_sets = {row.set_name for row in rows if row.name == name}
         peers = [
             row.name
@@ -256,7 +256,7 @@ class Gate:
     def _stuck_if_stopped(self) -> set[str]:
         """The running daemons on cordoned nodes whose next pod could not start.
 
-        This includes a mon without a quorum: it serves nobody, but the next quorum may need it.
+        This includes a mon that is out of quorum, because the next quorum may need it.
         """
         running = ((host, daemon) for host, daemon in self._cordoned if daemon.running)
         return {
@@ -296,7 +296,7 @@ class Gate:
     def _serving(self) -> dict[str, None]:
         """The names of the daemons that serve clients, as an ordered set.
 
-        If Ceph did not list the daemons of a type, each that runs is assumed to serve.
+        If Ceph did not list the daemons of a type, assume that all running ones serve.
         """
         by_type = overview.serving(self.view)
         for kind in set(DaemonType) - by_type.keys() if by_type else ():
@@ -309,7 +309,7 @@ class Gate:
         }
 
     @cached_property
-    def _rows(self) -> list[roster.Row]:
+    def _daemon_rows(self) -> list[roster.Row]:
         return roster.rows(self.view)
 
     @cached_property
@@ -323,7 +323,7 @@ class Gate:
 def admit(plan: Plan, inputs: Inputs) -> Plan:
     """Return the plan without the steps that must wait, and with the reasons for that.
 
-    Only the steps that are admitted get their preparations.
+    The preparatory steps (`Step.prepared_by`) are inserted only for the steps that may run.
     """
     gate = Gate(spec=inputs.spec, view=inputs.views.inventory)
     added, removed = set[str](), set[str]()
@@ -378,9 +378,9 @@ def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     is_rescue = isinstance(step, MonStep) and step.restarts
     find_blocker = gate.blocker_of_rescue if is_rescue else gate.blocker
     blockers = {name: why for name in step.stops if (why := find_blocker(name))}
-    ending = [change.ends for change in step.changes if change.ends]
-    why = gate.blocker_of_removal(ending)
-    return blockers | dict.fromkeys(ending, why) if why else blockers
+    removed_daemons = [change.ends for change in step.changes if change.ends]
+    why = gate.blocker_of_removal(removed_daemons)
+    return blockers | dict.fromkeys(removed_daemons, why) if why else blockers
 
 
 def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:

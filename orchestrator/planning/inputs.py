@@ -1,4 +1,4 @@
-"""The inputs of a planner. They contain no steps, so no planner sees those of another."""
+"""The inputs of a planner. They contain no steps, so planners cannot depend on each other's."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
@@ -22,11 +22,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Views:
-    """Three views of the same facts and decisions, each with fewer hosts or daemons than the last.
+    """Three views of the same facts and decisions. Each omits more than the previous view.
 
-    - `inventory`: all hosts, because the gate must count whatever is there
-    - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
-    - `in_service`: also without the OSDs and hosts that have left for good. Most planners use it.
+    - `inventory`: all hosts. The check whether a daemon may stop (`gate.py`) must count them all.
+    - `usable`: this cluster's hosts. A host that runs another cluster is marked unreachable.
+    - `in_service`: `usable` without decommissioned OSDs and hosts. Most planners use this view.
     """
 
     inventory: View
@@ -36,7 +36,7 @@ class Views:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Location:
-    """The result of the search for the cluster.
+    """Where the cluster is, as found by `location.py`. `layout` has fsid, mons and admin host.
 
     - `findings`: the blockers and notices of the search, such as why nothing may be changed
     - `is_refused`: the manifest cannot be applied at all
@@ -76,7 +76,10 @@ class Inputs:
 
     @property
     def layout_for_prerequisites(self) -> Layout:
-        """The layout for what must precede any step, even the repair of mons without a quorum."""
+        """The layout for steps that precede all others, such as the installation of packages.
+
+        It has an admin host even without a quorum, if a repair of the mons is planned.
+        """
         context = self.location.context
         is_repair = context and self.outlook.has_steps and not self.layout.admin_host
         return context.layout if context and is_repair else self.layout

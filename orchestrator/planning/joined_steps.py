@@ -1,8 +1,8 @@
 """Chooses how Ansible carries out the steps: some share a playbook, and some need a shorter one.
 
 Each playbook must start up and gather facts, so sharing saves time. A new cluster needs no new
-facts between its steps, because the hosts of mgrs and OSDs are chosen in advance. If the mons get
-no quorum, the playbook ends on all hosts.
+facts between its steps, because the hosts of mgrs and OSDs are chosen in advance. If the mons do
+not form a quorum, the shared playbook aborts on all hosts.
 """
 
 from collections.abc import Sequence

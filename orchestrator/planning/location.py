@@ -1,4 +1,8 @@
-"""Finds the cluster before any step is planned: its fsid, its mons and its admin host."""
+"""Finds the cluster before any step is planned: its fsid, its mons and its admin host.
+
+The admin host is the host that runs `ceph` commands. `inputs.Views` describes the three views of
+the facts that are used here.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -36,8 +40,8 @@ NO_MON_HOST = Reason(
 def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Location:
     """Return where the cluster is or will be, or why it must not be changed.
 
-    `excluded` names the hosts that belong to another cluster or another tool. No plan changes
-    them, and they may be unreachable.
+    `excluded` has a reason for each host that belongs to another cluster or another tool. We never
+    change these hosts, so it does not matter whether they are reachable.
     """
     facts = views.inventory
     notices = tuple(deleted_pvcs.notices(facts))
@@ -50,12 +54,15 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
         and not any(host.daemons for host in facts.hosts.values())
     ):
         return Location(findings=Proposal(blocked=duplicates), is_refused=True)
-    others = {reason.host for reason in excluded}
-    location = _locate_mons(cluster, views, others)
+    excluded_hosts = {reason.host for reason in excluded}
+    location = _locate_mons(cluster, views, excluded_hosts)
     findings = Proposal(
-        blocked=(*excluded, *(why for why in location.findings.blocked if why.host not in others)),
+        blocked=(
+            *excluded,
+            *(why for why in location.findings.blocked if why.host not in excluded_hosts),
+        ),
         leads=bool(excluded),
-        explains=frozenset((ANY_CODE, host) for host in others),
+        explains=frozenset((ANY_CODE, host) for host in excluded_hosts),
         notices=(
             *notices,
             *duplicates,
@@ -87,46 +94,48 @@ def _locate_mons(
     spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
-    contacts = [host for host in candidates if host.name not in excluded]
-    identity = identify(view, contacts, tolerated_fsids)
+    mon_hosts_to_query = [host for host in candidates if host.name not in excluded]
+    identity = identify(view, mon_hosts_to_query, tolerated_fsids)
     if isinstance(identity, Unknown):
         is_state_unknown = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
-        has_asked_all = is_state_unknown and all(host.reachable for host in contacts)
-        hopeless = has_asked_all and census.hopeless_reason(view)
-        return Location(findings=Proposal(blocked=(hopeless,) if hopeless else identity.reasons))
-    repaired = mon_stores.without_damaged_mons(view)
-    places = mon_places.locate(spec, repaired, identity)
-    if blocked := _mon_blockers(view, places, tolerated_fsids):
+        are_all_reachable = is_state_unknown and all(host.reachable for host in mon_hosts_to_query)
+        unrecoverable = are_all_reachable and census.hopeless_reason(view)
+        return Location(
+            findings=Proposal(blocked=(unrecoverable,) if unrecoverable else identity.reasons)
+        )
+    healthy_view = mon_stores.without_damaged_mons(view)
+    mon_locations = mon_places.locate(spec, healthy_view, identity)
+    if blocked := _mon_blockers(view, mon_locations, tolerated_fsids):
         return _blocked(blocked, view, identity.fsid)
     context = Context(
         spec=spec,
-        view=repaired,
+        view=healthy_view,
         fsid=identity.fsid,
-        mons=places.wanted,
-        admin_host=mons.admin_host(repaired, places.contacts),
+        mons=mon_locations.wanted,
+        admin_host=mons.admin_host(healthy_view, mon_locations.contacts),
         names_to_lose=confirmations.names_to_lose(cluster.annotations),
     )
-    mgr_hosts = mgr_ports.mgrs_on_host_network(spec, repaired, mgrs.hosts_by_mgr_id(context))
+    mgr_hosts = mgr_ports.mgrs_on_host_network(spec, healthy_view, mgrs.hosts_by_mgr_id(context))
     context = replace(context, mgrs=mgr_hosts)
-    if places.forming and (blocked := tuple(firewall.creation_blockers(context))):
+    if mon_locations.forming and (blocked := tuple(firewall.creation_blockers(context))):
         return _blocked(blocked, view, identity.fsid)
-    has_quorum = places.forming or view.cluster is not None
+    has_quorum = mon_locations.forming or view.cluster is not None
     layout = context.layout if has_quorum else replace(context.layout, admin_host=None)
-    return Location(layout=layout, context=context, mons=places)
+    return Location(layout=layout, context=context, mons=mon_locations)
 
 
 def _mon_blockers(
-    facts: Facts, places: mon_places.Mons, tolerated_fsids: Collection[Fsid]
+    facts: Facts, mon_locations: mon_places.Mons, tolerated_fsids: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """Return why no mon can be created or reached. The result is empty if one can."""
-    new_mons = places.wanted if places.forming else ()
+    """Return why no mon can be created or reached. The result is empty if nothing prevents it."""
+    new_mons = mon_locations.wanted if mon_locations.forming else ()
     conflicts = (
         *mon_folders.leftover_data_reasons(facts, new_mons, tolerated_fsids),
         *other_clusters.port_conflict_reasons(facts, new_mons),
     )
-    if conflicts or (places.blocked and not places.contacts):
-        return conflicts or places.blocked
-    return () if mons.reachable_hosts(facts, places.contacts) else (NO_MON_HOST,)
+    if conflicts or (mon_locations.blocked and not mon_locations.contacts):
+        return conflicts or mon_locations.blocked
+    return () if mons.reachable_hosts(facts, mon_locations.contacts) else (NO_MON_HOST,)
 
 
 def _blocked(reasons: Sequence[Reason], facts: Facts, fsid: Fsid | None) -> Location:
@@ -195,5 +204,7 @@ def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
     if any(_cluster_blockers(spec, facts, deleting=False)):
         return ()
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
-    places = mon_places.locate(host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None))
-    return tuple(dict.fromkeys(mon.host for mon in places.missing if mon.host))
+    mon_locations = mon_places.locate(
+        host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None)
+    )
+    return tuple(dict.fromkeys(mon.host for mon in mon_locations.missing if mon.host))

@@ -27,13 +27,13 @@ def block_if_locked(plan: Plan, facts: Facts) -> Plan:
 
 def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
     """Report the locks that others hold on the cluster, with one message per owner."""
-    longest: dict[str, Lock] = {}
+    longest_lock_by_owner: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
-            longest[lock.id] = max(
-                lock, longest.get(lock.id, lock), key=lambda lock: lock.seconds_left
+            longest_lock_by_owner[lock.id] = max(
+                lock, longest_lock_by_owner.get(lock.id, lock), key=lambda lock: lock.seconds_left
             )
-    return tuple(locked_reason(lock) for lock in longest.values())
+    return tuple(locked_reason(lock) for lock in longest_lock_by_owner.values())
 
 
 def is_own_lock_valid(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:

@@ -1,4 +1,4 @@
-"""Predicts the daemons that a plan creates, so that it can also show what depends on them."""
+"""Predicts the daemons that a plan will create, so that the plan can show work that needs them."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -42,7 +42,7 @@ def _ports(change: Change, spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> 
 
 
 def with_ports(view: View, changes: Iterable[Change]) -> View:
-    """Return the view in which the daemons that these changes create have their ports."""
+    """Return a view in which the ports of the daemons that `changes` create are reserved."""
     by_host = grouped((change for change in changes if change.ports), lambda change: change.host)
     hosts = {
         name: replace(host, held_ports=(*host.held_ports, *_reserved_ports(by_host[name])))

@@ -1,8 +1,8 @@
 """Decides when a running OSD may stop. Usually all its placement groups must stay active.
 
-That is checked during fact gathering, on a mon's host, because the reports of placement groups are
-too large for facts (`stoppable.py`). The answer is a batch of OSDs inside one failure domain. Until
-it is there, all OSDs keep running. The manifest can also require healthy placement groups.
+That is checked during fact gathering, on a mon's host (`stoppable.py`), because the PG reports are
+too large to return as facts. The answer is a batch of OSDs inside one failure domain. No OSD stops
+before that answer arrives. The manifest can also require healthy placement groups.
 """
 
 from collections.abc import Mapping, Sequence
@@ -128,10 +128,10 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
 
     `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
     """
-    few = osd_count is not None and osd_count < MIN_OSDS_FOR_OK_TO_STOP
+    has_too_few_osds = osd_count is not None and osd_count < MIN_OSDS_FOR_OK_TO_STOP
     continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
     return RestartPolicy(
-        asked=not (spec.skip_upgrade_checks or few),
+        asked=not (spec.skip_upgrade_checks or has_too_few_osds),
         patience=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes if continues_anyway else None,
         most=spec.storage.osd_max_updates_in_parallel,
     )
@@ -167,7 +167,7 @@ def next_batch(
 
     OSDs that failed the check are skipped. If all OSDs failed, the batch is empty. The
     manifest can set a time limit for this wait. After that limit, one OSD restarts anyway.
-    A check without an answer is no refusal, so it never leads to such a restart.
+    A check that Ceph did not answer is not counted as failed, so it never forces a restart.
     """
     if not waiting or not policy.asked:
         return Batch(osds=tuple(waiting[:1]))
@@ -204,5 +204,7 @@ def sort_for_ok_to_stop(
     even if one fact gathering has time for only some of them.
     """
     refused = {answer.osd for answer in answers or () if answer.answered and not answer.ok}
-    places = {osd: place for place, osd in enumerate(last_order)}
-    return sorted(waiting, key=lambda osd: (osd in refused, places.get(osd, len(places))))
+    position_by_osd = {osd: place for place, osd in enumerate(last_order)}
+    return sorted(
+        waiting, key=lambda osd: (osd in refused, position_by_osd.get(osd, len(position_by_osd)))
+    )

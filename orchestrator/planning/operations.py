@@ -1,7 +1,8 @@
-"""The table of operations: work that outlasts a run. Plans, `status` and `release` read it.
+"""Lists the unfinished operations: work that can take several runs, such as a drain or an upgrade.
 
-Each row finds the open operations of one kind, in the mons' store or on the hosts, and names the
-planner that carries them out.
+Each row of `TABLE` finds the operations of one kind, in the mons' config-key store or on the hosts,
+and names the planner that carries them out. Planning, `orchestrator status` and
+`orchestrator release` all use this table.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -34,7 +35,7 @@ _OWNERS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Operation:
-    """An operation that is open.
+    """An operation that has begun and is not finished.
 
     - `owner`: the command or the file that requested it
     - `resume`, `cancel`: the commands that resume and cancel it; empty if there is none
@@ -212,11 +213,11 @@ def _key_rotation(state: _State) -> Iterator[Operation]:
 
 
 def _conversion(state: _State) -> Iterator[Operation]:
-    if left := conversions.waiting_daemons(state.view):
+    if waiting := conversions.waiting_daemons(state.view):
         yield Operation(
             kind="conversion",
             subject="ceph_runtime",
-            progress=f"{pluralize(len(left), 'daemon')} left",
+            progress=f"{pluralize(len(waiting), 'daemon')} left",
             owner="the inventory",
             blocks_release=False,
         )
@@ -248,7 +249,7 @@ def _recovery(state: _State) -> Iterator[Operation]:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One kind of operation. It has no planner if a command or a pass does its work."""
+    """One kind of operation. `planner` is None if a command or a pass over the plan does it."""
 
     find: Callable[[_State], Iterator[Operation]]
     planner: Planner | None = None
@@ -287,7 +288,7 @@ def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
 def into_status(
     status: Mapping[str, Any], spec: CephClusterSpec, facts: Facts, *, by_operator: bool = False
 ) -> dict[str, Any]:
-    """Write `status.overview.operations`. If they are unknown, the last list stays."""
+    """Write `status.overview.operations`. Keep the previous list if they cannot be read."""
     if (operations := find_open(spec, facts)) is None:
         return dict(status)
     operations = [

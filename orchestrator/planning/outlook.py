@@ -1,4 +1,4 @@
-"""The effects of the steps that earlier planners proposed. This is all that a later one sees."""
+"""A summary of what earlier planners' steps will do. Later planners see this, but not the steps."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -26,7 +26,7 @@ class Outlook:
     """The effects of all steps that were proposed so far.
 
     - `new_daemons`: the changes that create a daemon on a host, now or in a later plan
-    - `taken_over`: what somebody else has set up, and becomes ours
+    - `taken_over`: the things that another tool has set up, and that these steps adopt
     - `devices`: the decision about each disk
     """
 

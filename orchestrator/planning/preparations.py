@@ -7,7 +7,7 @@ from orchestrator.model.plan import Change, Step
 
 
 def expand(steps: Iterable[Step]) -> tuple[Step, ...]:
-    """Return the steps with their preparations, each once and before the first that needs it."""
+    """Return the steps, with each preparation inserted once, before the first step needing it."""
     expanded: list[Step] = []
     done: list[tuple[Change, ...]] = []
     for step in steps:

@@ -17,8 +17,8 @@ ANY_CODE = ""
 class Proposal:
     """One planner's part of the plan. `Plan` describes the fields that both have.
 
-    - `leads`: its reasons in `blocked` are the causes of other reasons, so they are listed first
-    - `explains`: the code and host of other planners' reasons that would mislead, and are hidden
+    - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
+    - `suppresses`: (code, host) of other planners' reasons that would mislead, and are hidden
     - `vetoes`: no step of any planner may run
     """
 
@@ -74,7 +74,7 @@ def in_order(steps: Iterable[Step]) -> tuple[Step, ...]:
 
 def _blocking_reasons(proposals: Sequence[Proposal]) -> Iterator[Reason]:
     for part in sorted(proposals, key=lambda part: not part.leads):
-        explained = {key for other in proposals if other is not part for key in other.explains}
+        suppressed = {key for other in proposals if other is not part for key in other.explains}
         for reason in part.blocked:
-            if explained.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
+            if suppressed.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
                 yield reason

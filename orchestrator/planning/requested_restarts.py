@@ -1,6 +1,6 @@
-"""Plans the restarts that a user has requested. Each request is kept in the mons' store.
+"""Plans the restarts that a user has requested. The requests are in the mons' config-key store.
 
-They come after all other work, one at a time. Each waits until the previous daemon serves again.
+These restarts run after all other work, one at a time, each after the previous daemon is back.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -33,16 +33,18 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
     The active daemon is last, so that it fails over only once.
     """
-    rows = {row.name: (bool(row.serves), place) for place, row in enumerate(roster.rows(facts))}
+    sort_keys = {
+        row.name: (bool(row.serves), place) for place, row in enumerate(roster.rows(facts))
+    }
 
     def rank(placed: tuple[Host, Daemon]) -> tuple[int, bool, bool, int]:
         daemon = placed[1]
-        serves, place = rows[daemon.name]
+        serves, position = sort_keys[daemon.name]
         return (
             list(DaemonType).index(daemon.type),
             serves,
             roster.is_in_charge(daemon, facts),
-            place,
+            position,
         )
 
     daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
@@ -87,8 +89,8 @@ def propose(inputs: Inputs) -> Proposal:
 def why_blocked(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
     """Return why these daemons cannot restart in this order, or "". A command checks this first.
 
-    The gate must admit them all. But a later mon may wait for one that is out of quorum, because
-    the first restart may bring that one back.
+    The gate (`gate.py`) must allow each restart. One blocker is ignored for all but the first
+    daemon: a mon that is out of quorum, because the first restart may bring that mon back.
     """
     for position, (host, daemon) in enumerate(queue):
         blocker = gate.blocker(daemon.name)
@@ -126,7 +128,7 @@ def peers(own_row: Row, rows: Sequence[Row]) -> list[Row]:
 
 
 def _idle_peers(own_row: Row, rows: Sequence[Row]) -> list[str]:
-    """Return the peers that do not serve. An unreachable one counts only if no peer serves."""
+    """Return the peers that are not serving. An unreachable peer counts only if no peer serves."""
     others = peers(own_row, rows)
-    covered = any(row.serves for row in others)
-    return [row.name for row in others if row.serves is False or not covered]
+    any_peer_serves = any(row.serves for row in others)
+    return [row.name for row in others if row.serves is False or not any_peer_serves]

@@ -55,7 +55,8 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     )
     if any(isinstance(step, KeyStep) for step in failed):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))
-    if any(isinstance(step, MoveStep) for step in failed):  # new OSDs would take their data at once
+    # Without the throttle of the failed move, new OSDs would start backfilling at full speed.
+    if any(isinstance(step, MoveStep) for step in failed):
         steps = tuple(step for step in steps if not makes_osds(step))
     return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(failed, given_up)))
 

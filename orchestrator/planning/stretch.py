@@ -87,26 +87,29 @@ def _missing_conditions(
         yield f"all OSDs are in the zones {' and '.join(zones.with_data)}; some are in {where}"
     below = _level_in_zone(spec)
     for zone in zones.with_data:
-        if len(_places_for_copies(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
+        if len(_buckets_with_working_osds(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
             yield f"zone {zone} has OSDs that are up for two replicas, each in another {below}"
     yield from _unequal_weights(cluster, zones)
 
 
 def _unequal_weights(cluster: Cluster, zones: Zones) -> Iterator[str]:
     osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.with_data}
-    (less, light), *_, (more, heavy) = sorted((sum(osds[zone].values()), zone) for zone in osds)
+    (lower_weight, lighter_zone), *_, (higher_weight, heavier_zone) = sorted(
+        (sum(osds[zone].values()), zone) for zone in osds
+    )
     tolerance = _weight_tolerance(cluster)
-    if more - less <= tolerance * less:
+    if higher_weight - lower_weight <= tolerance * lower_weight:
         return
     rule = f"differ by {tolerance:.0%} at most" if tolerance else "are exactly equal"
-    weight, osd = max((weight, osd) for osd, weight in osds[heavy].items())
-    lowered = weight - (more - less)
-    # Ceph rounds a weight down, so the advice aims at the middle of the unit.
+    weight, osd = max((weight, osd) for osd, weight in osds[heavier_zone].items())
+    lowered = weight - (higher_weight - lower_weight)
+    # Ceph rounds a weight down to a whole unit, so the suggested weight is half a unit higher.
     example = f" osd.{osd} {(lowered + 0.5) / _WEIGHT_UNITS:.6f}" if lowered > 0 else ""
     yield (
-        f"the CRUSH weights of the zones {rule}, as this Ceph demands; {light} has "
-        f"{less / _WEIGHT_UNITS:.5f} and {heavy} has {more / _WEIGHT_UNITS:.5f}. Add disks to "
-        f"{light}, or lower weights in {heavy} with `ceph osd crush reweight{example}`"
+        f"the CRUSH weights of the zones {rule}, as this Ceph demands; {lighter_zone} has "
+        f"{lower_weight / _WEIGHT_UNITS:.5f} and {heavier_zone} has "
+        f"{higher_weight / _WEIGHT_UNITS:.5f}. Add disks to {lighter_zone}, or lower weights in "
+        f"{heavier_zone} with `ceph osd crush reweight{example}`"
     )
 
 
@@ -133,18 +136,20 @@ def _level_in_zone(spec: CephClusterSpec) -> str:
     return (stretch.sub_failure_domain if stretch else "") or "host"
 
 
-def _places_for_copies(cluster: Cluster, level: str, zone: str, below: str) -> set[str]:
+def _buckets_with_working_osds(cluster: Cluster, level: str, zone: str, below: str) -> set[str]:
     """Return the CRUSH buckets in the zone that have a working OSD.
 
     `below` is the type of these buckets, such as `host`.
     """
-    places = (
+    osd_locations = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": str(osd.id)}
         for osd in cluster.osds
         if osd.up and osd.in_
     )
     return {
-        place[below] for place in places if place.get(level) == crush_name(zone) and below in place
+        place[below]
+        for place in osd_locations
+        if place.get(level) == crush_name(zone) and below in place
     }
 
 

@@ -28,15 +28,17 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
     """
     adopted = as_found.is_adopted(facts)
     for host in facts.hosts.values() if facts.cluster else ():
-        takes_all = adopted and as_found.is_untouched(host)
-        candidates = [daemon for daemon in host.daemons if takes_all or daemon.type.about.kept]
-        taken = [daemon for daemon in candidates if daemon.running and not daemon.record]
-        if taken and not host.platform.owns_all_daemons and host.conf.ours != "all":
-            written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
+        adopts_all_types = adopted and as_found.is_untouched(host)
+        candidates = [
+            daemon for daemon in host.daemons if adopts_all_types or daemon.type.about.kept
+        ]
+        newly_adopted = [daemon for daemon in candidates if daemon.running and not daemon.record]
+        if newly_adopted and not host.platform.owns_all_daemons and host.conf.ours != "all":
+            written = "; ".join((*_files_to_write(context, host, newly_adopted), RECORDS))
             text = (
-                f"a run takes over {_format_daemons(taken)} without a restart. "
+                f"a run takes over {_format_daemons(newly_adopted)} without a restart. "
                 f"What is written there: {written}. "
-                f"{STAYING if takes_all else 'All else stays as it is'}"
+                f"{STAYING if adopts_all_types else 'All else stays as it is'}"
             )
             yield Reason(code="TakenOver", host=host.name, message=text)
 
@@ -66,12 +68,12 @@ def _files_to_write(
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
     """Yield the names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
-    place = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
+    crush_location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
     if host.conf.fsid != context.fsid:
         yield "fsid"
     if host.conf.mon_host != listed:
         yield "mon_host"
-    if place and host.conf.crush_location not in {None, place}:
+    if crush_location and host.conf.crush_location not in {None, crush_location}:
         yield "crush_location"
     for mon in context.mons:
         section = host.conf.sections.get(f"mon.{mon.name}", {})

@@ -1,4 +1,8 @@
-"""One pass, as `orchestrator run` makes it: repeats rounds until nothing is left to do."""
+"""The loop of `orchestrator run`: repeats rounds until nothing is left to do.
+
+A round gathers facts, plans, and runs the plan's first step (see `one_round.py`). `World` bundles
+what a round depends on, such as Ansible, the stores and the clock.
+"""
 
 import time
 from collections.abc import Callable, Sequence
@@ -53,10 +57,10 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
             result, world, earlier
         ):
             break
-        last = result.outcome
+        last_failed_outcome = result.outcome
     if not failures:
         return result
-    outcome = result.outcome if result.failed else last
+    outcome = result.outcome if result.failed else last_failed_outcome
     return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
 
 
@@ -104,9 +108,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
     ):
         return False
     tried = (result.plan.first if result.without_effect else None) or step
-    again = "its run succeeded, and it is needed again"
+    no_effect_message = "its run succeeded, and it is needed again"
     causes = {
-        key: again if result.without_effect else _error_of(change, outcome.failures)
+        key: no_effect_message if result.without_effect else _error_of(change, outcome.failures)
         for key, change in zip(skipped_steps.change_keys(tried), tried.changes, strict=True)
     }
     if causes.keys() <= world.memory.given_up.keys():
@@ -116,7 +120,7 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
 
 
 def _error_of(change: Change, failures: Sequence[Failure]) -> str:
-    """Return the errors of this change's object. If no error names it, any may be the cause."""
+    """Return the errors that name this change's resource, or all errors if none names it."""
     of_object = [
         cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage
     ]
@@ -161,7 +165,7 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             has_regathered = False
             upgrades = any(change.action is Action.UPGRADE for change in result.step.changes)
             if upgrades or isinstance(result.step, MoveStep):
-                waited = 0.0  # each daemon, and each batch of PGs, gets the whole time
+                waited = 0.0  # the timeout starts again for each daemon and each batch of PGs
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:

@@ -1,4 +1,4 @@
-"""Adds Ceph's forecast for the edits of a plan to the facts."""
+"""Adds a forecast to the facts: how data would move if a plan's edits of the OSD map were made."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -10,13 +10,14 @@ from orchestrator.model.facts import Cluster, Facts
 _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 
 
-def with_forecast(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> Facts:
-    """Return `facts` with the forecast from `later`, a newer state of the cluster.
+def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | None) -> Facts:
+    """Return `facts` with the forecast from `newer_cluster`, a more recent reading of the cluster.
 
-    Nothing else is taken from it, so that the plan and its edits stay the same.
+    `asked` are the edits that the forecast is for. Only the forecast is copied, so that planning
+    again gives the same plan and the same edits.
     """
-    answer = later.forecast if later else None
-    answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
+    answer = newer_cluster.forecast if newer_cluster else None
+    answer = answer or (Forecast() if newer_cluster and not newer_cluster.errors else _NO_ANSWER)
     flags = pace.blocking_flags(facts.cluster) if facts.cluster else ()
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
     return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))

@@ -1,4 +1,4 @@
-"""What a run knows besides the manifests and the facts, and the special tasks that it can have."""
+"""The in-memory state of a run (`Memory`), and the modes in which a run does only one task."""
 
 from dataclasses import dataclass, field
 
@@ -12,9 +12,10 @@ from orchestrator.planning.skipped_steps import ChangeKey
 
 @dataclass(frozen=True, slots=True)
 class Adoption:
-    """Try the manifests of `orchestrator adopt`: the resources if there are any, else the cluster.
+    """Check the manifests that `orchestrator adopt` generated, by computing a plan for them.
 
-    Another tool is still in charge, and this plan is never carried out.
+    The plan covers the resources (pools and so on) if there are any, and otherwise the cluster.
+    It is never carried out, because another tool still manages the cluster.
     """
 
 
@@ -49,14 +50,14 @@ class Validation:
 
 @dataclass(slots=True, kw_only=True)
 class Memory:
-    """What a run knows, and neither the manifests nor the hosts can tell.
+    """The state of a run that is neither in the manifests nor in the facts.
 
     - `mode`: a special task that replaces the normal plan. No status is written for it.
     - `failed_hosts`: hosts that are skipped because a task failed there
-    - `given_up`: changes that are not tried again, and why
-    - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
-    - `unusable_image`: why the manifest's image was refused, and the one that runs is used instead
-    - `has_budget_loop`: the operator keeps the disruption budgets in a loop of its own
+    - `given_up`: failed changes that are not tried again, each with its error
+    - `wiped`: the identity of the cluster that this run is wiping; the wipe erases it from hosts
+    - `unusable_image`: why the manifest's image was refused; the running image is used instead
+    - `has_budget_loop`: the operator updates the PodDisruptionBudgets in a separate loop
     """
 
     mode: Adoption | ObjectDeletion | Release | Resources | Restarts | Validation | None = None

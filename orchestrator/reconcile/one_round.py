@@ -68,6 +68,7 @@ class Cache:
     """What one round keeps for the next. Losing it only costs time.
 
     - `looked`: when facts were last gathered
+    - `restarts`: the OSDs that must restart; the next fact gathering checks ok-to-stop for them
     - `refused`: when Ceph began to refuse all OSD restarts
     - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
@@ -88,12 +89,12 @@ class World:
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
-    - `thorough`: each fact gathering reads everything, also what is otherwise read only at times
+    - `thorough`: each fact gathering also reads the facts that are normally read only occasionally
     """
 
     specs: SpecSource
     children: Callable[[CephCluster], Children] = lambda _cluster: ()
-    has_all_children: bool = False  # the operator reconciles them in a thread of their own
+    has_all_children: bool = False  # False in the operator: another thread reconciles resources
     statuses: StatusSink
     identities: IdentityStore
     ansible: Ansible
@@ -146,8 +147,14 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
-        if gathering and plan.converged and (left := locking.left_behind(plan, facts, world.owner)):
-            world.cache.locks[key] = locking.merge_locked_hosts(left, world.cache.locks.get(key))
+        if (
+            gathering
+            and plan.converged
+            and (leftover_lock := locking.left_behind(plan, facts, world.owner))
+        ):
+            world.cache.locks[key] = locking.merge_locked_hosts(
+                leftover_lock, world.cache.locks.get(key)
+            )
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
 
@@ -184,13 +191,15 @@ def compute_plan(
     if plan.asks and (all_steps or not plan.first):
         facts, plan = _with_stop_answers(cluster, world, facts, plan)
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
-        with_answer = ask(world, consequences.forecast_request(plan))
-        facts = world.cache.facts[cluster.key] = with_forecast(facts, plan.edits, with_answer)
+        cluster_with_forecast = ask(world, consequences.forecast_request(plan))
+        facts = world.cache.facts[cluster.key] = with_forecast(
+            facts, plan.edits, cluster_with_forecast
+        )
         plan = _plan(cluster, world, facts)
-        if plan.asks and not plan.first:  # what stood before the restarts is blocked
+        if plan.asks and not plan.first:  # the earlier steps are blocked, so restarts are next
             fresh, _ = _with_stop_answers(cluster, world, facts, plan)
             asked_edits = plan.forecast.asked if plan.forecast else ()
-            facts = with_forecast(fresh, asked_edits, with_answer)
+            facts = with_forecast(fresh, asked_edits, cluster_with_forecast)
             plan = _plan(cluster, world, facts)
     return facts, plan
 
@@ -206,7 +215,7 @@ def _with_stop_answers(
 
 
 def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
-    """Gather the cluster's facts with a question about where data would be placed."""
+    """Ask Ceph where data would be placed, and return the cluster's facts with the answer."""
     query = FactsQuery(placement_question=question)
     return answers.reported_cluster_state(world.ansible.observe(query))
 
@@ -311,7 +320,7 @@ def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> 
 def _gather_facts(ansible: Ansible, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
     """Return the inventory's hosts, and the outcome of gathering their facts.
 
-    The gathering also lists the hosts, so it comes first.
+    Facts are gathered first, because that Ansible run also lists the hosts.
     """
     outcome = ansible.observe(query)
     return ansible.members(), outcome
@@ -368,8 +377,10 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
 
 def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
     step = plan.steps[0]
-    begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
-    fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
+    creates_cluster = isinstance(step, CreationStep) or (
+        isinstance(step, MonStep) and step.new_cluster
+    )
+    fsid = world.identities.begin(key, step.fsid) if creates_cluster else step.fsid
     step_variables = variables.for_step(step, facts, fsid or Fsid(""))
     if world.thorough:  # the playbook ends by gathering facts
         step_variables = replace(
@@ -403,8 +414,8 @@ def _record_lock_state(
     `release_lock` uses `world.cache.locks` to release it later.
     """
     before = world.cache.locks.pop(key, None)
-    done = outcome.ok and run_variables.extra["lock_release_hosts"]
-    if not done and not outcome.holder:
+    is_released = outcome.ok and run_variables.extra["lock_release_hosts"]
+    if not is_released and not outcome.holder:
         world.cache.locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 
@@ -474,7 +485,7 @@ def _write_status(
     devices: Sequence[Decision] = (),
 ) -> None:
     if world.memory.mode:
-        return  # the plan says nothing about the rest of the cluster
+        return  # the plan of a special task does not cover the whole cluster
     now, since = world.now(), world.cache.refused.get(cluster.key)
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:

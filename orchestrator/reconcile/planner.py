@@ -1,7 +1,8 @@
-"""The entry point of planning: from objects, facts and a run's memory to the ordered steps.
+"""The entry point of planning: computes the ordered steps from the manifests and the facts.
 
-Each planner proposes its steps, and sees those of no other. `model/phases.py` has the order in
-which steps run. A few passes then need the whole plan. No argument is changed.
+A planner proposes steps for one topic, and cannot see the steps of other planners. The steps are
+sorted by phase (`model/phases.py`). Then passes revise the whole plan; one of them is the gate,
+which postpones steps that would stop a daemon at an unsafe time. No argument is modified.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -88,7 +89,7 @@ PLANNERS: tuple[Planner, ...] = (
     from_cephadm.propose,
     leaving.report_unlisted,
 )
-"""A planner's `Outlook` has the effects of those above it. Its reasons are listed after theirs."""
+"""The order matters: a planner sees the effects of earlier ones, and its messages follow theirs."""
 
 
 def _planners_and_passes(
@@ -146,7 +147,7 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     except Exception:
         if memory.mode and not isinstance(memory.mode, Resources):
             raise
-        if partial_plan := _plan_without_culprits(objects, facts, memory):
+        if partial_plan := _plan_without_failing_resources(objects, facts, memory):
             return partial_plan
         raise
 
@@ -182,7 +183,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
 
 
 def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
-    """Return whether the operator's resources wait for the cluster. They get no admin host then."""
+    """Return whether the operator must postpone pools and other resources: Ceph is not ready."""
     is_stretching = objects.children and stretch.blocks_resources(objects.cluster.spec, facts)
     return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or bool(is_stretching)
 
@@ -193,12 +194,15 @@ def _release(inputs: Inputs) -> Proposal:
 
 
 def _list_moves(plan: Plan, _inputs: Inputs) -> Plan:
-    """Return the plan with its edits. The planner of pools reads the forecast for them itself."""
+    """Return the plan with `edits` set to the edits of the OSD map that its steps make.
+
+    The planner of pools evaluates the forecast for these edits itself.
+    """
     return replace(plan, edits=tuple(edit for step in plan.steps for edit in step.moves))
 
 
 def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
-    """Return the plan with the reasons that are needed only if no planner has a better one."""
+    """Add the fallback messages, which are shown only if no planner gave a more specific reason."""
     view = inputs.views.inventory
     return replace(
         plan,
@@ -207,16 +211,18 @@ def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
     )
 
 
-def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
+def _plan_without_failing_resources(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
     deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
     resources = (*objects.children, *deleted)
     of_tenants = {kind.name for kind in CHILDREN if kind.cluster_namespace}
 
     def plan_only(chosen: Sequence[Child[Any]]) -> Plan:
         keys = {child.key for child in chosen}
-        staying = tuple(child for child in objects.children if child.key in keys)
+        chosen_children = tuple(child for child in objects.children if child.key in keys)
         mode = memory.mode and Resources(tuple(child for child in deleted if child.key in keys))
-        return _plan_all(replace(objects, children=staying), facts, replace(memory, mode=mode))
+        return _plan_all(
+            replace(objects, children=chosen_children), facts, replace(memory, mode=mode)
+        )
 
     admins_first = sorted(resources, key=lambda child: child.key.kind in of_tenants)
     reasons = {

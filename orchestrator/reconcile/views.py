@@ -1,4 +1,8 @@
-"""Builds what the planners get, once for each plan: the views, and where the cluster is."""
+"""Builds the planners' inputs, once for each plan.
+
+A view is the facts plus what this plan has already decided. One such decision is a daemon's
+directive, which says whether the daemon is upgraded, pinned to its version, or suspended.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -45,11 +49,12 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     view = view if is_trial else upgrading.mark_daemons(objects, view)
     packages = _packages(objects, view, memory)
     view = packages.predict(view)
-    pulls = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
-    view = view.expecting(pulls.afterwards)
+    image_plan = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
+    view = view.expecting(image_plan.afterwards)
     view = view if is_trial else view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
-    objects = objects if is_trial else addons.with_options(objects, view)  # by Ceph's version
+    # The options that add-ons need depend on Ceph's version.
+    objects = objects if is_trial else addons.with_options(objects, view)
 
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
     usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
@@ -60,7 +65,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     if is_deletion:
         place = location.locate_for_deletion(objects.cluster.spec, views)
     elif isinstance(memory.mode, Adoption) and objects.children:
-        place = Location()  # the trial needs only each resource's changes
+        place = Location()  # to check adopted manifests, each resource's changes are enough
     else:
         place = _for_mode(location.locate(objects.cluster, views, excluded), views, memory)
     return Inputs(
@@ -68,7 +73,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         views=views,
         location=place,
         packages=packages,
-        images=pulls,
+        images=image_plan,
         expected=place.context,
     )
 
@@ -76,7 +81,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
 def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
     """Return the location, always with an admin host if only the resources are planned.
 
-    What blocks the CephCluster's own work does not block them.
+    Problems that block the CephCluster's own steps must not block the resources.
     """
     if not isinstance(memory.mode, Resources | Validation):
         return place
@@ -97,7 +102,7 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
     if isinstance(memory.mode, Adoption | Resources | Validation):
         return
     cluster = objects.cluster
-    # Without these steps, the rest would fight with cephadm or lack its programs.
+    # If these steps failed, other steps would conflict with cephadm or lack Ceph's programs.
     needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
     yield from _failures(memory, *needed)
     if isinstance(memory.mode, Release):
@@ -105,10 +110,12 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
             yield throttle.UNFINISHED
         return
     yield from shared_conf.blocking_reasons(facts)
-    avoided = facts.cluster and facts.cluster.fsid in confirmations.tolerated_fsids(
+    is_tolerated_cluster = facts.cluster and facts.cluster.fsid in confirmations.tolerated_fsids(
         cluster.annotations
     )
-    if (memory.mode or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
+    if (memory.mode or cluster.deleting or is_tolerated_cluster) and from_cephadm.is_in_charge(
+        facts
+    ):
         yield from_cephadm.STILL_ON
     elif not (memory.mode or cluster.deleting):
         yield from from_cephadm.blocking_reasons(facts)

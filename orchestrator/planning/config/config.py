@@ -74,8 +74,8 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 
 def manifest_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """Return all Ceph options that the manifest sets, except those that come from a Secret."""
-    lacked = mon_release.unknown_options(context)
-    return settings_from_spec(context.spec, context.mons, context.mgrs, lacked)
+    unsupported_options = mon_release.unknown_options(context)
+    return settings_from_spec(context.spec, context.mons, context.mgrs, unsupported_options)
 
 
 def settings_from_spec(
@@ -161,17 +161,17 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     current = _current_values(cluster)
     differing = tuple(_differing_settings(context, current, owned))
     files = overruled.find_overrides(context, differing)
-    left, released = _dropped_options(context, current, owned)
-    restored = tuple(_settings_to_restore(left, owned))
+    dropped, released = _dropped_options(context, current, owned)
+    restored = tuple(_settings_to_restore(dropped, owned))
     removed = tuple(
-        option for option in left if _key(option) not in {_key(setting) for setting in restored}
+        option for option in dropped if _key(option) not in {_key(setting) for setting in restored}
     )
     # For a new cluster, the step that creates the mons also mutes the health warnings.
     expected = csi_users.warnings_to_mute(context.spec, context.view)
     muting = mutes.plan_mutes(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
-    collects = not context.spec.crash_collector.disable
-    repaired = tuple(caps.plan_repairs(context.view, crashes=collects))
-    changed = {setting.name for setting in differing} | {option.name for option in left}
+    collects_crashes = not context.spec.crash_collector.disable
+    repaired = tuple(caps.plan_repairs(context.view, crashes=collects_crashes))
+    changed = {setting.name for setting in differing} | {option.name for option in dropped}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
     dropped_ratios = full_ratios.dropped(context.spec, cluster)
@@ -233,8 +233,10 @@ def notices(context: Context) -> Iterator[Reason]:
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
     cluster = context.view.cluster
-    asked = {_key(setting): setting.value for setting in manifest_settings(context)}
-    yield from osd_networks.restart_notices(context.view, {**_current_values(cluster), **asked})
+    wanted_values = {_key(setting): setting.value for setting in manifest_settings(context)}
+    yield from osd_networks.restart_notices(
+        context.view, {**_current_values(cluster), **wanted_values}
+    )
     settings = _required_settings(context) if cluster else manifest_settings(context)
     yield from mclock.notices(
         mclock.settings_removed_by_osds(settings, context.view, _current_values(cluster))
@@ -245,14 +247,14 @@ def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
     required = _required_settings(context)
-    futile = mclock.settings_removed_by_osds(required, context.view, current)
+    removed_by_mclock = mclock.settings_removed_by_osds(required, context.view, current)
     if as_found.is_adopted(context.view):
         required = tuple(
             setting for setting in required if not _would_change_clients(context, setting, current)
         )
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
     for setting in required:
-        if setting not in futile and not _has_wanted_value(
+        if setting not in removed_by_mclock and not _has_wanted_value(
             current.get(_key(setting)), setting, owned
         ):
             yield setting
@@ -297,10 +299,14 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
                 *from_secrets,
             )
         )
-    begun = cluster.osds or context.view.daemons(DaemonType.MGR)
-    lacked = mon_release.unknown_options(context)
-    first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
-    defaults = (setting for setting in first if not setting.owned)
+    has_osds_or_mgrs = cluster.osds or context.view.daemons(DaemonType.MGR)
+    unsupported_options = mon_release.unknown_options(context)
+    initial_settings = (
+        ()
+        if has_osds_or_mgrs
+        else for_new_cluster(context.spec, context.mons, context.mgrs, unsupported_options)
+    )
+    defaults = (setting for setting in initial_settings if not setting.owned)
     return _sort_settings(
         (*defaults, *from_manifest, *from_secrets, *osd_faults.workaround_settings(context))
     )
@@ -309,17 +315,17 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
 def _current_values(cluster: Cluster | None) -> Current:
     """Return the values in the config database.
 
-    A throttled data move may have changed one of our options for a while. Such an option counts
-    with the value that the move will restore.
+    While we throttle a data movement, we may override an option from the manifest temporarily.
+    For such an option, return the value that will be restored afterwards.
     """
     if cluster is None:
         return {}
-    borrowed = pace.record(cluster).options
+    throttle_options = pace.record(cluster).options
     return {(entry.who, entry.name): entry.value for entry in cluster.config} | {
         (who, name): value
         for who, options in cluster.owned.settings.items()
         for name, value in options.items()
-        if value and borrowed.get(f"{who}/{name}") == value
+        if value and throttle_options.get(f"{who}/{name}") == value
     }
 
 
@@ -332,9 +338,9 @@ def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned)
     """
     if current is None:
         return False
-    kept = owned.secrets.get(setting.section, {}).get(setting.name)
-    if kept and option_values.are_equivalent(kept.given, setting.value):
-        return option_values.are_equivalent(current, kept.stored)
+    secret_hashes = owned.secrets.get(setting.section, {}).get(setting.name)
+    if secret_hashes and option_values.are_equivalent(secret_hashes.given, setting.value):
+        return option_values.are_equivalent(current, secret_hashes.stored)
     return option_values.are_equivalent(current, setting.value)
 
 
@@ -352,13 +358,13 @@ def _dropped_options(
     from_secrets = secrets.resolve_options(context)
     desired = {_key(setting) for setting in (*manifest_settings(context), *from_secrets.settings)}
     desired |= {key for key, _ in from_secrets.missing}
-    left = {key: value for key, value in _recorded_values(owned) if key not in desired}
+    dropped = {key: value for key, value in _recorded_values(owned) if key not in desired}
     ours = {
         key
-        for key, value in left.items()
+        for key, value in dropped.items()
         if key in current and option_values.are_equivalent(current[key], value)
     }
-    return _options(ours), _options(set(left) - ours)
+    return _options(ours), _options(set(dropped) - ours)
 
 
 def _settings_to_restore(
@@ -435,11 +441,11 @@ def _release_change(option: ConfigOption, current: Current) -> Change:
     - An earlier run was interrupted before it could set the option.
     """
     value = current.get(_key(option))
-    fate = "it is not set"
+    state_text = "it is not set"
     if value is not None:
         shown = option_values.display_value(option.name, value) or "empty"
-        fate = f"somebody else has set it to {shown}, and it stays so"
-    reason = f"{fate}; the orchestrator no longer manages it"
+        state_text = f"somebody else has set it to {shown}, and it stays so"
+    reason = f"{state_text}; the orchestrator no longer manages it"
     return Change(action=Action.RELEASE, subject=_subject(option), reason=reason)
 
 

@@ -25,9 +25,12 @@ def settings_removed_by_osds(
     `current` has the options that are set now. The result is empty if an option turns mClock off or
     allows custom recovery limits.
     """
-    named = {name: value for (_, name), value in current.items()}
-    named |= {setting.name: setting.value for setting in settings}
-    if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
+    effective_values = {name: value for (_, name), value in current.items()}
+    effective_values |= {setting.name: setting.value for setting in settings}
+    if (
+        effective_values.get(mclock.OVERRIDE) == "true"
+        or effective_values.get("osd_op_queue") == "wpq"
+    ):
         return ()
     if not _all_osds_have_mclock(facts):
         return ()

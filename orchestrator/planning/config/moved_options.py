@@ -31,7 +31,10 @@ ORIGINS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stale:
-    """An option whose value in a running daemon differs from its value in `cephConfig`."""
+    """An option whose value in a running daemon differs from its value in `cephConfig`.
+
+    `moved` is True if the daemon's value is from a ceph.conf line that we moved to the database.
+    """
 
     daemon: str
     name: str
@@ -44,8 +47,8 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
     cluster = context.view.cluster
     if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
         return
-    settings = tuple(_moving(context))
-    all_hosts = (_work(context, host, settings) for host in context.view.hosts.values())
+    settings = tuple(_settings_to_move(context))
+    all_hosts = (_host_work(context, host, settings) for host in context.view.hosts.values())
     hosts = tuple(host for host in all_hosts if host.options or host.running)
     if hosts:
         yield AdoptionStep(
@@ -67,7 +70,7 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
     """
     daemons_by_option: dict[tuple[str, RunningOption, str], list[str]] = {}
     for host in context.view.hosts.values():
-        for stale in _stale(context, host):
+        for stale in _stale_options(context, host):
             if not stale.moved and stale.running.source in sources:
                 daemons_by_option.setdefault((stale.name, stale.running, stale.wanted), []).append(
                     stale.daemon
@@ -116,7 +119,7 @@ def _wanted(context: Context) -> dict[str, dict[str, str]]:
     return values
 
 
-def _moving(context: Context) -> Iterator[ConfigSetting]:
+def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
     wanted = _wanted(context)
     for option in file_options.options_in_files(context.view) if wanted else ():
         given = wanted.get(option.name, {})
@@ -128,20 +131,20 @@ def _moving(context: Context) -> Iterator[ConfigSetting]:
                 yield ConfigSetting(section=section, name=option.name, value=given[section])
 
 
-def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
+def _host_work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
     options: dict[str, dict[str, str]] = {}
     running: dict[str, dict[str, str]] = {}
     if host.reachable and host.daemons and (host.adoption.recorded or as_found.is_untouched(host)):
         for setting in moving:
             for section, value in file_options.values_by_section(host, setting.name).items():
                 options.setdefault(section, {})[setting.name] = value
-        for stale in _stale(context, host):
+        for stale in _stale_options(context, host):
             if stale.moved:
                 running.setdefault(stale.daemon, {})[stale.name] = stale.wanted
     return AdoptedHost(host=host.name, options=options, running=running)
 
 
-def _stale(context: Context, host: Host) -> Iterator[Stale]:
+def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
     """Yield each option whose value in a daemon on `host` differs from `cephConfig`.
 
     Skip an option if ceph.conf still overrides it. overruled.py reports that case.
@@ -151,7 +154,7 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
     for daemon in host.daemons if wanted else ():
         running = host.running_options.get(daemon.name, {})
         for name in sorted(running.keys() & wanted.keys()):
-            value = _expected(context, daemon, name, wanted[name])
+            value = _expected_value(context, daemon, name, wanted[name])
             line = file_options.value_for(daemon, file_options.values_by_section(host, name), {})
             if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
@@ -165,7 +168,9 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
                 )
 
 
-def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, str]) -> str | None:
+def _expected_value(
+    context: Context, daemon: Daemon, name: str, given: Mapping[str, str]
+) -> str | None:
     """Return the value that `cephConfig` gives the daemon for the option `name`.
 
     `given` has the manifest's values by section. The result is None in these cases:

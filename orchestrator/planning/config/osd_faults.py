@@ -27,18 +27,23 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     19.2.3). If somebody has already set the option, nothing is yielded.
     """
     # The versions are checked first, because it takes long to decide about all disks of a fleet.
-    faulty = (
+    faulty_hosts = (
         name
         for name, host in context.view.hosts.items()
         if parse_version(host.ceph_version) in FAULT
     )
-    concerned = any(
+    has_new_osd_on_faulty_host = any(
         decision.wanted
-        for name in faulty
+        for name in faulty_hosts
         for decision in context.disk_inventory.decisions.get(name, ())
     )
-    mons = mon_release.oldest_version(context)
-    if concerned and mons and mons >= FAULT.first and not _is_set_by_others(context):
+    oldest_mon_version = mon_release.oldest_version(context)
+    if (
+        has_new_osd_on_faulty_host
+        and oldest_mon_version
+        and oldest_mon_version >= FAULT.first
+        and not _is_set_by_others(context)
+    ):
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
 
 

@@ -50,21 +50,30 @@ def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
 def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
     sections = host.conf.sections
     named = {name for options in sections.values() for name in options}
-    here = [
+    relevant_settings = [
         setting
         for setting in wanted
         if setting.name in named and not _is_for_other_host(setting, host)
     ]
-    for places in _sections_per_reader(host, here):
-        for name in {setting.name for setting in here}:
-            section = next((place for place in places if name in sections.get(place, {})), "")
-            meant = [
+    for reader_sections in _sections_per_reader(host, relevant_settings):
+        for name in {setting.name for setting in relevant_settings}:
+            section = next(
+                (
+                    section_name
+                    for section_name in reader_sections
+                    if name in sections.get(section_name, {})
+                ),
+                "",
+            )
+            candidates = [
                 setting
-                for setting in here
-                if setting.name == name and _section_without_mask(setting) in places
+                for setting in relevant_settings
+                if setting.name == name and _section_without_mask(setting) in reader_sections
             ]
-            if section and meant:
-                yield _pair_with_setting(section, sections[section][name], meant, places)
+            if section and candidates:
+                yield _pair_with_setting(
+                    section, sections[section][name], candidates, reader_sections
+                )
 
 
 def _is_for_other_host(setting: ConfigSetting, host: Host) -> bool:
@@ -138,6 +147,6 @@ def override_note(setting: ConfigSetting, overrides: Lines) -> str:
     for line, hosts in overrides.items():
         if line.setting == setting:
             value = option_values.display_value(setting.name, line.value)
-            fate = "already" if line.agrees else "which wins"
-            parts.append(f"; ceph.conf on {join_limited(hosts)} has {value}, {fate}")
+            remark = "already" if line.agrees else "which wins"
+            parts.append(f"; ceph.conf on {join_limited(hosts)} has {value}, {remark}")
     return "".join(parts)

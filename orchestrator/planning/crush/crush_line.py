@@ -30,20 +30,24 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
         return topology.location(spec, buckets, host)
     if _is_map_unknown(buckets.facts):
         return ""
-    line, places = host.conf.crush_location or "", buckets.places(host)
+    line, osd_buckets = host.conf.crush_location or "", buckets.places(host)
     if (
-        not places
+        not osd_buckets
         and line
         and not topology.location_from_labels(host)
         and buckets.is_called(host, _host_in_location(line))
     ):
         return line
-    if len(places) > 1 or not all(places) or (_is_place_set(buckets, host) and not line):
+    if (
+        len(osd_buckets) > 1
+        or not all(osd_buckets)
+        or (_has_admin_location(buckets, host) and not line)
+    ):
         return ""
-    bucket = next(iter(places), "")
+    bucket = next(iter(osd_buckets), "")
     if bucket and (
         bucket == (_host_in_location(line) or _default_bucket(host))
-        or _is_place_fixed(buckets, host)
+        or _is_update_on_start_off(buckets, host)
     ):
         return line
     return topology.location(spec, buckets, host, bucket)
@@ -57,7 +61,7 @@ def _default_bucket(host: Host) -> str:
 def osd_move(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> Delta | None:
     """Return the host in the CRUSH map to which the OSD moves when it starts, if it moves."""
     before = buckets.osds(host).get(osd, "")
-    if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
+    if not before or before in buckets.places(host) or _is_update_on_start_off(buckets, host):
         return None
     line = desired_location(spec, buckets, host) or host.conf.crush_location or ""
     after = _host_in_location(line) or _default_bucket(host)
@@ -72,14 +76,14 @@ def _host_in_location(line: str) -> str:
     return topology.parse_location(line).get("host", "")
 
 
-def _is_place_set(buckets: Buckets, host: Host) -> bool:
+def _has_admin_location(buckets: Buckets, host: Host) -> bool:
     return any(
         name != UPDATE or value in option_values.FALSE
         for name, value in _admin_location_options(buckets, host)
     )
 
 
-def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
+def _is_update_on_start_off(buckets: Buckets, host: Host) -> bool:
     """Return whether `osd_crush_update_on_start` is off for any OSD of `host`."""
     return any(
         name == UPDATE and value in option_values.FALSE
@@ -92,15 +96,19 @@ def _admin_location_options(buckets: Buckets, host: Host) -> Iterator[tuple[str,
     osd_sections = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *osd_sections}:
-            yield from _location_options(options, but=LOCATION if section == "osd" else "")
+            yield from _location_options(
+                options, ignored_option=LOCATION if section == "osd" else ""
+            )
     for option in buckets.options:
         if option.section in {"global", "osd", *osd_sections}:
             yield from _location_options({option.name: option.value})
 
 
-def _location_options(options: Mapping[str, str], but: str = "") -> Iterator[tuple[str, str]]:
+def _location_options(
+    options: Mapping[str, str], ignored_option: str = ""
+) -> Iterator[tuple[str, str]]:
     for name, value in options.items():
-        if name in DECIDING and name != but and value:
+        if name in DECIDING and name != ignored_option and value:
             yield name, value.lower()
 
 
@@ -111,23 +119,25 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
     only one `crush_location`, so all its OSDs move to the same bucket.
     """
     for host in filter(supervisor.shares_ceph_conf, buckets.facts.hosts.values()):
-        if _is_map_unknown(buckets.facts) or _is_place_fixed(buckets, host):
+        if _is_map_unknown(buckets.facts) or _is_update_on_start_off(buckets, host):
             continue
         line = host.conf.crush_location or ""
-        places = buckets.places(host)
-        if (len(places) > 1 or not all(places)) and (line or not _is_place_set(buckets, host)):
+        osd_buckets = buckets.places(host)
+        if (len(osd_buckets) > 1 or not all(osd_buckets)) and (
+            line or not _has_admin_location(buckets, host)
+        ):
             yield from _osd_move_notices(
                 buckets, host, _host_in_location(line) or _default_bucket(host)
             )
 
 
 def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
-    leaving = dict[str, list[OsdId]]()
+    moving_osds_by_bucket = dict[str, list[OsdId]]()
     for osd, bucket in buckets.osds(host).items():
         osd_options = host.conf.sections.get(f"osd.{osd}", {})
         if bucket != target and LOCATION not in osd_options:
-            leaving.setdefault(bucket, []).append(osd)
-    for bucket, osds in leaving.items():
+            moving_osds_by_bucket.setdefault(bucket, []).append(osd)
+    for bucket, osds in moving_osds_by_bucket.items():
         names = ", ".join(f"osd.{osd}" for osd in sorted(osds))
         where = f"in host {bucket} of the CRUSH map" if bucket else "in no host of the CRUSH map"
         text = (

@@ -49,9 +49,9 @@ class Buckets:
 
     def _new_bucket_name(self, host: Host) -> str:
         short = _short_name(host)
-        alone = short not in self._owners and self._short_name_counts[short.lower()] == 1
-        fits = self._uses_short_names and alone and host.platform.has_inventory
-        return short if fits else crush_name(str(host.name))
+        is_unique = short not in self._owners and self._short_name_counts[short.lower()] == 1
+        use_short_name = self._uses_short_names and is_unique and host.platform.has_inventory
+        return short if use_short_name else crush_name(str(host.name))
 
     @cached_property
     def _short_name_counts(self) -> Counter[str]:
@@ -82,10 +82,10 @@ class Buckets:
         started yet. Such an OSD is still in the bucket of its old host.
         """
         own_names = {name.lower() for name in _possible_bucket_names(host)}
-        idle = self._disk_bucket_counts[host.name] - self._running[host.name]
+        stopped_osd_buckets = self._disk_bucket_counts[host.name] - self._running[host.name]
         settled = {
             name
-            for name in idle
+            for name in stopped_osd_buckets
             if self._owners.get(name, host.name) == host.name or name.lower() in own_names
         }
         return frozenset(settled | self._running[host.name].keys())
@@ -227,20 +227,20 @@ class Buckets:
         for host in self.facts.hosts.values():
             if host.name in self.known:
                 continue
-            places = self.places(host) - {NO_HOST} if host.platform.has_inventory else ()
-            place = next(iter(sorted(places)), "")
-            bucket = place or self.of(host)
+            osd_buckets = self.places(host) - {NO_HOST} if host.platform.has_inventory else ()
+            in_bucket = next(iter(sorted(osd_buckets)), "")
+            bucket = in_bucket or self.of(host)
             owner = owners.setdefault(bucket.lower(), host.name)
             if owner != host.name:
-                why = f"its OSDs {'are' if place else 'would be'} in {bucket} of the CRUSH map"
+                why = f"its OSDs {'are' if in_bucket else 'would be'} in {bucket} of the CRUSH map"
                 conflicts[host.name] = (
-                    f"{why}, and that is the host {owner}; {_remedy(host, place)}"
+                    f"{why}, and that is the host {owner}; {_remedy(host, in_bucket)}"
                 )
         return conflicts
 
 
-def _remedy(host: Host, place: str) -> str:
-    if not place:
+def _remedy(host: Host, in_bucket: str) -> str:
+    if not in_bucket:
         return "give one of the two another name in the inventory"
     name = crush_name(str(host.name))
     return f"`ceph osd crush set osd.N WEIGHT root=default host={name}` gives each another place"

@@ -80,13 +80,13 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     from_labels = " ".join(
         f"{level}={bucket}" for level, bucket in location_from_labels(host).items()
     )
-    who = (
+    source_text = (
         f"its labels say {from_labels}"
         if from_labels
         else f"storage.config.crushRoot is {wanted['root']}"
     )
     text = (
-        f"{who}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
+        f"{source_text}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
         f"`ceph osd crush move {name} {words}` moves them, "
         f"and `orchestrator what-if --move '{name} {words}'` says what that does to the data"
     )
@@ -135,11 +135,13 @@ def _conflicts(
     buckets: Mapping[str, str], types: Mapping[str, str], above: Mapping[str, Mapping[str, str]]
 ) -> Iterator[str]:
     for level, name in buckets.items():
-        users = (
+        levels_with_name = (
             types.get(name, level),
             *(other_level for other_level in buckets if buckets[other_level] == name),
         )
-        if other := next((other_level for other_level in users if other_level != level), ""):
+        if other := next(
+            (other_level for other_level in levels_with_name if other_level != level), ""
+        ):
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
         for wider, parent in _wider_levels(buckets, level).items():
             known = above.get(name, {}).get(wider, parent)

@@ -11,10 +11,10 @@ Removal = tuple[Host, Daemon, str]
 """A daemon, the host that reports it, and why it is removed."""
 
 _NOT_SERVING_WHEN_REMOVED = (DaemonType.MON, DaemonType.OSD)
-"""These serve nobody when they are removed: a mon has left the monmap, and an OSD is down."""
+"""These have no clients at their removal: the mon has left the monmap, and the OSD is down."""
 
 
-def step(  # noqa: PLR0913, PLR0917 - three of them name the cluster
+def step(  # noqa: PLR0913, PLR0917 - three of the arguments only identify the cluster
     phase: Phase,
     removals: Sequence[Removal],
     data: DataPolicy,

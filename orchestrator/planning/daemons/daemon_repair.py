@@ -1,4 +1,8 @@
-"""Finds out whether an existing daemon needs a repair. Mons, mgrs and OSDs share these rules."""
+"""Finds out whether an existing daemon needs a repair. Mons, mgrs and OSDs share these rules.
+
+`daemon.record` is the hash of the configuration that we last applied; it is empty if another tool
+set the daemon up. A `Directive` says what an upgrade or a maintenance requires of the daemon.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -38,7 +42,7 @@ class Repair:
     conf_only: bool
 
 
-def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
+def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired state
     host: Host,
     daemon: Daemon,
     directive: Directive,
@@ -60,7 +64,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if directive.held:
         return None  # the repair might start the new version before the upgrade reaches it
     if directive.rest:
-        return None  # even for ceph.conf, its role would start or restart it
+        return None  # it is suspended, and even a repair of ceph.conf would (re)start it
     daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, directive)
     if directive.upgrade_to:
         daemon_fault = Action.UPGRADE, f"from Ceph {daemon.version} to {directive.upgrade_to}"
@@ -77,7 +81,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
         if daemon_fault
         else (CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET)
     )
-    # A daemon that is taken over only gets files, so all of them can get them in one step.
+    # Adopting a daemon only writes files, so all daemons can be adopted in one step.
     takes_over = action is Action.UPDATE and not daemon.record
     is_adopted = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
     if takes_over and not supervisor.shares_ceph_conf(host):
@@ -204,8 +208,14 @@ def _conf_writer_type(host: Host) -> DaemonType:
 
 
 def _difference(current: set[Listed], wanted: set[Listed]) -> str:
-    had, has = {address for _, address, _ in current}, {address for _, address, _ in wanted}
-    lacking, foreign = ", ".join(sorted(has - had)), ", ".join(sorted(had - has))
+    current_ips, wanted_ips = (
+        {address for _, address, _ in current},
+        {address for _, address, _ in wanted},
+    )
+    lacking, foreign = (
+        ", ".join(sorted(wanted_ips - current_ips)),
+        ", ".join(sorted(current_ips - wanted_ips)),
+    )
     if not lacking and not foreign and current != wanted:
         ports = sorted({address for _, address, _ in current ^ wanted})
         return f"has other ports for the mons {', '.join(ports)}"

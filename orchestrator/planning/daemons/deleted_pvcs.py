@@ -1,6 +1,6 @@
 """Finds mons and OSDs whose PersistentVolumeClaim somebody has deleted.
 
-Kubernetes keeps such a PVC until the pod ends. Until then the daemon can be saved; then it is lost.
+Kubernetes keeps a deleted PVC until its pod ends. The daemon's data can be saved only until then.
 """
 
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
 
 
 def endangers(facts: Facts, daemon: Daemon) -> bool:
-    """Return whether a restart would cost the daemon one of its PVCs."""
+    """Return whether one of the daemon's PVCs is terminating, so that a restart would lose it."""
     used = _used_by(facts, daemon)
     return any(claim.deleting and claim.name in used for claim in facts.claims or ())
 

@@ -1,4 +1,4 @@
-"""Says which nodes `kubectl drain` has emptied, and which daemons wait for them."""
+"""Finds the mons and OSDs that `kubectl drain` has evicted, and their cordoned nodes."""
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
@@ -16,7 +16,7 @@ def waits(host: Host, daemon: Daemon) -> bool:
 
 
 def names(facts: Facts, kind: DaemonType) -> str:
-    """Name the drained nodes for which daemons of this type wait."""
+    """Return, as text, the names of the drained nodes that have evicted daemons of this type."""
     return join_limited(
         [*dict.fromkeys(host.name for host, daemon in facts.daemons(kind) if waits(host, daemon))]
     )

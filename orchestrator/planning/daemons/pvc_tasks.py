@@ -39,7 +39,7 @@ def discarding(claim: VolumeClaim) -> ClaimChanges:
 
 
 def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
-    """Say which volumes these claims wait for, and what helps."""
+    """Return a message about these unbound PVCs: the volumes they request, and how to fix it."""
     names: dict[str, list[str]] = {}
     for claim in claims:
         size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"

@@ -34,10 +34,10 @@ def _only_restarts(step: Step, view: View) -> bool:
 def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
     host = view.hosts[change.host or step.admin_host]
     daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
-    record = dict(_wanted_config_hashes(step)).get(daemon.id, "")
+    wanted_hash = dict(_wanted_config_hashes(step)).get(daemon.id, "")
     without_upgrade = Directive(renewal=view.directive(host, daemon).renewal)
     other_repair = needed_repair(
-        host, daemon, without_upgrade, record=record, fsid=step.fsid, mons=step.mons
+        host, daemon, without_upgrade, record=wanted_hash, fsid=step.fsid, mons=step.mons
     )
     return not supervisor.runs_image(host) and other_repair is None
 

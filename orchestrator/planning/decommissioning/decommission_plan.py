@@ -27,29 +27,29 @@ For example, an OSD waits for a new disk. No event tells us when the disk arrive
 
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
-    """Propose the steps that drain, remove and replace OSDs, and those for hosts."""
+    """Propose the steps that drain, remove or replace OSDs, and for host drains and maintenance."""
     spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return NOTHING
     osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
-    reused = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
+    reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
     new_requests = tuple(work.steps(layout, kubernetes_requests.work(spec, facts, cluster, osds)))
     notices = (
         *kubernetes_requests.notices(spec, facts, cluster, osds),
-        *osd_steps.notices(osds, reused),
+        *osd_steps.notices(osds, reused_ids),
         *host_steps.notices(facts, cluster),
     )
-    away = (notice.host for notice in notices if notice.code == "HostInMaintenance")
+    hosts_in_maintenance = (notice.host for notice in notices if notice.code == "HostInMaintenance")
     return Proposal(
         steps=(
             *work.steps(layout, host_steps.flag_work(facts, cluster)),
-            *(new_requests or osd_steps.steps(layout, facts, osds, reused)),
+            *(new_requests or osd_steps.steps(layout, facts, osds, reused_ids)),
             *host_steps.drain_steps(layout, facts, cluster),
         ),
         blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),
         leads=True,
-        explains=frozenset(("HostUnreachable", host) for host in away),
+        explains=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
         again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
     )

@@ -1,4 +1,8 @@
-"""Checks the commands of `orchestrator host`, and says what each will do."""
+"""Validates the `orchestrator host` commands, and builds the requests that they store.
+
+A request is an entry in the mons' config-key store, such as "drain this host". Later plans carry
+it out. Each function returns a `RequestChange`: the requests, and a description for the user.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -134,7 +138,7 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
     Mgrs on hosts that are drained or in maintenance do not count. The result is False if `host`
     has no mgr. It is also False in Kubernetes, which starts the mgr on another node by itself.
     """
-    away = {
+    unavailable_mgrs = {
         mgr.id
         for mgr_host, mgr in facts.daemons(DaemonType.MGR)
         if mgr_host is host or decommissioning.out_of_service_reason(facts, mgr_host.name)
@@ -143,7 +147,7 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
     return (
         not host.platform.places_daemons
         and bool(host.daemons_of(DaemonType.MGR))
-        and running <= away
+        and running <= unavailable_mgrs
     )
 
 

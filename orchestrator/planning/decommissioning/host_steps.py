@@ -49,8 +49,8 @@ def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> li
     osds = [
         f"osd.{osd.id}" for osd in down if not _is_dead(osd.uuid, facts.hosts.get(request.host))
     ]
-    away = {mon.name for mon in cluster.mons} - set(cluster.quorum_names)
-    return [*(f"mon.{name}" for name in request.mons if name in away), *osds]
+    out_of_quorum = {mon.name for mon in cluster.mons} - set(cluster.quorum_names)
+    return [*(f"mon.{name}" for name in request.mons if name in out_of_quorum), *osds]
 
 
 def _is_dead(uuid: str, host: Host | None) -> bool:
@@ -154,10 +154,10 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
         (entry.get("filesystem_id"), entry.get("rank"), entry.get("name"))
         for entry in fsmap.get("by_rank") or ()
     ]
-    held_ranks = {rank[:2] for rank in ranks if rank[2] == mds.id}
-    followed = any(rank[:2] in held_ranks and rank[2] != mds.id for rank in ranks)
+    own_ranks = {rank[:2] for rank in ranks if rank[2] == mds.id}
+    has_standby_replay = any(rank[:2] in own_ranks and rank[2] != mds.id for rank in ranks)
     active = any(mds.id in filesystem.active for filesystem in cluster.filesystems)
-    return not active or followed or bool(fsmap.get("up:standby"))
+    return not active or has_standby_replay or bool(fsmap.get("up:standby"))
 
 
 def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
@@ -168,8 +168,10 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
     host = facts.hosts.get(request.host)
     names = {f"osd.{osd.id}" for osd in cluster.osds if osd.host and osd.host == request.bucket}
     if host and host.reachable:
-        ours = (DaemonType.MON, DaemonType.OSD) if host.platform.places_daemons else DaemonType
-        names |= {daemon.name for daemon in host.daemons if daemon.type in ours}
+        counted_types = (
+            (DaemonType.MON, DaemonType.OSD) if host.platform.places_daemons else DaemonType
+        )
+        names |= {daemon.name for daemon in host.daemons if daemon.type in counted_types}
     else:
         names |= {f"mon.{mon.name}" for mon in cluster.mons if mon.name in request.mons}
         lost = _lost_mgrs(facts, cluster)
@@ -215,19 +217,19 @@ def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Decommi
 def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     for request in decommissioning.host_requests(facts):
         host = request.host
-        back = f"`orchestrator host return {host}`"
+        undo = f"`orchestrator host return {host}`"
         if request.goal is HostGoal.MAINTENANCE:
             missing = ", ".join(_missing_daemons(request, facts, cluster))
             end = "the next run" if is_back(request, facts) else "it has restarted"
             until = f"these are back: {missing}" if missing else end
-            text = f"its data and mons stay in place until {until}; {back} ends that now"
+            text = f"its data and mons stay in place until {until}; {undo} ends that now"
             yield Reason(code="HostInMaintenance", host=host, message=text)
         elif request.goal is HostGoal.RETURN or (request.done and host not in facts.hosts):
             continue
-        elif left := _remaining_daemons(request, facts, cluster):
-            hint = MDS_HINT if any(name.startswith("mds.") for name in left) else ""
-            text = f"these must still leave: {', '.join(left)}{hint}; {back} stops the drain"
+        elif remaining := _remaining_daemons(request, facts, cluster):
+            hint = MDS_HINT if any(name.startswith("mds.") for name in remaining) else ""
+            text = f"these must still leave: {', '.join(remaining)}{hint}; {undo} stops the drain"
             yield Reason(code="HostDraining", host=host, message=text)
         elif host in facts.hosts:
-            text = f"the cluster no longer needs it; take it away, or use it again with {back}"
+            text = f"the cluster no longer needs it; take it away, or use it again with {undo}"
             yield Reason(code="HostDrained", host=host, message=text)

@@ -21,7 +21,8 @@ def directives(view: View) -> Directives:
 
 
 def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]]:
-    # This is common: just after an admin stops a mon, Ceph often answers too late.
+    # If the stored requests could not be read, a stopped daemon may be in maintenance, so do not
+    # start it. This is common: just after an admin stops a mon, Ceph often answers too late.
     for host in facts.hosts.values() if decommissioning.are_requests_unanswered(facts) else ():
         yield from (
             (host, daemon, Suspension.UNKNOWN) for daemon in host.daemons if not daemon.running
@@ -33,9 +34,9 @@ def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]
 
 
 def without_decommissioned(facts: Facts) -> View:
-    """Return the facts without the OSDs and hosts that only this package still plans for.
+    """Return the facts without the OSDs and hosts that the other planners must ignore.
 
-    These are OSDs that have stopped for good, and drained hosts that are unreachable.
+    These are decommissioned OSDs that must not start again, and drained hosts that are unreachable.
     """
     return _without_lost_hosts(_without_stopped_osds(View.of(facts)))
 
@@ -74,5 +75,7 @@ def _is_lost(host: Host, facts: Facts) -> bool:
         other for other in facts.hosts.values() if other is not host
     )
     exclusive_groups = frozenset(host.groups) - others
-    last = any(inventory_groups.allowed_groups(kind, exclusive_groups) for kind in DaemonType)
-    return not host.reachable and not host.failed_in_run and not last
+    is_last_of_group = any(
+        inventory_groups.allowed_groups(kind, exclusive_groups) for kind in DaemonType
+    )
+    return not host.reachable and not host.failed_in_run and not is_last_of_group

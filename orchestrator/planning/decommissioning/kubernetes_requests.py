@@ -30,12 +30,12 @@ def work(
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
     if facts.platform.stores_objects and cluster.requests.are_known:
-        yield from _annotations(spec, facts, cluster, osds)
+        yield from _annotation_changes(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
             yield from _deleted_node_changes(facts, cluster, osds)
 
 
-def _annotations(
+def _annotation_changes(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[DecommissionChange]:
     known = {osd.uuid: osd for osd in cluster.osds}
@@ -47,11 +47,11 @@ def _annotations(
         osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
         if osd is None or daemon.left_alone:
             continue
-        asked = _is_asked(daemon)
+        is_annotated = _has_replace_annotation(daemon)
         replacing = request is not None and request.goal is OsdGoal.REPLACE
-        if asked and not (request and request.destroys):
+        if is_annotated and not (request and request.destroys):
             continue
-        if not asked and request and replacing and request.source is Source.ANNOTATION:
+        if not is_annotated and request and replacing and request.source is Source.ANNOTATION:
             yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
         elif daemon.replace_stage and not replacing:
             subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
@@ -61,7 +61,7 @@ def _annotations(
             )
 
 
-def _is_asked(daemon: Daemon) -> bool:
+def _has_replace_annotation(daemon: Daemon) -> bool:
     return daemon.replace_request == _confirmation(daemon) and not daemon.claim
 
 
@@ -71,9 +71,11 @@ def _new_replacements(
     """Yield the request for each new annotation, with its blocker or "" if it may begin."""
     daemons = (daemon for _, daemon in leaving_osd.osd_units(facts) if not daemon.left_alone)
     stored = {retiring.request.uuid: retiring.request for retiring in osds}
-    asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
-    asked -= {uuid for uuid, request in stored.items() if request.destroys}
-    for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.requests.are_known):
+    annotated_uuids = {daemon.osd_uuid for daemon in daemons if _has_replace_annotation(daemon)}
+    annotated_uuids -= {uuid for uuid, request in stored.items() if request.destroys}
+    for osd in (
+        osd for osd in cluster.osds if osd.uuid in annotated_uuids and cluster.requests.are_known
+    ):
         request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
@@ -94,7 +96,7 @@ def _deleted_node_changes(
     The removal is requested only after Ceph has rebuilt the OSD's data on other OSDs. It is
     cancelled if the Node comes back.
     """
-    for osd in _without_node(facts, cluster, osds):
+    for osd in _osds_of_deleted_nodes(facts, cluster, osds):
         if osd.id in (cluster.safe_to_destroy or ()):
             request = osd_requests.new_request(facts, cluster, osd)
             request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
@@ -111,7 +113,7 @@ def _deleted_node_changes(
             )
 
 
-def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]) -> list[Osd]:
+def _osds_of_deleted_nodes(facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]) -> list[Osd]:
     """Return the OSDs that are down and whose Kubernetes Node was deleted.
 
     An OSD is skipped if its drain, removal or replacement was already requested.
@@ -165,7 +167,7 @@ def notices(
                 f"{daemon.replace_request!r}, and must be {_confirmation(daemon)}"
             )
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
-    for osd in _without_node(facts, cluster, osds):
+    for osd in _osds_of_deleted_nodes(facts, cluster, osds):
         text = (
             f"the node {osd.host} of osd.{osd.id} is gone; if it does not come back, use "
             f"`orchestrator host drain {osd.host}`. With spec.removeOSDsIfOutAndSafeToRemove, the "

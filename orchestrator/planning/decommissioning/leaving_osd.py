@@ -59,7 +59,7 @@ class LeavingOsd:
 
     @cached_property
     def unit(self) -> OsdUnit | None:
-        """The unit or Deployment of the old OSD, with the host that reports it."""
+        """The systemd unit or Deployment of the old OSD, with the host that reports it."""
         return next((pair for pair in osd_units(self.facts) if self._is_unit(*pair)), None)
 
     def _is_unit(self, host: Host, daemon: Daemon) -> bool:
@@ -70,9 +70,9 @@ class LeavingOsd:
         return host.name == self.request.host and not self.successor and not self.request.done
 
     def _runs_successor(self, host: Host, daemon: Daemon) -> bool:
-        """Return whether the unit runs the new OSD, whatever uuid its folder shows.
+        """Return whether the unit runs the new OSD, even if its data directory has the old uuid.
 
-        At boot, ceph-volume may have written the uuid of the old disk there.
+        At boot, ceph-volume may have written the uuid of the old disk into that directory.
         """
         new = self.successor
         return bool(new and new.up and daemon.running and data_devices(host, new.uuid))
@@ -86,10 +86,10 @@ class LeavingOsd:
 
         If the OSD is no longer being removed, it gets its original weight back.
         """
-        now = self.cluster.crush_weights.get(self.request.id)
+        current_weight = self.cluster.crush_weights.get(self.request.id)
         if self.request.goal is OsdGoal.REMOVE:
-            return 0.0 if now else None
-        return self.request.weight if now == 0 and self.request.weight else None
+            return 0.0 if current_weight else None
+        return self.request.weight if current_weight == 0 and self.request.weight else None
 
     @property
     def must_go_out(self) -> bool:
@@ -125,7 +125,7 @@ class LeavingOsd:
 
     @property
     def is_ending(self) -> bool:
-        """Whether its Deployment is gone, and Ceph has not yet seen the end of its pod."""
+        """Whether the OSD's Deployment is deleted, but Ceph still lists the OSD as up."""
         is_gone = self.facts.platform.places_daemons and self.host and not self.unit
         return bool(is_gone and self.old and self.old.up)
 

@@ -23,17 +23,17 @@ def estimate(cluster: Cluster) -> str:
     The result is empty if no object must move.
     """
     pgmap = ok_to_stop.pgmap(cluster)
-    left = int(_number(pgmap, "misplaced_objects") + _number(pgmap, "degraded_objects"))
+    objects_to_move = int(_number(pgmap, "misplaced_objects") + _number(pgmap, "degraded_objects"))
     speed = _number(pgmap, "recovering_objects_per_sec")
-    if not left:
+    if not objects_to_move:
         return ""
     time = (
-        f"about {wording.format_duration(left / speed)} left"
+        f"about {wording.format_duration(objects_to_move / speed)} left"
         if speed
         else "none moves at the moment"
     )
     flags = "".join(f"; {flag} is set" for flag in pace.blocking_flags(cluster))
-    return f"{wording.pluralize(left, 'object')} to move, {time}{flags}"
+    return f"{wording.pluralize(objects_to_move, 'object')} to move, {time}{flags}"
 
 
 def _number(section: Mapping[str, Any], name: str) -> float:

@@ -1,4 +1,8 @@
-"""Checks the commands of `orchestrator osd`, and says what each will do."""
+"""Validates the `orchestrator osd` commands, and builds the requests that they store.
+
+A request is an entry in the mons' config-key store, such as "remove osd.3". Later plans carry it
+out. A `RequestChange` has the requests to store, and a description for the user.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -35,7 +39,7 @@ def decommission(
     """
     cluster = require_cluster(facts)
     osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
-    requests = [_changed(osd.request, goal, zap=zap, force=force) for osd in osds]
+    requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in osds]
     for osd in osds if zap or goal is OsdGoal.REPLACE else ():
         _refuse_if_on_pvc(facts, osd.request)
     leaving = [osd.old for osd in osds if osd.old]
@@ -102,7 +106,7 @@ def _require_possible(osd: LeavingOsd, goal: OsdGoal) -> LeavingOsd:
     return osd
 
 
-def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
+def _updated_request(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
     """Update an OSD's stored request after a new command, such as `orchestrator osd remove`.
 
     `goal` is the new operation: drain, remove or replace. The flags `--zap` and `--force` come
@@ -139,12 +143,14 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     """
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
-    holding = retired_disks.data_devices(host, osd.uuid)
+    data_disks = retired_disks.data_devices(host, osd.uuid)
     volumes = next((volume for volume in host.osds_lvm if volume.uuid == osd.uuid), None)
     unknown = (
-        not holding and osd.uuid != DESTROYED and any(disk.type == "lvm" for disk in host.devices)
+        not data_disks
+        and osd.uuid != DESTROYED
+        and any(disk.type == "lvm" for disk in host.devices)
     )
-    tagged = bool(volumes.db or volumes.wal) if volumes else unknown
+    has_lvm_database = bool(volumes.db or volumes.wal) if volumes else unknown
     return OsdRequest(
         id=osd.id,
         uuid=osd.uuid,
@@ -154,9 +160,9 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         weight=cluster.crush_weights.get(osd.id, 0.0),
         was_in=osd.in_,
         was_up=osd.up,
-        disks=retired_disks.identities(holding),
-        size=next((disk.size for disk in holding if disk.osd), 0),
-        database=tagged or bool(retired_disks.database_devices(host, osd.uuid)),
+        disks=retired_disks.identities(data_disks),
+        size=next((disk.size for disk in data_disks if disk.osd), 0),
+        database=has_lvm_database or bool(retired_disks.database_devices(host, osd.uuid)),
         database_mb=_database_bytes(osd, tree) >> 20,
     )
 
@@ -187,11 +193,11 @@ def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
     pvc = pvc_of(osd.facts, request.uuid)
     disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
-    stages = (*(_emptying(request) if osd.old else ()), *_ending(request, pvc))
+    stages = (*(_drain_stage_texts(request) if osd.old else ()), *_final_stage_texts(request, pvc))
     yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
 
 
-def _emptying(request: OsdRequest) -> Iterator[str]:
+def _drain_stage_texts(request: OsdRequest) -> Iterator[str]:
     yield "move its data to other OSDs, and mark it out"
     if request.force:
         yield "wait only until all data is available without it; REPLICAS WILL BE MISSING (--force)"
@@ -201,7 +207,7 @@ def _emptying(request: OsdRequest) -> Iterator[str]:
         yield "stop it"
 
 
-def _ending(request: OsdRequest, pvc: str) -> Iterator[str]:
+def _final_stage_texts(request: OsdRequest, pvc: str) -> Iterator[str]:
     if request.goal is OsdGoal.DRAIN:
         yield "keep it, empty and out"
         return
@@ -231,15 +237,17 @@ def cancel(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
     Raise RefusedError if one of the OSDs is already destroyed.
     """
     cluster = require_cluster(facts)
-    open_ = {
+    unfinished = {
         retiring.request.id: retiring
         for retiring in leaving_osd.find_all(facts)
         if not retiring.request.done
     }
-    if unknown := set(ids) - set(open_) - {osd.id for osd in cluster.osds}:
+    if unknown := set(ids) - set(unfinished) - {osd.id for osd in cluster.osds}:
         raise NotFoundError(f"the cluster has no osd.{unknown.pop()}, and no open request for it")
-    requests = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
-    idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in open_)
+    requests = [
+        _require_possible(unfinished[osd], OsdGoal.KEEP).request for osd in ids if osd in unfinished
+    ]
+    idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in unfinished)
     kept = keep(requests)
     return replace(kept, lines=(*idle, *kept.lines))
 

@@ -96,13 +96,13 @@ def _ceph_task(
 def _destruction(osd: LeavingOsd) -> DecommissionChange:
     request = osd.request
     why = "all data is available without it" if request.force else "it is safe to destroy"
-    then = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
+    follow_up = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
     stop = _deployment(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
     return DecommissionChange(
         Action.DESTROY,
         request.name,
         osd.unit.host.name if osd.unit else request.host,
-        f"Ceph says that {why}; it stops, and {then}",
+        f"Ceph says that {why}; it stops, and {follow_up}",
         {"checked": {"key": request.key, "action": "check"}, **_ceph_task(request, "destroy")},
         stop if osd.unit else {},
         ends=request.name if request.force else "",  # else it has no data
@@ -160,8 +160,8 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
     for host, daemon in leaving_osd.osd_units(facts):
         if daemon.running or daemon.osd_uuid in known or daemon.fsid != cluster.fsid:
             continue
-        here = {disk.osd.uuid for disk in host.devices if disk.osd}
-        if daemon.record and daemon.osd_uuid not in here | {
+        uuids_on_disks = {disk.osd.uuid for disk in host.devices if disk.osd}
+        if daemon.record and daemon.osd_uuid not in uuids_on_disks | {
             volume.uuid for volume in host.osds_lvm
         }:
             text = "its disk is gone, and Ceph no longer has this OSD"

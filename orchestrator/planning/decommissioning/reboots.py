@@ -1,4 +1,4 @@
-"""Plans a rolling reboot: which hosts go together, in which order, and when they are back.
+"""Plans a rolling reboot: which hosts reboot together, in which order, and when they are back.
 
 Each host that is not done has a `RebootRequest` in the mons' config-key store. Just before the
 host reboots, its boot id and its running daemons are saved there. So a command that was
@@ -54,8 +54,8 @@ def has_begun(facts: Facts, name: HostName) -> bool:
 def foreign_request_reason(facts: Facts, name: HostName) -> str:
     """Return a message if somebody else has drained the host or put it into maintenance, or "".
 
-    A maintenance counts as ours if it is marked `for_reboot`. If the reboot request does not
-    say that its maintenance is marked, any maintenance counts as ours.
+    A maintenance belongs to the reboot if it has the flag `for_reboot`. If the reboot request
+    lacks `marks_maintenance`, that flag was not written, so any maintenance counts as ours.
     """
     request = decommissioning.host_request(facts, name)
     is_ours = request and request.for_reboot
@@ -108,8 +108,8 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
 def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     """Split the hosts into the groups that reboot together, in their order.
 
-    Hosts of one CRUSH failure domain go together. But two hosts that both have a mon, or any
-    other type of daemon except OSDs, go in different groups.
+    Hosts of one CRUSH failure domain reboot together. But two hosts that have daemons of the same
+    type (other than OSDs), such as two mon hosts, are put in different groups.
 
     Hosts whose reboot has begun come first, and then those in maintenance. The hosts of the
     active mgr and MDS come last, so that these fail over only once.

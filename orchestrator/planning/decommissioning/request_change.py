@@ -65,7 +65,7 @@ class RequestChange:
         return "; ".join(reason.message for reason in plan.blocked if reason.code in codes)
 
     def step(self, plan: Plan, facts: Facts) -> DecommissionStep | None:
-        """Return the step that saves this proposal in the cluster and marks OSDs `out` or `in`.
+        """Return the step that stores these requests in the cluster and marks OSDs `out` or `in`.
 
         Return None if there is nothing to change.
         """
@@ -107,12 +107,12 @@ class RequestChange:
 
         For example, a later command may have turned an OSD's drain into a removal.
         """
-        lasting = (
+        long_running = (
             request
             for request in self.stored
             if request.goal not in {OsdGoal.KEEP, HostGoal.RETURN}
         )
-        return facts.requests.are_known and not all(map(facts.requests.has_goal_of, lasting))
+        return facts.requests.are_known and not all(map(facts.requests.has_goal_of, long_running))
 
 
 def _has_nothing_left_to_do(osd: LeavingOsd, plan: Plan) -> bool:

@@ -1,4 +1,4 @@
-"""Finds why data can never leave an OSD that is being decommissioned.
+"""Finds why the data of an OSD that is being decommissioned cannot move to other OSDs.
 
 Whether the other OSDs will have enough free space is checked in `planning.moves`.
 """
@@ -14,14 +14,17 @@ from orchestrator.model.names import OsdId
 def lacking_domains(cluster: Cluster, leaving: Collection[OsdId]) -> str:
     """Return a message if a pool has too few failure domains without these OSDs, or ""."""
     rules = {rule.name: rule for rule in cluster.crush_rules}
-    staying = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
-    going = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
+    remaining_osds = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
+    leaving_osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
     for pool in (pool for pool in cluster.pools or () if pool.rule in rules):
         for take in rule_places.takes(rules[pool.rule], pool.size):
-            if any(map(take.reaches, going)) and (left := take.places(staying)) < take.copies:
+            if (
+                any(map(take.reaches, leaving_osds))
+                and (domain_count := take.places(remaining_osds)) < take.copies
+            ):
                 return (
                     f"pool {pool.name} needs {take.copies} failure domains of the type "
-                    f"{take.levels[-1][1]}, and its rule finds {left} among the other OSDs"
+                    f"{take.levels[-1][1]}, and its rule finds {domain_count} among the other OSDs"
                 )
     return ""
 

@@ -1,7 +1,7 @@
 """Checks that the new OSD can be created, before `osd replace` touches the old one.
 
-The new disk is usually not there yet. But the manifest already says whether its host may get OSDs,
-and where its database must go. These devices are evaluated as they will be after the wipe.
+The new disk is usually not inserted yet. But the manifest already says whether the host may get
+OSDs, and which devices take the DB and WAL. We check those devices as they will be after the wipe.
 """
 
 from collections.abc import Iterator, Sequence
@@ -50,9 +50,11 @@ def successors(
     """Yield the new OSD for each of the `requests` that replaces an OSD that still exists."""
     cluster = require_cluster(facts)
     alive = {osd.uuid for osd in cluster.osds} - {decommissioning.DESTROYED}
-    ending = (request.key for request in decommissioning.maintenances(facts))
+    maintenance_keys = (request.key for request in decommissioning.maintenances(facts))
     inventory = DiskInventory(
-        spec=spec, facts=decommissioning.with_requests(facts, (), ending), fsid=cluster.fsid
+        spec=spec,
+        facts=decommissioning.with_requests(facts, (), maintenance_keys),
+        fsid=cluster.fsid,
     )
     for request in requests:
         host = facts.hosts.get(request.host)
@@ -82,7 +84,7 @@ class Successor:
         if self.request.database and not self._databases:
             return  # it is unknown what the wipe will free
         for key, name in self._settings.other_devices.items():
-            disk = find_device(name, self._wiped.host.devices)
+            disk = find_device(name, self._devices_after_wipe.host.devices)
             if disk and not disk.error:
                 yield from self._device_blockers(key, name, disk)
 
@@ -109,7 +111,7 @@ class Successor:
                 yield f"create {asked.name} on the new disk, or use the old one again with --zap"
 
     def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
-        settings, tree = self._settings, self._wiped
+        settings, tree = self._settings, self._devices_after_wipe
         kept = (old for old in self._databases if old.name in disk.children)
         if volume_names := " or ".join(map(_name, kept)):
             yield (
@@ -135,7 +137,7 @@ class Successor:
 
     @cached_property
     def _selected_data(self) -> list[tuple[Device, Request]]:
-        """The old OSD's data devices that the manifest selects and that outlast a wipe."""
+        """The old OSD's data devices that the manifest selects and that exist after a wipe."""
         selector = self.disk_inventory.selector(self.host)
         disks = retired_disks.data_devices(self.host, self.request.uuid)
         lasting = (disk for disk in disks if disk.type != "crypt" and not _is_generated(disk))
@@ -160,7 +162,7 @@ class Successor:
         return next(sharing, selector.settings)
 
     @cached_property
-    def _wiped(self) -> Tree:
+    def _devices_after_wipe(self) -> Tree:
         """The host's devices after the old database and WAL are wiped."""
         deleted = {disk.name for disk in self._databases if _is_generated(disk)}
         devices = (

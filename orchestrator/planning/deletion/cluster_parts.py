@@ -18,7 +18,8 @@ class ClusterParts:
     """Everything on one host that belongs to the cluster.
 
     - `disks`: the path and the OSD id of each disk
-    - `conf`: whether ceph.conf, or our lines in that file, must be removed
+    - `devices`, `volumes`: the paths of the raw OSDs, and the uuids of the LVM OSDs
+    - `keys`: whether the host has the cluster's admin keyring
     - `old_data`: the data of daemons that were removed earlier
     - `crashes`: the number of crash dumps
     """
@@ -64,7 +65,7 @@ def fsid_of(facts: Facts) -> Fsid | None:
 
 
 def data_of_any_cluster(facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield the fsid and the place of each disk, PVC and folder that a wipe could concern."""
+    """Yield the fsid and a description of each disk, PVC and directory that has Ceph data."""
     for host in facts.hosts.values():
         places = (
             *((disk.osd.fsid, disk.stable_path) for disk in host.devices if disk.osd),

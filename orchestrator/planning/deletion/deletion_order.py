@@ -78,14 +78,14 @@ def propose(inputs: Inputs) -> Proposal:
 
 
 def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
-    """Report the data that a confirmed wipe leaves, because the cluster's fsid is lost.
+    """Report the data that cannot be wiped, although confirmed, because the fsid is unknown.
 
-    Only the fsid tells our disks from those of another cluster.
+    Without the fsid, we cannot distinguish our disks from those of another cluster.
     """
-    places: dict[str, dict[str, None]] = {}
+    locations_by_fsid: dict[str, dict[str, None]] = {}
     for fsid, place in cluster_parts.data_of_any_cluster(facts):
-        places.setdefault(fsid, {})[place] = None
-    for fsid, names in places.items():
+        locations_by_fsid.setdefault(fsid, {})[place] = None
+    for fsid, names in locations_by_fsid.items():
         text = (
             "nothing is wiped, because the fsid of this cluster is no longer known. Data of "
             f"cluster {fsid} is still in {wording.join_limited(list(names), NAMED)}. If that is "
@@ -210,16 +210,18 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             subject = Subject(Noun.PART, f"service {service.name}")
             yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
     if parts.conf:
-        some = parts.host.conf.ours == "lines"
-        subject = CONF.part("lines") if some else CONF
-        why = f"{DELETED}; what others wrote into it stays" if some else DELETED
+        only_our_lines = parts.host.conf.ours == "lines"
+        subject = CONF.part("lines") if only_our_lines else CONF
+        why = f"{DELETED}; what others wrote into it stays" if only_our_lines else DELETED
         yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
 
 
 def _destroyed_files(parts: ClusterParts) -> Iterator[Subject]:
     yield from (daemon.subject.part("data") for daemon in parts.with_data)
-    for left in parts.old_data:
-        yield Subject(Noun.PART, f"data of {left.type}.{left.id} that was put aside")
+    for old_directory in parts.old_data:
+        yield Subject(
+            Noun.PART, f"data of {old_directory.type}.{old_directory.id} that was put aside"
+        )
     if parts.keys:
         yield Subject(Noun.PART, "keys of the cluster")
     if parts.crashes:

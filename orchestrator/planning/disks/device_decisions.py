@@ -82,7 +82,14 @@ because LVM rounds the sizes of volumes.
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceEvaluator:
-    """Decides for each device of one host whether it becomes an OSD."""
+    """Decides for each device of one host whether it becomes an OSD.
+
+    - `tree`: the host's block devices
+    - `selector`: the manifest's choice of devices; None if the host gets no new OSDs
+    - `requests`: what the manifest asks of each selected device, by kernel name
+    - `cloned`: the uuids of OSDs that were found on more than one device
+    - `unasked`: why the host gets no new OSDs
+    """
 
     tree: Tree
     selector: Selector | None
@@ -105,7 +112,7 @@ class DeviceEvaluator:
         why_not = why_not or next(request_refusals(disk, self.tree.host, request), None)
         if why_not is None:
             return self._selected_decision(disk, request)
-        return self._refused_decision(disk, request, why_not, meant=not mismatch)
+        return self._refused_decision(disk, request, why_not, passes_filters=not mismatch)
 
     def _unusable_reason(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_metadata_device(disk):
@@ -128,21 +135,21 @@ class DeviceEvaluator:
         )
 
     def _selected_decision(self, disk: Disk, request: Request) -> Decision:
-        before = "its preparation was interrupted; " if disk.unfinished else ""
+        prefix = "its preparation was interrupted; " if disk.unfinished else ""
         code = "Unfinished" if disk.unfinished else "Selected"
-        decision = self._skipped(disk, (code, f"{before}matched by {request.asked_by}"))
+        decision = self._skipped(disk, (code, f"{prefix}matched by {request.asked_by}"))
         return replace(decision, state=State.SELECTED, asked_by=request.asked_by)
 
     def _refused_decision(
-        self, disk: Disk, request: Request, finding: Finding, *, meant: bool
+        self, disk: Disk, request: Request, finding: Finding, *, passes_filters: bool
     ) -> Decision:
         named = bool(request.name)
         code, _ = finding
-        obvious = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
+        harmless_codes = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
         return replace(
             self._skipped(disk, finding),
             asked_by=request.asked_by,
-            missed=named or (meant and code not in obvious),
+            missed=named or (passes_filters and code not in harmless_codes),
             mistaken=named and code in IMPOSSIBLE,
         )
 
@@ -154,17 +161,19 @@ class DeviceEvaluator:
         If the manifest asks for more OSDs on the device, the missing ones may be created.
         """
         labels = [label for label in self.tree.labels(disk) if label.id in osds]
-        asked = request or self._parent_request(disk)
+        effective_request = request or self._parent_request(disk)
         code, reason = self._identity(labels)
         decision = replace(
             self._skipped(disk, (code, reason)),
             state=State.OSD,
             osds=osds,
-            asked_by=asked.asked_by if asked else "",
-            device_class=asked.settings.device_class if asked else "",
+            asked_by=effective_request.asked_by if effective_request else "",
+            device_class=effective_request.settings.device_class if effective_request else "",
         )
         wanted = request.settings.osds_per_device if request else 1
-        if code == "ExistingOsd" and _has_room(disk, self.tree, len(osds), wanted):
+        if code == "ExistingOsd" and _has_space_for_missing_osds(
+            disk, self.tree, len(osds), wanted
+        ):
             text = f"holds {len(osds)} of {wanted} OSDs; {decision.asked_by}"
             return replace(decision, state=State.SELECTED, code="PartlyPrepared", reason=text)
         return decision
@@ -190,7 +199,7 @@ class DeviceEvaluator:
         return None
 
 
-def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
+def _has_space_for_missing_osds(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
     """Return whether a disk that already has some OSDs has space for the missing ones.
 
     Every volume on the disk must hold an OSD, and there must be enough free space for each missing
@@ -204,5 +213,8 @@ def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
     if len(volumes) != present or not all(volume.type == "lvm" for volume in volumes):
         return False
     free = disk.size - sum(volume.size for volume in volumes)
-    share = disk.size / wanted
-    return free >= MIN_FREE_FRACTION * share * (wanted - present) and share >= MINIMUM_BYTES
+    bytes_per_osd = disk.size / wanted
+    return (
+        free >= MIN_FREE_FRACTION * bytes_per_osd * (wanted - present)
+        and bytes_per_osd >= MINIMUM_BYTES
+    )

@@ -42,7 +42,7 @@ class DiskInventory:
 
     @cached_property
     def hosts(self) -> tuple[Host, ...]:
-        """Hosts that may have OSDs, whether they answered or not."""
+        """The hosts that may have OSDs, including unreachable ones."""
         return host_choice.eligible_hosts(self.facts, DaemonType.OSD)
 
     @cached_property
@@ -53,15 +53,18 @@ class DiskInventory:
 
     @cached_property
     def places(self) -> osd_places.Places:
+        """The host and device of each OSD, by uuid. OSDs on PVCs are left out."""
         places = osd_places.locate_osds(self.facts, self.fsid)
         return {uuid: where for uuid, where in places.items() if uuid not in self.claimed}
 
     @cached_property
     def claimed(self) -> frozenset[str]:
+        """The uuids of the OSDs on PVCs."""
         return volume_claims.osd_uuids(self.facts.claims)
 
     @cached_property
     def cloned(self) -> frozenset[str]:
+        """The uuids of the OSDs that were found on more than one device."""
         return osd_places.duplicate_uuids(self.places)
 
     @cached_property
@@ -186,13 +189,15 @@ class DiskInventory:
         """
         listed = {device.fullpath or device.name for device in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []
-        holders = Counter(
+        host_count_by_disk = Counter(
             name
             for host in hosts
             for name in listed & {alias for disk in host.devices for alias in device_names(disk)}
         )
-        fewest = 1 if all(host.reachable for host in hosts) else 0
-        return frozenset(name for name in listed if fewest <= holders[name] <= len(hosts) / 2)
+        min_host_count = 1 if all(host.reachable for host in hosts) else 0
+        return frozenset(
+            name for name in listed if min_host_count <= host_count_by_disk[name] <= len(hosts) / 2
+        )
 
     def selector(self, host: Host) -> Selector | None:
         """Return the storage section as it applies to this host.

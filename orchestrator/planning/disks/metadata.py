@@ -53,6 +53,7 @@ def resolve(asked: Collection[str], tree: Tree) -> Metadata:
 
 
 Draft = tuple[Decision, OsdSettings]
+"""A selected disk's decision, before its metadata device is checked, and its OSD settings."""
 
 
 def check_metadata_devices(
@@ -107,19 +108,19 @@ def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding
         if disk:
             _, shapes = requested.setdefault(disk.name, (disk.stable_path, set()))
             shapes.add((wanted.osds_per_device, wanted.database_size_mb))
-    logs = {log.name for _, wanted in drafts if (log := metadata.disks.get(wanted.wal_device))}
+    wal_disks = {log.name for _, wanted in drafts if (log := metadata.disks.get(wanted.wal_device))}
     both = "is both metadataDevice and walDevice; a log on the database's device needs no walDevice"
     return {
         name: (
             "MetadataConflict",
-            f"{path} {both}" if name in logs else _contradiction(path, shapes),
+            f"{path} {both}" if name in wal_disks else _conflict_message(path, shapes),
         )
         for name, (path, shapes) in requested.items()
-        if len(shapes) > 1 or name in logs
+        if len(shapes) > 1 or name in wal_disks
     }
 
 
-def _contradiction(path: str, shapes: set[tuple[int, int]]) -> str:
+def _conflict_message(path: str, shapes: set[tuple[int, int]]) -> str:
     counts = sorted({count for count, _ in shapes})
     if len(counts) > 1:
         values = "osdsPerDevice " + " and ".join(map(str, counts))
@@ -153,13 +154,13 @@ def unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]
     foreign = {osd.fsid for osd in tree.host.osds_lvm if _holds_db_of(disk, osd)} - {fsid}
     if foreign:
         yield f"holds databases of cluster {', '.join(sorted(foreign)) or 'unknown'}"
-    volumes = _holds_our_volumes(disk, tree)
+    has_our_volumes = _holds_our_volumes(disk, tree)
     contents = [name for name in (disk.filesystem, *disk.signatures) if name]
-    if any(name != "LVM2_member" or not volumes for name in contents):
+    if any(name != "LVM2_member" or not has_our_volumes for name in contents):
         yield f"holds {', '.join(dict.fromkeys(contents))}"
     if disk.partition_table and disk.type != "part":
         yield f"has a {disk.partition_table} partition table"
-    if (disk.children or disk.holders) and not volumes:
+    if (disk.children or disk.holders) and not has_our_volumes:
         yield f"is used by {', '.join((*disk.children, *disk.holders))}"
 
 

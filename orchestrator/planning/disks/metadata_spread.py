@@ -1,6 +1,7 @@
-"""Spreads the databases and logs of new OSDs over the disks that the manifest's filters choose.
+"""Spreads the DB and WAL volumes of new OSDs over the disks that the manifest's filters select.
 
-As in cephadm, the disks for data are chosen first, then those for logs, then those for databases.
+As in cephadm, the data disks are chosen first, then the WAL disks, then the DB disks. In this file,
+`use` is "metadata" for the DB (database) or "wal" for the WAL (log).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,12 +19,12 @@ from orchestrator.shared.wording import join_limited
 
 _MIB = 1 << 20
 _NOUNS = {"metadata": "database", "wal": "log"}
-_MEANT_ELSEWHERE = ("MetadataDevice", "MetadataDeviceFull", "MetadataDeviceMissing")
+_RESERVED_CODES = ("MetadataDevice", "MetadataDeviceFull", "MetadataDeviceMissing")
 
 
 @dataclass(kw_only=True)
-class _Share:
-    """A disk for databases or logs, with its volumes and the data disks that will use it."""
+class _SharedDisk:
+    """A DB or WAL disk, with its existing volumes and the data disks (`users`) that will use it."""
 
     disk: Disk
     volumes: Sequence[Disk]
@@ -36,7 +37,7 @@ class _Share:
     def has_room(self, more: int, megabytes: int) -> bool:
         """Return whether the disk has space for `more` new volumes of this size.
 
-        Without a size, the module divides the disk by the number of all its volumes.
+        If no size is given, the Ansible module divides the disk equally among all its volumes.
         """
         new, free = (
             self.planned + more,
@@ -55,11 +56,13 @@ def spread(
 ) -> tuple[list[Decision], dict[str, OsdSettings]]:
     """Return the updated decisions, and the settings of each selected disk with its devices."""
     decided, chosen = {decision.disk.name: decision for decision in decisions}, dict(settings)
-    for use, narrowing in filters.items():
-        shares = _shares(use, narrowing, tree, fsid, list(decided.values()))
+    for use, disk_filters in filters.items():
+        shares = _shared_disks(use, disk_filters, tree, fsid, list(decided.values()))
         for name in sorted(chosen, key=lambda name: decided[name].disk.stable_path):
             if f"{use}Device" not in chosen[name].other_devices:
-                decided[name], chosen[name] = _place(use, decided[name], chosen[name], shares)
+                decided[name], chosen[name] = _assign_shared_disk(
+                    use, decided[name], chosen[name], shares
+                )
         chosen = {
             name: osd_settings
             for name, osd_settings in chosen.items()
@@ -74,9 +77,13 @@ def spread(
     return list(decided.values()), chosen
 
 
-def _shares(
-    use: str, narrowing: DeviceFilters, tree: Tree, fsid: Fsid | None, decisions: Sequence[Decision]
-) -> list[_Share]:
+def _shared_disks(
+    use: str,
+    disk_filters: DeviceFilters,
+    tree: Tree,
+    fsid: Fsid | None,
+    decisions: Sequence[Decision],
+) -> list[_SharedDisk]:
     """Return the disks that may take databases or logs, up to the filter's limit.
 
     Disks that already serve OSDs count first towards the limit.
@@ -84,19 +91,19 @@ def _shares(
     taken = [
         decision.disk
         for decision in decisions
-        if decision.state is not State.SKIPPED or decision.code in _MEANT_ELSEWHERE
+        if decision.state is not State.SKIPPED or decision.code in _RESERVED_CODES
     ]
     matching = (
         decision.disk
         for decision in decisions
-        if decision.disk not in taken and not narrowing.mismatch(decision.disk)
+        if decision.disk not in taken and not disk_filters.mismatch(decision.disk)
     )
     usable = (
         disk for disk in matching if _is_blank(disk, tree, fsid) or _serves(use, disk, tree, fsid)
     )
     ordered = sorted(usable, key=lambda disk: (not disk.children, disk.stable_path))
-    disks = list(_without_second_paths(ordered, taken))[: narrowing.limit or None]
-    return [_Share(disk=disk, volumes=tree.children(disk)) for disk in disks]
+    disks = list(_without_second_paths(ordered, taken))[: disk_filters.limit or None]
+    return [_SharedDisk(disk=disk, volumes=tree.children(disk)) for disk in disks]
 
 
 def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
@@ -105,7 +112,7 @@ def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
 
 
 def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
-    """Return whether it holds databases, or logs, of this cluster and no OSD's data."""
+    """Return whether `disk` has DB or WAL volumes (`use`) of this cluster, and no OSD's data."""
     paths_by_osd = (
         osd.wal_devices if use == "wal" else osd.db_devices for osd in tree.served(disk)
     )
@@ -123,8 +130,8 @@ def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Itera
             yield disk
 
 
-def _place(
-    use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_Share]
+def _assign_shared_disk(
+    use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_SharedDisk]
 ) -> tuple[Decision, OsdSettings]:
     count, noun = settings.osds_per_device - len(decision.osds), _NOUNS[use]
     size = (

@@ -62,23 +62,23 @@ def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]
     names = {disk.name for disk in disks}
     identities: set[str] = set()
     for disk in disks:
-        same = disk.wwn and disk.wwn in identities
-        if disk.parent in names or same or not disk.osd:
+        is_same_disk = disk.wwn and disk.wwn in identities
+        if disk.parent in names or is_same_disk or not disk.osd:
             continue
         identities.add(disk.wwn)
         yield Place(host=host, osd=disk.osd.id, path=disk.stable_path)
 
 
 def duplicate_uuids(locations: Places) -> frozenset[str]:
-    return frozenset(uuid for uuid, where in locations.items() if len(where) > 1)
+    return frozenset(uuid for uuid, places in locations.items() if len(places) > 1)
 
 
 def duplicate_osd_reasons(locations: Places) -> Iterator[Reason]:
     for uuid in sorted(duplicate_uuids(locations)):
-        where = locations[uuid]
-        listed = " and ".join(f"{place.path} on {place.host}" for place in where)
+        places = locations[uuid]
+        listed = " and ".join(f"{place.path} on {place.host}" for place in places)
         text = (
-            f"osd.{where[0].osd}, uuid {uuid}, is on {listed}: a cloned disk, or one that both "
+            f"osd.{places[0].osd}, uuid {uuid}, is on {listed}: a cloned disk, or one that both "
             "reach. Neither is started; remove one of them"
         )
         yield Reason(code="DuplicateOsd", message=text)
@@ -102,10 +102,10 @@ def find_moved_osds(facts: Facts, locations: Places) -> Iterator[Moved]:
 
 
 def _place_on_other_host(host: Host, daemon: Daemon, locations: Places) -> Place | None:
-    where = locations.get(daemon.osd_uuid, ())
-    if len(where) != 1 or where[0].host == host.name:
+    places = locations.get(daemon.osd_uuid, ())
+    if len(places) != 1 or places[0].host == host.name:
         return None
-    return where[0]
+    return places[0]
 
 
 def moved_osd_notice(moved_osd: Moved) -> Reason:

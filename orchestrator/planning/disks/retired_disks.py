@@ -42,13 +42,13 @@ def apply_requests(
         if request.destroys and request.uuid not in alive
     }
     adjusted = [
-        _skip_if_removed(_name_old_osd(decision, tree, destroyed), requests)
+        _skip_if_removed(_skip_if_destroyed_osd(decision, tree, destroyed), requests)
         for decision in decisions
     ]
     waiting = [request for request in requests if _awaits_disk(request, cluster, host)]
     paths = {decision.disk.stable_path for decision in adjusted if decision.wanted}
     for request in sorted(waiting, key=lambda request: paths.isdisjoint(request.disks)):
-        adjusted = _assign(
+        adjusted = _assign_new_disk(
             request, adjusted, ready=request.uuid in destroyed and not request.needs_wipe
         )
     return tuple(_with_old_database_size(decision, adjusted, waiting) for decision in adjusted)
@@ -81,7 +81,7 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
 def database_devices(host: Host, uuid: str) -> list[Device]:
     """Return the volumes, partitions and disks that hold only this OSD's database or WAL.
 
-    The labels find them even if the data disk, which has the LVM tags, is gone.
+    They are found by their BlueStore labels even if the data disk, with the LVM tags, is gone.
     """
     tree = Tree(host=host)
     tagged = {path for osd in host.osds_lvm if osd.uuid == uuid for path in (osd.db, osd.wal)}
@@ -99,7 +99,10 @@ def database_devices(host: Host, uuid: str) -> list[Device]:
 
 
 def partition_warnings(host: Host, uuid: str) -> list[str]:
-    """Name the OSD's database and WAL partitions that a wipe may leave, for lack of proof."""
+    """Return a warning for each DB or WAL partition that a wipe may skip.
+
+    A partition is wiped only if we can prove that it still belongs to this OSD.
+    """
     tree = Tree(host=host)
     warnings = []
     for disk in database_devices(host, uuid):
@@ -123,8 +126,10 @@ def identities(devices: Sequence[Device]) -> dict[str, str]:
     Two types of device are left out, because they are deleted together with their OSD:
     dm-crypt devices, and the logical volumes that ceph-volume creates for OSD data.
     """
-    lasting = (disk for disk in devices if disk.type != "crypt" and "osd--block--" not in disk.path)
-    return {_path_after_wipe(disk): serial(disk) for disk in lasting}
+    persistent = (
+        disk for disk in devices if disk.type != "crypt" and "osd--block--" not in disk.path
+    )
+    return {_path_after_wipe(disk): serial(disk) for disk in persistent}
 
 
 def _path_after_wipe(disk: Device) -> str:
@@ -135,7 +140,9 @@ def serial(disk: Device) -> str:
     return disk.wwn or disk.serial
 
 
-def _name_old_osd(decision: Decision, tree: Tree, destroyed: dict[str, OsdRequest]) -> Decision:
+def _skip_if_destroyed_osd(
+    decision: Decision, tree: Tree, destroyed: dict[str, OsdRequest]
+) -> Decision:
     """Return `decision`, marked as skipped if all OSDs on its device were removed.
 
     `destroyed` maps the uuid of each removed OSD to the request that removed it.
@@ -192,7 +199,9 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
     return not osd.up and bool(host.unfinished)
 
 
-def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> list[Decision]:
+def _assign_new_disk(
+    request: OsdRequest, decisions: list[Decision], *, ready: bool
+) -> list[Decision]:
     """Choose the new disk for an OSD replacement, and return the updated decisions.
 
     The choice is the free disk that is most similar to the old disk.

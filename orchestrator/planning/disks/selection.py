@@ -76,8 +76,11 @@ def _is_whole_disk_with_wwn(disk: Disk) -> bool:
 
 
 def _skip_if_second_path(decision: Decision, first: str) -> Decision:
-    again = _is_whole_disk_with_wwn(decision.disk) and first not in {"", decision.disk.name}
-    if decision.state is not State.SELECTED or not again:
+    is_second_path = _is_whole_disk_with_wwn(decision.disk) and first not in {
+        "",
+        decision.disk.name,
+    }
+    if decision.state is not State.SELECTED or not is_second_path:
         return decision
     return mark_skipped(
         decision, ("AnotherPath", f"leads to the same disk as {first}; set up multipath for it")
@@ -91,9 +94,9 @@ def _with_metadata(
         evaluator.tree,
         (decision.disk.name for decision in decisions if decision.state is State.SELECTED),
     )
-    asked = {name: evaluator.requests[name].settings for name in selected}
+    requested_settings = {name: evaluator.requests[name].settings for name in selected}
     decisions, settings = metadata_spread.spread(
-        selector.filters, tree, evaluator.fsid, decisions, asked
+        selector.filters, tree, evaluator.fsid, decisions, requested_settings
     )
     devices = metadata.resolve(
         {
@@ -109,13 +112,11 @@ def _with_metadata(
         if decision.disk.name in settings
     ]
     checked = metadata.check_metadata_devices(devices, tree, evaluator.fsid, chosen)
-    settled = {decision.disk.name: decision for decision in checked}
-    return [settled.get(decision.disk.name, decision) for decision in decisions]
+    checked_by_name = {decision.disk.name: decision for decision in checked}
+    return [checked_by_name.get(decision.disk.name, decision) for decision in decisions]
 
 
-def _apply_host_limit(
-    narrowing: DeviceFilters, decisions: Sequence[Decision]
-) -> Iterator[Decision]:
+def _apply_host_limit(filters: DeviceFilters, decisions: Sequence[Decision]) -> Iterator[Decision]:
     """Skip selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
@@ -124,20 +125,20 @@ def _apply_host_limit(
     present = {
         decision.osds
         for decision in decisions
-        if decision.osds and decision.asked_by and not narrowing.mismatch(decision.disk)
+        if decision.osds and decision.asked_by and not filters.mismatch(decision.disk)
     }
-    fresh = [
+    new_disks = [
         decision for decision in decisions if decision.state is State.SELECTED and not decision.osds
     ]
     names = [
         decision.disk.name
-        for decision in sorted(fresh, key=lambda decision: decision.disk.stable_path)
+        for decision in sorted(new_disks, key=lambda decision: decision.disk.stable_path)
     ]
-    beyond = set(names[max(0, narrowing.limit - len(present)) :]) if narrowing.limit else set()
+    over_limit = set(names[max(0, filters.limit - len(present)) :]) if filters.limit else set()
     for decision in decisions:
-        if decision.disk.name in beyond:
+        if decision.disk.name in over_limit:
             yield mark_skipped(
-                decision, ("LimitReached", f"limit {narrowing.limit} of a host is reached")
+                decision, ("LimitReached", f"limit {filters.limit} of a host is reached")
             )
         else:
             yield decision

@@ -46,7 +46,8 @@ class Request:
 class Selector:
     """The storage section of the manifest as it applies to one host.
 
-    `filters` choose the devices for logs and databases, by "wal" and "metadata".
+    - `narrowing`: filters, such as size or model, that a selected data device must also pass
+    - `filters`: the filters that select WAL and DB devices, under the keys "wal" and "metadata"
     """
 
     entries: Mapping[str, Entry]
@@ -146,9 +147,9 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
     Without an entry, the result has the settings that apply to all hosts.
     """
     storage = spec.storage
-    chosen = node.use_all_devices if node else None
-    if chosen is None:
-        chosen = storage.use_all_devices
+    use_all_devices = node.use_all_devices if node else None
+    if use_all_devices is None:
+        use_all_devices = storage.use_all_devices
     config = {**storage.config, **(node.config if node else {})}
     devices = (node.devices if node else ()) or storage.devices
     filters = {use: parse_device_filters(config, use) for use in ("wal", "metadata")}
@@ -156,7 +157,7 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         entries=_entries(devices, config),
         device_filter=(node.device_filter if node else "") or storage.device_filter,
         device_path_filter=(node.device_path_filter if node else "") or storage.device_path_filter,
-        use_all_devices=bool(chosen),
+        use_all_devices=bool(use_all_devices),
         settings=parse_osd_settings(config),
         narrowing=parse_device_filters(config),
         filters={

@@ -27,21 +27,21 @@ Identity = tuple[str, str, str, int]
 def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
     """Mark a disk as skipped if it is selected on several hosts. Return all disk decisions."""
     refused = {
-        (decision.host, decision.disk.name): _skip_shared_disk(decision, reached)
-        for reached in _group_by_identity(facts, decisions_by_host).values()
-        if len({decision.host for decision in reached}) > 1
-        for decision in reached
+        (decision.host, decision.disk.name): _skip_shared_disk(decision, same_disk)
+        for same_disk in _group_by_identity(facts, decisions_by_host).values()
+        if len({decision.host for decision in same_disk}) > 1
+        for decision in same_disk
     }
     if not refused:
         return decisions_by_host
-    for_databases = {
+    shared_by_path = {
         (decision.host, decision.disk.stable_path): decision for decision in refused.values()
     }
     for decision in (
         decision for decisions in decisions_by_host.values() for decision in decisions
     ):
         for path in _other_devices(decision):
-            if shared := for_databases.get((decision.host, path)):
+            if shared := shared_by_path.get((decision.host, path)):
                 skipped = mark_skipped(
                     decision, ("SharedDisk", f"it needs {path}: {shared.reason}")
                 )
@@ -60,7 +60,7 @@ def _group_by_identity(
         tree = Tree(host=facts.hosts[host])
         needed = {path for decision in decisions for path in _other_devices(decision)}
         for decision in decisions:
-            is_written = _is_fresh(decision) or decision.disk.stable_path in needed
+            is_written = _gets_first_osd(decision) or decision.disk.stable_path in needed
             identity = _identity(decision.disk, tree) if is_written else None
             if identity:
                 by_identity.setdefault(identity, []).append(decision)
@@ -72,7 +72,7 @@ def _other_devices(decision: Decision) -> tuple[str, ...]:
     return tuple(filter(None, (wanted.metadata_device, wanted.wal_device))) if wanted else ()
 
 
-def _is_fresh(decision: Decision) -> bool:
+def _gets_first_osd(decision: Decision) -> bool:
     return decision.state is State.SELECTED and not decision.osds
 
 

@@ -87,16 +87,18 @@ def _short_name(name: str) -> str:
 def _ambiguous_entries(
     matches: Sequence[tuple[Node, tuple[HostName, ...]]],
 ) -> Iterator[tuple[Reason, tuple[HostName, ...]]]:
-    taken: dict[HostName, str] = {}
+    entry_by_host: dict[HostName, str] = {}
     for node, names in matches:
         if len(names) > 1:
             text = f"storage.nodes names {node.name}, and the inventory has {', '.join(names)}; "
             yield _ambiguity_error(f"{text}write the full name of the one that is meant"), names
-        elif names and names[0] in taken:
-            text = f"storage.nodes names {names[0]} twice: {taken[names[0]]} and {node.name}; "
+        elif names and names[0] in entry_by_host:
+            text = (
+                f"storage.nodes names {names[0]} twice: {entry_by_host[names[0]]} and {node.name}; "
+            )
             yield _ambiguity_error(f"{text}keep one of them"), names
         elif names:
-            taken[names[0]] = node.name
+            entry_by_host[names[0]] = node.name
 
 
 def _ambiguity_error(message: str) -> Reason:

@@ -10,14 +10,14 @@ from orchestrator.planning.disks import unused_disks
 from orchestrator.planning.disks.disk_inventory import DiskInventory
 
 
-def unmatched(survey: DiskInventory) -> Iterator[Reason]:
+def unmatched(disk_inventory: DiskInventory) -> Iterator[Reason]:
     """Report names of hosts and devices that are unknown or ambiguous.
 
     Hosts that have no devices are reported too.
     """
-    yield from survey.assignment.refused
-    yield from survey.assignment.unknown
-    for host in survey.hosts:
-        selector = survey.selector(host)
+    yield from disk_inventory.assignment.refused
+    yield from disk_inventory.assignment.unknown
+    for host in disk_inventory.hosts:
+        selector = disk_inventory.selector(host)
         if selector and host.reachable:
             yield from unused_disks.missing_device_notices(host, selector)

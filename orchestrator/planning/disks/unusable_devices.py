@@ -35,6 +35,7 @@ LEVELS = 5
 """The maximum depth of stacked devices, such as dm-crypt on LVM on multipath on a disk."""
 
 Finding = tuple[str, str]
+"""A reason why a device cannot be used: a code and a message."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,8 +90,10 @@ class Tree:
         The device has no label that shows these OSDs. So they are looked up in the host's list
         of logical volumes.
         """
-        above = self.parent(disk) if disk.type == "crypt" else None
-        known = {*device_names(disk), *(device_names(above) if above else ())} - {""}
+        parent_device = self.parent(disk) if disk.type == "crypt" else None
+        known = {*device_names(disk), *(device_names(parent_device) if parent_device else ())} - {
+            ""
+        }
         return tuple(
             osd
             for osd in self.host.osds_lvm
@@ -108,19 +111,19 @@ def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
 
     The most important reason comes first.
     """
-    yield from _osd_data_refusals(disk, tree, fsid)
-    yield from _hardware_refusals(disk)
+    yield from _osd_data_problems(disk, tree, fsid)
+    yield from _hardware_problems(disk)
     if disk.error:
         yield "Unreadable", disk.error
-    yield from _parent_disk_refusals(disk, tree)
-    yield from _content_refusals(disk, tree)
+    yield from _parent_disk_problems(disk, tree)
+    yield from _content_problems(disk, tree)
 
 
-def _osd_data_refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
+def _osd_data_problems(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     parent = tree.parent(disk)
     served = tree.served(disk)
     if served:
-        yield _database_refusal(served, fsid)
+        yield _database_problem(served, fsid)
     elif disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:
         if not disk.unfinished:
             yield (
@@ -139,7 +142,7 @@ def _osd_data_refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fi
         yield "PhantomPartition", text
 
 
-def _database_refusal(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
+def _database_problem(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
     foreign = [osd for osd in osds if osd.fsid != fsid]
     text = f"holds the database of {', '.join(f'osd.{osd.id}' for osd in foreign or osds)}"
     if foreign:
@@ -147,7 +150,7 @@ def _database_refusal(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
     return "OsdDatabase", text
 
 
-def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
+def _hardware_problems(disk: Disk) -> Iterator[Finding]:
     if disk.type not in DATA_TYPES:
         yield "TypeNotSupported", f"type {disk.type or 'unknown'} cannot hold an OSD"
     if disk.name.startswith(VOLATILE):
@@ -160,32 +163,32 @@ def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
         yield "Removable", "is a removable medium"
 
 
-def _parent_disk_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
+def _parent_disk_problems(disk: Disk, tree: Tree) -> Iterator[Finding]:
     """Yield the reasons to refuse a partition whose parent disk is in use as a whole.
 
     For example, a RAID member may seem to have partitions. But these partitions belong to
     the RAID array, not to the disk.
     """
-    whole = tree.parent(disk)
-    if whole is None or disk.type != "part":
+    parent_disk = tree.parent(disk)
+    if parent_disk is None or disk.type != "part":
         return
-    if whole.multipath_member or whole.filesystem == "mpath_member":
+    if parent_disk.multipath_member or parent_disk.filesystem == "mpath_member":
         text = "is one path to a multipath device, which is looked at instead"
-        yield "MultipathMember", f"{whole.stable_path}, the disk around it, {text}"
-    contents = [name for name in (whole.filesystem, *whole.signatures) if name]
-    contents = [name for name in contents if name != whole.partition_table]
+        yield "MultipathMember", f"{parent_disk.stable_path}, the disk around it, {text}"
+    contents = [name for name in (parent_disk.filesystem, *parent_disk.signatures) if name]
+    contents = [name for name in contents if name != parent_disk.partition_table]
     if contents:
         text = ", ".join(dict.fromkeys(contents))
-        yield "Filesystem", f"{whole.stable_path}, the disk around it, holds {text}"
-    if any(whole.mountpoints):
-        text = ", ".join(whole.mountpoints)
-        yield "Mounted", f"{whole.stable_path}, the disk around it, is mounted on {text}"
-    if whole.holders:
-        text = ", ".join(whole.holders)
-        yield "InUse", f"{whole.stable_path}, the disk around it, is used by {text}"
+        yield "Filesystem", f"{parent_disk.stable_path}, the disk around it, holds {text}"
+    if any(parent_disk.mountpoints):
+        text = ", ".join(parent_disk.mountpoints)
+        yield "Mounted", f"{parent_disk.stable_path}, the disk around it, is mounted on {text}"
+    if parent_disk.holders:
+        text = ", ".join(parent_disk.holders)
+        yield "InUse", f"{parent_disk.stable_path}, the disk around it, is used by {text}"
 
 
-def _content_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
+def _content_problems(disk: Disk, tree: Tree) -> Iterator[Finding]:
     if any(disk.mountpoints):
         yield "Mounted", f"is mounted on {', '.join(disk.mountpoints)}"
     if disk.multipath_member or disk.filesystem == "mpath_member":
@@ -232,10 +235,10 @@ def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Findi
     if bytes_per_osd < MINIMUM_BYTES:
         text = f"{bytes_per_osd} bytes are less than the 5 GiB that an OSD needs"
         yield "TooSmall", text
-    yield from _settings_refusals(disk, request)
+    yield from _settings_problems(disk, request)
 
 
-def _settings_refusals(disk: Disk, request: Request) -> Iterator[Finding]:
+def _settings_problems(disk: Disk, request: Request) -> Iterator[Finding]:
     wanted = request.settings
     kind = {"lvm": "a logical volume", "part": "a partition"}.get(disk.type)
     if kind and wanted.osds_per_device > 1:

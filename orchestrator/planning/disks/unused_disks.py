@@ -1,4 +1,8 @@
-"""Explains why a disk or host has no OSD, although the manifest selects it."""
+"""Explains why a disk or host has no OSD, although the manifest selects it.
+
+Each device has a `Decision`. Its flag `missed` means that the device is selected but not used, and
+`mistaken` means that the cause is an error in the manifest.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -49,8 +53,8 @@ def missing_device_notices(
     """Say that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
-    unmet = [name for name in selector.unmet(host.devices) if name not in optional]
-    yield from _missing_device_reasons(host, unmet)
+    missing_names = [name for name in selector.unmet(host.devices) if name not in optional]
+    yield from _missing_device_reasons(host, missing_names)
 
 
 def _no_devices_reason(host: Host, why: str) -> Reason:
@@ -66,15 +70,15 @@ def _reasons(decisions: Sequence[Decision]) -> str:
     return f"{why}{more}"
 
 
-def _missing_device_reasons(host: Host, unmet: Sequence[str]) -> Iterator[Reason]:
+def _missing_device_reasons(host: Host, missing_names: Sequence[str]) -> Iterator[Reason]:
     """Report device names in the manifest for which the host has no device.
 
     A common mistake is a pattern in `devices[].name`. Patterns do not work there, so the
     message explains that.
     """
-    if unmet:
-        text = f"no device of this host is named {join_limited(unmet)}"
-        if any(patterns.looks_like_regex(name) for name in unmet):
+    if missing_names:
+        text = f"no device of this host is named {join_limited(missing_names)}"
+        if any(patterns.looks_like_regex(name) for name in missing_names):
             text += "; a name is taken literally, deviceFilter is the field for a pattern"
         yield Reason(code="DeviceNotFound", host=host.name, message=text)
 
@@ -86,12 +90,12 @@ def unlisted_osd_notices(
 
     If the host is excluded from new OSDs, pass the reason in `excluded`.
     """
-    asked = {osd for decision in decisions if decision.asked_by for osd in decision.osds}
+    selected_osds = {osd for decision in decisions if decision.asked_by for osd in decision.osds}
     present = {osd for decision in decisions for osd in decision.osds}
-    names = [f"osd.{osd}" for osd in sorted(present - asked)]
+    names = [f"osd.{osd}" for osd in sorted(present - selected_osds)]
     if not names:
         return
-    if excluded:  # the manifest may well name the devices, as on a node that was just away
+    if excluded:  # the manifest may still select the devices, as on a node that was briefly down
         text = f"this host keeps {join_limited(names)}, but gets no new OSD: {excluded}"
     else:
         text = (

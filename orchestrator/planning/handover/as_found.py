@@ -1,4 +1,8 @@
-"""Decides whether a cluster is adopted, and which of its original settings we must keep."""
+"""Decides whether a cluster is adopted, and which of its original settings we must keep.
+
+A cluster is adopted if another tool built it. `daemon.record` is the config hash that we store when
+we set a daemon up, so a daemon without one has never been configured by us.
+"""
 
 from collections.abc import Mapping
 
@@ -35,8 +39,12 @@ def is_adopted(facts: Facts) -> bool:
     hosts = facts.hosts.values()
     if facts.requests.adoption or any(host.adoption.recorded for host in hosts):
         return True
-    built = any(daemon.data for host in hosts if is_untouched(host) for daemon in host.daemons)
-    return built and not any(daemon.record for host in hosts for daemon in host.daemons)
+    is_built_by_others = any(
+        daemon.data for host in hosts if is_untouched(host) for daemon in host.daemons
+    )
+    return is_built_by_others and not any(
+        daemon.record for host in hosts for daemon in host.daemons
+    )
 
 
 def build_record(cluster: Cluster) -> AdoptionRecord:

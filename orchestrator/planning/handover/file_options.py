@@ -21,7 +21,7 @@ _LOCAL = re.compile(
     r"|.*_(data|dir|path|file|journal|uuid|objectstore)|set(user|group).*"
     r"|mon_keyvaluedb|fatal_signal_handlers|lockdep.*|no_config_file|thp"
 )
-_OF_CLIENTS = ("rbd_", "client_", "fuse_", "rados_", "objecter_")
+_CLIENT_PREFIXES = ("rbd_", "client_", "fuse_", "rados_", "objecter_")
 _SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
 
 
@@ -50,7 +50,10 @@ def sections_of(daemon: Daemon) -> tuple[str, ...]:
 
 
 def stored_sections_of(daemon: Daemon) -> tuple[str, ...]:
-    """Like `sections_of`, for the mons' options. There `mds.files` is for `mds.files.a` too."""
+    """Return the sections of the config database that a daemon reads, highest priority first.
+
+    Unlike in ceph.conf, a section such as `mds.files` also applies to `mds.files.a`.
+    """
     words = sections_of(daemon)[0].split(".")
     return *(".".join(words[:count]) for count in range(len(words), 0, -1)), "global"
 
@@ -89,7 +92,7 @@ def _why_not_movable(
     blockers = {
         "it is a secret": DIGEST_PREFIX in texts,
         "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
-        "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
+        "it would reach clients on other hosts": name.startswith(_CLIENT_PREFIXES),
         "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
         "the mons have it with a mask": any("/" in who for who in stored),

@@ -40,10 +40,10 @@ def propose(inputs: Inputs) -> Proposal:
         for host in facts.hosts.values()
         if (host.daemons or host.name in changed) and as_found.is_untouched(host)
     ]
-    unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
-    if unknown and hosts:
+    is_state_unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
+    if is_state_unknown and hosts:
         return Proposal(blocked=(UNANSWERED,), vetoes=True)
-    must_record = cluster and not unknown and not cluster.requests.adoption
+    must_record = cluster and not is_state_unknown and not cluster.requests.adoption
     located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if must_record and cluster and not located_mons.issuperset(cluster.quorum_names):
         # A mon in quorum was found on no host, perhaps because its host is missing from the
@@ -54,7 +54,7 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING
     step = AdoptionStep(
         phase=Phase.ADOPTION_RECORD,
-        changes=(*([RECORD] if must_record else []), *map(_copy, hosts)),
+        changes=(*([RECORD] if must_record else []), *map(_conf_copy_change, hosts)),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host,
@@ -64,6 +64,6 @@ def propose(inputs: Inputs) -> Proposal:
     return Proposal(steps=(step,))
 
 
-def _copy(host: Host) -> Change:
+def _conf_copy_change(host: Host) -> Change:
     subject = Subject(Noun.PART, "copy of ceph.conf")
     return Change(action=Action.CREATE, subject=subject, host=host.name, reason=COPY)

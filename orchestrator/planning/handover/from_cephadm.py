@@ -1,4 +1,7 @@
-"""Plans the take-over from cephadm. Nothing else is done while its module is on."""
+"""Plans the takeover of a cluster from cephadm.
+
+The takeover disables the mgr module `cephadm`. No other step runs while that module is enabled.
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -28,9 +31,9 @@ _OFF = Change(
 
 
 def is_in_charge(facts: Facts) -> bool:
-    """Return whether cephadm manages the cluster: its module is on, and has deployed daemons.
+    """Return whether cephadm manages the cluster: its module is enabled and has deployed daemons.
 
-    The module alone proves nothing. Some clusters from packages have it on without any hosts.
+    The module alone proves nothing: some package-based clusters have it enabled, with no hosts.
     """
     is_on = facts.cluster is not None and MODULE.name in facts.cluster.mgr_modules.enabled
     hosts = facts.hosts.values()
@@ -52,20 +55,20 @@ def address_of(host: Host) -> str:
 
 def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
-        yield from (_refusal(text, host) for text in host.containers.obstacles)
+        yield from (_blocker(text, host) for text in host.containers.obstacles)
     if not (facts.cluster and is_in_charge(facts)):
         return
     state = facts.cluster.cephadm
     if state is None:
-        yield _refusal("cephadm's state could not be read; try again")
+        yield _blocker("cephadm's state could not be read; try again")
         return
-    yield from (_refusal(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
+    yield from (_blocker(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
     managed_hosts = {name: host_called(name, facts) for name in state.hosts}
-    if unfit := [
+    if unusable := [
         name for name, host in managed_hosts.items() if not host or not host.runtime.has_containers
     ]:
-        yield _refusal(
-            f"cephadm manages this cluster, and the inventory lacks {join_limited(unfit)} with "
+        yield _blocker(
+            f"cephadm manages this cluster, and the inventory lacks {join_limited(unusable)} with "
             "ceph_runtime: podman or docker; `orchestrator adopt` writes one for a take-over"
         )
         return
@@ -75,12 +78,12 @@ def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     yield from whole_cluster.missing_daemons(facts, facts.cluster)
 
 
-def _refusal(text: str, host: Host | None = None) -> Reason:
+def _blocker(text: str, host: Host | None = None) -> Reason:
     return Reason(code="AdoptionRefused", host=host.name if host else None, message=text)
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Propose the step that turns cephadm off, and keeps what it has set up working."""
+    """Propose the step that disables cephadm's module, while its containers keep working."""
     facts, layout = inputs.views.in_service, inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
     if not hosts or facts.cluster is None:
@@ -90,7 +93,7 @@ def propose(inputs: Inputs) -> Proposal:
         *[_OFF] * is_in_charge(facts),
         *(change for host in hosts for change in _changes(host, mgrs)),
     ]
-    notices = tuple(_unmanaged(hosts))
+    notices = tuple(_unmanaged_service_notices(hosts))
     if not changes or layout.admin_host is None:
         return Proposal(notices=notices)
     variables = {
@@ -133,7 +136,7 @@ def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
 
 
-def _unmanaged(hosts: Collection[Host]) -> Iterator[Reason]:
+def _unmanaged_service_notices(hosts: Collection[Host]) -> Iterator[Reason]:
     names = {
         host.containers.services[name] or name
         for host in hosts
@@ -144,22 +147,28 @@ def _unmanaged(hosts: Collection[Host]) -> Iterator[Reason]:
         yield Reason(code="ServicesNotManaged", message=f"{', '.join(sorted(names))}: {text}")
     for host in hosts:
         yield from (
-            _down(host, container) for container in host.containers.others if not container.running
+            _stopped_daemon_notice(host, container)
+            for container in host.containers.others
+            if not container.running
         )
-        yield from (_down(host, daemon) for daemon in host.daemons if is_left_stopped(host, daemon))
+        yield from (
+            _stopped_daemon_notice(host, daemon)
+            for daemon in host.daemons
+            if is_left_stopped(host, daemon)
+        )
 
 
 def is_left_stopped(host: Host, daemon: Daemon) -> bool:
     """Return whether this is an OSD of cephadm that was stopped before the take-over.
 
-    No run starts such an OSD, because its disk may be bad.
+    We never start such an OSD, because its disk may be faulty.
     """
     is_cephadms = daemon.unit and daemon.name not in host.containers.made_here
     is_untouched = not (daemon.record or daemon.running)
     return bool(daemon.type is DaemonType.OSD and is_cephadms and is_untouched)
 
 
-def _down(host: Host, daemon: Daemon | OtherContainer) -> Reason:
+def _stopped_daemon_notice(host: Host, daemon: Daemon | OtherContainer) -> Reason:
     text = (
         f"{daemon.name} of cephadm is {daemon.state_text()}, and no run starts it; "
         f"`{supervisor.restart_command(daemon.unit)}` does"

@@ -35,39 +35,40 @@ CRASH_USER = Change(
 
 
 def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
-    """Propose the step that undoes the adoption. Any open `operations` must end first."""
+    """Propose the step that undoes the adoption. Any unfinished `operations` block it."""
     cluster = facts.cluster
     if layout.admin_host is None:
-        return NOTHING  # the search for the cluster has said why
+        return NOTHING  # location.py has already reported why there is no admin host
     if cluster is None:
         return Proposal(blocked=(NO_ANSWER,))
     if refused := tuple(_blockers(facts, cluster, operations)):
         return Proposal(blocked=refused)
     if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
         return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
-    hosts = [host for host in facts.hosts.values() if _has_records(host)]
+    hosts = [host for host in facts.hosts.values() if _has_our_state(host)]
     at_adoption, now = cluster.requests.adoption, as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
     if not at_adoption:
         return Proposal(blocked=(NOT_ADOPTED,)) if hosts else Proposal(notices=notices)
-    moved = at_adoption.mons != now.mons
-    added = now.had_crash_user and not at_adoption.had_crash_user
+    mons_changed = at_adoption.mons != now.mons
+    added_crash_user = now.had_crash_user and not at_adoption.had_crash_user
     step = AdoptionStep(
         phase=Phase.REMOVAL,
         changes=(
-            *(_change(host, mons_changed=moved) for host in hosts),
-            *([CRASH_USER] if added else []),
+            *(_change(host, mons_changed=mons_changed) for host in hosts),
+            *([CRASH_USER] if added_crash_user else []),
             RECORDS,
         ),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host,
         hosts=tuple(
-            AdoptedHost(host=host.name, options=_returning(host, cluster)) for host in hosts
+            AdoptedHost(host=host.name, options=_options_back_to_ceph_conf(host, cluster))
+            for host in hosts
         ),
         releases=True,
-        mons_changed=moved,
-        removed_users=(as_found.CRASH,) if added else (),
+        mons_changed=mons_changed,
+        removed_users=(as_found.CRASH,) if added_crash_user else (),
     )
     return Proposal(steps=(step,), notices=notices)
 
@@ -90,7 +91,7 @@ def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
     yield from (f"temporary caps of {user}" for user in cluster.owned.users)
 
 
-def _has_records(host: Host) -> bool:
+def _has_our_state(host: Host) -> bool:
     daemons, services = (
         (daemon.record for daemon in host.daemons),
         (service.record for service in host.services),
@@ -98,7 +99,7 @@ def _has_records(host: Host) -> bool:
     return host.adoption.recorded or any(daemons) or any(services)
 
 
-def _returning(host: Host, cluster: Cluster) -> Sections:
+def _options_back_to_ceph_conf(host: Host, cluster: Cluster) -> Sections:
     """Return the options that must move from the config database back to ceph.conf.
 
     These are the options that the orchestrator moved to the database earlier. An option is

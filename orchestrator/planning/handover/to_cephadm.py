@@ -1,4 +1,7 @@
-"""Plans `orchestrator release` for a cluster in containers: cephadm gets it. No daemon stops."""
+"""Plans `orchestrator release` for a containerized cluster, which is handed over to cephadm.
+
+No daemon stops. A "service" here is a cephadm service, such as `mon` or `mds.myfs`.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -16,9 +19,9 @@ from orchestrator.planning.handover import as_found, from_cephadm
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.wording import join_limited
 
-_OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")
-_OSDS = "osd.orchestrator"
-_ZONE = ("rgw_realm", "rgw_zonegroup", "rgw_zone")
+_CEPH_SERVICE_TYPES = ("mon", "mgr", "mds", "rgw", "crash")
+_OSD_SERVICE = "osd.orchestrator"
+_ZONE_OPTIONS = ("rgw_realm", "rgw_zonegroup", "rgw_zone")
 
 Daemons = Mapping[str, Mapping[str, str]]
 """For each host, the service of each container."""
@@ -36,17 +39,21 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     daemons = {host.hostname: dict(_services(host, cluster)) for host in hosts}
     changed = _changed_services(taken_over.daemons if taken_over else {}, daemons)
     adoption = cluster.requests.adoption or AdoptionRecord()
-    collects = any(
+    runs_our_crash_collector = any(
         name.startswith("crash.") for host in hosts for name in host.containers.made_here
     )
     variables = {
         "cephadm_task": "hand_back",
         "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
         "cephadm_daemons": daemons,
-        "cephadm_changed_services": {name: _settings(name, hosts, cluster) for name in changed},
+        "cephadm_changed_services": {
+            name: _rgw_spec_settings(name, hosts, cluster) for name in changed
+        },
         "adoption_state": "released",
         "adoption_mons_changed": adoption.mons != as_found.build_record(cluster).mons,
-        "adoption_removed_users": [] if collects or adoption.had_crash_user else [as_found.CRASH],
+        "adoption_removed_users": []
+        if runs_our_crash_collector or adoption.had_crash_user
+        else [as_found.CRASH],
     }
     step = CephadmStep(
         phase=Phase.REMOVAL,
@@ -72,12 +79,12 @@ def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
             f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
             "ceph_runtime: podman, and let `orchestrator run` finish"
         )
-    if both := [
+    if with_podman := [
         host.name for host in hosts if host.runtime is Runtime.DOCKER and host.containers.has_podman
     ]:
         yield (
-            f"cephadm would use podman on {join_limited(both)}, and not find Docker's containers; "
-            "remove podman there"
+            f"cephadm would use podman on {join_limited(with_podman)}, and not find Docker's "
+            "containers; remove podman there"
         )
     if from_cephadm.MODULE.name not in cluster.mgr_modules.available:
         yield "the mgrs cannot load the module cephadm; name an image that has it"
@@ -94,7 +101,7 @@ def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
     names = [f"mds.{filesystem.name}" for filesystem in cluster.filesystems or ()]
     for name, service in host.containers.services.items():
         if name.startswith("osd.") and service in {"", "osd"}:
-            yield name, _OSDS
+            yield name, _OSD_SERVICE
         elif (
             name.startswith("mds.")
             and name in host.containers.made_here
@@ -126,11 +133,11 @@ def _changed_services(before: Daemons, now: Daemons) -> list[str]:
     )
     changed = {service for _, _, service in old ^ new}
     if before.keys() != {host for host in now if now[host]}:
-        changed |= {service for _, _, service in new if service.startswith(_OF_CEPH)}
+        changed |= {service for _, _, service in new if service.startswith(_CEPH_SERVICE_TYPES)}
     return sorted(name for name in changed if name and not name.startswith("osd"))
 
 
-def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
+def _rgw_spec_settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
     for host in hosts:
         for name in (
             name for name, its_service in host.containers.services.items() if its_service == service
@@ -142,7 +149,11 @@ def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, An
             port = re.search(
                 r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})", options.get("rgw_frontends", "")
             )
-            zone = {key: options[key] for key in _ZONE} if options.keys() >= {*_ZONE} else {}
+            zone = (
+                {key: options[key] for key in _ZONE_OPTIONS}
+                if options.keys() >= {*_ZONE_OPTIONS}
+                else {}
+            )
             if port:
                 return {**zone, "rgw_frontend_port": int(port[1])}
     return {}

@@ -42,8 +42,8 @@ def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
 
 def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> View:
     inventory, view = _Inventory(facts=facts), View.of(facts)
-    has = inventory.may_hold_remains if deleting else inventory.includes
-    kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if has(host)}
+    belongs = inventory.may_hold_remains if deleting else inventory.includes
+    kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if belongs(host)}
     return view if not kept or kept == facts.hosts else view.with_hosts(kept)
 
 
@@ -83,12 +83,12 @@ class _Inventory:
         - The cluster has only this host.
         - The machine has no other hostname.
         """
-        named = is_localhost(host.hostname) or not host.hostname
+        has_no_other_hostname = is_localhost(host.hostname) or not host.hostname
         if (
             not host.platform.has_inventory
             or not host.reachable
             or not is_localhost(host.name)
-            or named
+            or has_no_other_hostname
             or self._is_localhost_only
         ):
             return host

@@ -13,6 +13,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 
 Doubled = Sequence[Sequence[Host]]
+"""Groups of inventory hosts. All hosts of a group are the same machine."""
 
 
 def find_duplicates(facts: Facts) -> Doubled:

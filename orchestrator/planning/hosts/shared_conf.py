@@ -1,7 +1,8 @@
 """Refuses hosts that share one ceph.conf, as the nodes of Proxmox do.
 
-Runs write each host's own values into that file, above all its place in the CRUSH map. In a shared
-file the last writer wins, and each OSD that restarts moves into that host.
+We write host-specific values into that file, above all the host's CRUSH location. In a shared file
+the last writer would win, and every OSD that restarts would move to that host's CRUSH bucket.
+Hosts that share the file have the same `conf_mark` in their facts.
 """
 
 from collections.abc import Iterator
@@ -20,7 +21,7 @@ def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     for mark, hosts in grouped(marked, lambda host: host.conf_mark).items():
         if mark == PROXMOX:
             sharing, remedy = "one file for all nodes of Proxmox", "Leave this cluster to Proxmox"
-        elif len({host.hostname for host in hosts}) > 1:  # not one machine with two names
+        elif len({host.hostname for host in hosts}) > 1:  # else it is one machine with two names
             sharing, remedy = "one file for all of them", "Give each host a copy of its own"
         else:
             continue

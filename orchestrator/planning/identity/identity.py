@@ -68,14 +68,14 @@ def identify(
     - `mon_hosts`: all hosts that may have a mon
     - `tolerated_fsids`: other clusters; a new cluster may be created even if these are found
     """
-    contained = tuple(_containerized_reasons(facts))
-    if contained:
-        return Unknown(reasons=contained)
+    container_reasons = tuple(_containerized_reasons(facts))
+    if container_reasons:
+        return Unknown(reasons=container_reasons)
     sources = tuple(_fsid_sources(facts))
     if len({source.fsid for source in sources}) > 1:
         return Unknown(reasons=(_mismatch(sources),))
     if sources and _was_in_quorum(facts):
-        return Known(fsid=sources[0].fsid)  # this holds even if one mon cannot be read
+        return Known(fsid=sources[0].fsid)  # true even if one mon's data cannot be read
     unreadable = tuple(_unreadable_mon_reasons(facts))
     if unreadable:
         return Unknown(reasons=unreadable)
@@ -89,8 +89,8 @@ def fsid_conflict(facts: Facts) -> Reason | None:
     fsids on the hosts only if neither source has an fsid.
     """
     sources = tuple(_fsid_sources(facts))
-    sure = [source for source in sources if source.where in {STORED, QUORUM}]
-    compared = sure or sources
+    trusted = [source for source in sources if source.where in {STORED, QUORUM}]
+    compared = trusted or sources
     return _mismatch(compared) if len({source.fsid for source in compared}) > 1 else None
 
 
@@ -194,24 +194,27 @@ def _identify_new_cluster(
 ) -> Identity:
     stored = facts.identity
     if stored and stored.established and stored.fsid in tolerated_fsids:
-        stored = None  # the user has given up this cluster
+        stored = None  # the user has abandoned that cluster, with an annotation in the manifest
         sources = [source for source in sources if source.where != STORED]
-    begun = stored or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
+    is_partly_created = stored or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
     others = other_clusters.blocking_reasons(
-        facts, tolerated_fsids, begun=bool(begun), claimed={source.fsid for source in sources}
+        facts,
+        tolerated_fsids,
+        begun=bool(is_partly_created),
+        claimed={source.fsid for source in sources},
     )
     if others:
         return Unknown(reasons=others)
     unreachable = tuple(host for host in mon_hosts if not host.reachable)
     if unreachable:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
-    where = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
-    if stored and stored.established and (facts.platform.has_secrets or not where):
-        lost = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
-        return Unknown(reasons=(lost(stored.fsid),))
-    if where:
-        return Unknown(reasons=(_osds_without_mons_reason(sources[0].fsid, where),))
-    if sources and not begun:
+    existing_osd = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
+    if stored and stored.established and (facts.platform.has_secrets or not existing_osd):
+        build_reason = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
+        return Unknown(reasons=(build_reason(stored.fsid),))
+    if existing_osd:
+        return Unknown(reasons=(_osds_without_mons_reason(sources[0].fsid, existing_osd),))
+    if sources and not is_partly_created:
         return Unknown(reasons=(_orphaned_fsid_reason(sources[0]),))
     return Fresh(fsid=sources[0].fsid if sources else None)
 
@@ -225,12 +228,12 @@ def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
         labels = [(disk.osd.id, disk.osd.fsid) for disk in host.devices if disk.osd]
         labels += [(osd.id, osd.fsid) for osd in host.osds_lvm]
         daemons = (osd.name for osd in host.daemons_of(DaemonType.OSD) if osd.fsid == fsid)
-        disks = (f"osd.{osd}" for osd, whose in labels if whose == fsid and osd >= 0)
+        disks = (f"osd.{osd}" for osd, label_fsid in labels if label_fsid == fsid and osd >= 0)
         yield from (f"{name} on {host.name}" for name in (*daemons, *disks))
 
 
 def _unreachable_host_reason(host: Host) -> Reason:
-    # Advice about groups would lead away from a remedy that the error has already.
+    # If the error already names a remedy, advice about inventory groups would only mislead.
     is_clear = _is_declared_mon_host(host) or host.error_has_remedy
     return Reason(
         code="ClusterStateUnknown",

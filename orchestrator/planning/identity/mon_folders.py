@@ -36,11 +36,11 @@ def leftover_data_reasons(
     A folder with such data is always reported if a new mon needs that folder. Other folders
     are ignored if their cluster is in `tolerated_fsids`.
     """
-    places = {(mon.host, mon.name) for mon in mons}
+    new_mons = {(mon.host, mon.name) for mon in mons}
     folders_by_fsid: dict[Fsid, list[Folder]] = {}
     for name in dict.fromkeys(mon.host for mon in mons if mon.host):
         for other_mon in facts.hosts[name].other_mons:
-            needed = (name, other_mon.id) in places
+            needed = (name, other_mon.id) in new_mons
             if needed or other_mon.fsid not in tolerated_fsids:
                 folder = Folder(where=f"{name}:{other_mon.path}", needed=needed)
                 folders_by_fsid.setdefault(other_mon.fsid, []).append(folder)
@@ -56,6 +56,6 @@ def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
         "new cluster is meant beside it, make the CephCluster anew with another "
         "spec.dataDirHostPath"
     )
-    words = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
+    annotation_hint = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
     can_coexist = fsid and not any(folder.needed for folder in folders)
-    return Reason(code="OtherCluster", message=f"{text}{words if can_coexist else ''}")
+    return Reason(code="OtherCluster", message=f"{text}{annotation_hint if can_coexist else ''}")

@@ -53,11 +53,11 @@ def blocking_reasons(
     for host in facts.hosts.values():
         for sign in _signs(host):
             ours = sign.fsid in claimed
-            counts = bool(sign.keeper) if ours else sign.running or not begun
-            if counts and sign.fsid not in tolerated_fsids:
+            is_reported = bool(sign.keeper) if ours else sign.running or not begun
+            if is_reported and sign.fsid not in tolerated_fsids:
                 signs_by_fsid.setdefault(sign.fsid, []).append(sign)
-    left = tuple(_enabled_unformed_mons(facts)) if begun else ()
-    return tuple(_reason(fsid, signs, left) for fsid, signs in signs_by_fsid.items())
+    enabled_mons = tuple(_enabled_unformed_mons(facts)) if begun else ()
+    return tuple(_reason(fsid, signs, enabled_mons) for fsid, signs in signs_by_fsid.items())
 
 
 def find_containerized_cluster(host: Host) -> OtherCluster | None:
@@ -123,18 +123,18 @@ def _signs(host: Host) -> Iterator[Sign]:
 
 
 def _reason(fsid: Fsid, signs: Sequence[Sign], enabled_mons: Sequence[str]) -> Reason:
-    keeper = next((sign.keeper for sign in signs if sign.keeper), "")
+    tool = next((sign.keeper for sign in signs if sign.keeper), "")
     running = any(sign.running for sign in signs)
-    telling = [sign for sign in signs if sign.keeper == keeper]  # omit disks if a tool is known
-    places = "; ".join(_format_locations(telling))
-    what = _describe_cluster(keeper) if keeper or running else "disks hold OSDs of another cluster"
+    relevant = [sign for sign in signs if sign.keeper == tool]  # omit disks if a tool is known
+    places = "; ".join(_format_locations(relevant))
+    what = _describe_cluster(tool) if tool or running else "disks hold OSDs of another cluster"
     name = fsid or "its fsid is not known"
     remains = (
         f". {', '.join(enabled_mons)} would take its ports after a reboot" if enabled_mons else ""
     )
     return Reason(
         code="OtherCluster",
-        message=f"{what}: {name} ({places}); {_remedy(fsid, keeper, running=running)}{remains}",
+        message=f"{what}: {name} ({places}); {_remedy(fsid, tool, running=running)}{remains}",
     )
 
 
@@ -146,10 +146,10 @@ def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
     traces_by_host: dict[HostName, list[str]] = {}
     for sign in signs:
         traces_by_host.setdefault(sign.host, []).append(sign.what)
-    alike: dict[str, list[HostName]] = {}
+    hosts_by_traces: dict[str, list[HostName]] = {}
     for host, what in traces_by_host.items():
-        alike.setdefault(join_limited(what, SHOWN), []).append(host)
-    return (f"{join_limited(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
+        hosts_by_traces.setdefault(join_limited(what, SHOWN), []).append(host)
+    return (f"{join_limited(hosts, SHOWN)}: {what}" for what, hosts in hosts_by_traces.items())
 
 
 def _describe_cluster(tool: str) -> str:
@@ -161,17 +161,19 @@ def _describe_cluster(tool: str) -> str:
 
 
 def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
-    lives = tool or running
+    is_active = tool or running
     first = (
         "this tool does not manage it. Leave its hosts out of the inventory"
-        if lives
+        if is_active
         else "if it is still needed, add the hosts of its mons to the inventory"
     )
     if tool in {"cephadm", CONTAINERS}:
         first += ", or take it over with `orchestrator adopt`"
     if not fsid:
         return f"{first}, or remove its remains if nobody needs them"
-    new = "a new cluster is meant beside it" if lives else "it is gone and a new cluster is meant"
+    new = (
+        "a new cluster is meant beside it" if is_active else "it is gone and a new cluster is meant"
+    )
     return f"{first}. If {new}, say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
 
 

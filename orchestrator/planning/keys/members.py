@@ -33,10 +33,11 @@ class Member:
 
     - `group`: the kind of user, one of `GROUPS`; it is not an inventory group
     - `hosts`: the hosts with a copy of the key
+    - `has_key`: False for a mon, because all mons share the key of the user `mon.`
     - `shared`: the key belongs to no single daemon, so any host may have a copy
     - `live`: the daemon can receive a new key while it runs
     - `listed`: Ceph shows when the daemon is back after a restart, so we can wait for that
-    - `daemon`: the name of the daemon that has this user for itself
+    - `daemon`: the name of the daemon that uses this key, unless the key is shared
     - `obstacle`: why the key rotation cannot begin for this user or mon
     """
 
@@ -59,7 +60,7 @@ class Member:
 def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
     users = {"mon.", *(user.entity for user in cluster.auth)}
     daemons = list(_daemons(view, cluster))
-    candidates = (*_shared_keys(view, cluster), *daemons, *_without_host(cluster, daemons))
+    candidates = (*_shared_keys(view, cluster), *daemons, *_members_without_host(cluster, daemons))
     return sorted(
         (member for member in candidates if member.name in users or not member.has_key),
         key=lambda member: (GROUPS.index(member.group), member.name == f"mgr.{cluster.mgr.active}"),
@@ -67,16 +68,19 @@ def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
 
 
 def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
-    ours = [
+    cluster_hosts = [
         host for host in facts.hosts.values() if host.reachable and host.conf.fsid == cluster.fsid
     ]
-    mons = tuple(host.name for host in ours if host.daemons_of(DaemonType.MON))
-    admins = tuple(host.name for host in ours if host.admin_keyring or host.name in mons)
+    mons = tuple(host.name for host in cluster_hosts if host.daemons_of(DaemonType.MON))
+    admins = tuple(host.name for host in cluster_hosts if host.admin_keyring or host.name in mons)
     yield Member(group="admin", name="client.admin", hosts=admins, shared=True)
     yield Member(group="mon", name="mon.", hosts=mons, shared=True)
     for name, user in SERVICE_USERS.items():
         services = {
-            host.name: service for host in ours for service in host.services if service.name == name
+            host.name: service
+            for host in cluster_hosts
+            for service in host.services
+            if service.name == name
         }
         if any(service.record for service in services.values()):
             hosts = tuple(host for host, service in services.items() if service.keyring)
@@ -120,7 +124,7 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: 
     )
 
 
-def _without_host(cluster: Cluster, located: list[Member]) -> Iterator[Member]:
+def _members_without_host(cluster: Cluster, located: list[Member]) -> Iterator[Member]:
     """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `located`.
 
     Such a daemon is on no reachable host, so its keyring cannot be updated. Its `Member`

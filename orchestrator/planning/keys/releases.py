@@ -1,4 +1,4 @@
-"""Knows which releases of Ceph can rotate keys safely."""
+"""Checks whether the cluster's Ceph release can rotate keys safely."""
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import mapping_at

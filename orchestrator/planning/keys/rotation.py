@@ -5,6 +5,9 @@ mons are in quorum.
 
 An interrupted rotation comes first in the plan, because some keyrings may already have
 the new key. It is completed even if the manifest has changed.
+
+The manifest requests a rotation by raising the key generation. For each Ceph user (`Member`), the
+generation of its present key is stored in the cluster.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -42,7 +45,7 @@ MON_KEY_STAYS = Reason(
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Propose the steps that rotate keys. They are for the daemons that exist now."""
+    """Propose the steps that rotate keys. Daemons that this plan creates are not included."""
     context = inputs.location.context
     if not (context and context.view.cluster):
         return NOTHING
@@ -63,9 +66,9 @@ class Rotation:
     def resumed_steps(self) -> Iterator[KeyStep]:
         for member in self._unfinished:
             stored = key_generations.record(self.context.view, member.record_name)
-            served = set(member.hosts) <= set(stored.hosts)
-            in_reach = member.hosts and not isinstance(member.obstacle, Suspension)
-            if in_reach and not (served and self._unreachable_hosts):
+            have_all_hosts_the_key = set(member.hosts) <= set(stored.hosts)
+            is_reachable = member.hosts and not isinstance(member.obstacle, Suspension)
+            if is_reachable and not (have_all_hosts_the_key and self._unreachable_hosts):
                 yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
 
@@ -113,7 +116,9 @@ class Rotation:
                 member in waiting
                 or (member.group in waiting_groups and self._delays_its_group(member))
             ):
-                yield _waits(f"the rotation of keys waits for {member.name}: {member.obstacle}")
+                yield _waiting_reason(
+                    f"the rotation of keys waits for {member.name}: {member.obstacle}"
+                )
 
     def notices(self) -> Iterator[Reason]:
         too_old = releases.why_too_old(self.cluster)
@@ -165,9 +170,11 @@ class Rotation:
 
     @cached_property
     def _pending_groups(self) -> list[str]:
-        mons = releases.can_rotate_mon_key(self.cluster)
+        can_rotate_mon_key = releases.can_rotate_mon_key(self.cluster)
         return [
-            group for group in members.GROUPS if self._is_behind(group) and (group != "mon" or mons)
+            group
+            for group in members.GROUPS
+            if self._is_behind(group) and (group != "mon" or can_rotate_mon_key)
         ]
 
     @cached_property
@@ -214,8 +221,8 @@ class Rotation:
                 "inventory"
             )
             return Reason(code="KeyRotationWaits", message=text)
-        why = next(self._disturbances(), "")
-        return _waits(f"no further key is rotated while {why}") if why else None
+        why = next(self._unstable_conditions(), "")
+        return _waiting_reason(f"no further key is rotated while {why}") if why else None
 
     def _key_type_error(self) -> str:
         accepted = self.cluster.ciphers
@@ -225,7 +232,7 @@ class Rotation:
         remedy = command if accepted else "upgrade to Ceph 19.2.6, 20.2.4 or later"
         return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
 
-    def _disturbances(self) -> Iterator[str]:
+    def _unstable_conditions(self) -> Iterator[str]:
         cluster, facts = self.cluster, self.context.view
         running = releases.running_versions(cluster)
         if not cluster.requests.are_known or not cluster.auth or cluster.unanswered or not running:
@@ -256,20 +263,20 @@ class Rotation:
         If `batch` is empty, the step only records that all keys now have the generation number
         `generation`.
         """
-        mounted = self.context.view.platform.has_secrets
+        keys_are_in_secrets = self.context.view.platform.has_secrets
         hosts = (
             []
-            if mounted
+            if keys_are_in_secrets
             else list(dict.fromkeys(host for member in batch for host in member.hosts))
         )
-        partial = self._unreachable_hosts and any(member.shared for member in batch)
-        usual = generation == self._generation and not self._blocker
+        skips_some_hosts = self._unreachable_hosts and any(member.shared for member in batch)
+        is_regular_rotation = generation == self._generation and not self._blocker
         variables = {
             **self._delivery_variables(batch),
             "keys_generation": generation,
-            "keys_type": self._key_type if usual else "",
-            "keys_only_hosts": [str(host) for host in hosts] if partial else [],
-            "keys_groups": self._names_by_group if usual else {},
+            "keys_type": self._key_type if is_regular_rotation else "",
+            "keys_only_hosts": [str(host) for host in hosts] if skips_some_hosts else [],
+            "keys_groups": self._names_by_group if is_regular_rotation else {},
         }
         reason = f"all keys have generation {generation}"
         subject = Subject(Noun.PART, "generation of keys")
@@ -333,5 +340,5 @@ def _change(member: Member, generation: int) -> Change:
     return Change(action=Action.ROTATE, subject=subject, host=host, reason=reason, stops=stops)
 
 
-def _waits(text: str) -> Reason:
+def _waiting_reason(text: str) -> Reason:
     return Reason(code="KeyRotationWaits", message=text, transient=True)

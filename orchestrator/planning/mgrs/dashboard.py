@@ -36,18 +36,23 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     if current is None:
         return None, ()
     password_digest = secrets.digest(context, PASSWORD)
-    own_users = current.users and not password_digest and as_found.is_adopted(context.view)
-    is_unknown = unreadable_secrets.find(PASSWORD.name, context.view)
-    users = () if own_users or is_unknown else _admin_user_changes(current, password_digest)
+    keeps_existing_users = (
+        current.users and not password_digest and as_found.is_adopted(context.view)
+    )
+    is_password_unreadable = unreadable_secrets.find(PASSWORD.name, context.view)
+    users = (
+        ()
+        if keeps_existing_users or is_password_unreadable
+        else _admin_user_changes(current, password_digest)
+    )
     changes = (*_certificate_changes(context, current), *users)
-    if not changes or (
-        ADMIN not in current.users and is_unknown
-    ):  # the setup would invent a password
+    # Without a readable password, the setup would create `admin` with a random password.
+    if not changes or (ADMIN not in current.users and is_password_unreadable):
         return None, ()
     setup = DashboardSetup(
         certificate=_needs_certificate(context), password=PASSWORD if password_digest else None
     )
-    if _given_certificate(context):
+    if _secret_certificate_digest(context):
         chain, key = _certificate_parts(context)
         setup = replace(setup, chain=chain, private_key=key)
     return setup, changes
@@ -72,7 +77,7 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
         option.name == "mgr/dashboard/crt_file" for option in cluster.config
     )
     subject = Subject(Noun.PART, "dashboard certificate")
-    if given := _given_certificate(context):
+    if given := _secret_certificate_digest(context):
         if given != current.certificate_digest:
             name = certificates.of_dashboard(context.spec)
             about = certificates.describe(name, context.view)
@@ -88,7 +93,7 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
 def _needs_certificate(context: Context) -> bool:
     """Return whether the dashboard needs a certificate, self-signed if there is no other.
 
-    If its Secret only cannot be read, no self-signed certificate takes its place.
+    If the certificate's Secret exists but cannot be read, do not create a self-signed one instead.
     """
     name = certificates.of_dashboard(context.spec)
     return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.view)
@@ -98,7 +103,7 @@ def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
     return certificates.parts(certificates.of_dashboard(context.spec), context.view)
 
 
-def _given_certificate(context: Context) -> str:
+def _secret_certificate_digest(context: Context) -> str:
     """Return the digest of the certificate in the Secret, or "" if the dashboard cannot use it."""
     is_usable = context.spec.dashboard.ssl and not any(certificate_blockers(context))
     return secrets.digest(context, _certificate_parts(context)[0]) if is_usable else ""

@@ -1,4 +1,4 @@
-"""Says which mgr modules cannot load, and holds up only the work that needs one of them."""
+"""Reports mgr modules that cannot load. Only the work that needs such a module is blocked."""
 
 from collections.abc import Collection, Iterator, Mapping
 

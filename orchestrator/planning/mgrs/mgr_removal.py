@@ -31,7 +31,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
         evictions = {mgr_id: why for mgr_id, (_, why) in mgrs.evicted_mgrs(context).items()}
         too_many = f"{len(by_priority)} exist, {count} wanted"
         removals = [(host, mgr, evictions.get(mgr.id) or too_many) for host, mgr in surplus]
-        data = DataPolicy.DELETE  # it is only the mgr's key, which is deleted from Ceph too
+        data = DataPolicy.DELETE  # a mgr's only data is its key, which is deleted from Ceph too
         step = daemon_removal.step(
             Phase.MGRS, removals, data, context.fsid, context.mons, context.admin_host
         )

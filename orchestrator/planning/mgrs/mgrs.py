@@ -55,10 +55,10 @@ def steps(context: Context) -> Iterator[MgrStep]:
     later would restart the new mgr.
     """
     work = [*_new_mgrs(context), *_repairs(context)]
-    together = [item for item in work if not item.alone]
+    without_restart = [item for item in work if not item.alone]
     module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
-    if together or module_changes:
-        yield _step(context, together, module_changes)
+    if without_restart or module_changes:
+        yield _step(context, without_restart, module_changes)
     if context.view.upgrade and context.view.cluster:  # so that the mgr fails over only once
         active = context.view.cluster.mgr.active
         work.sort(key=lambda item: item.target.id == active)
@@ -182,27 +182,31 @@ def _exists(mgr: Daemon) -> bool:
 
 def _new_mgrs(context: Context) -> Iterator[MgrChange]:
     existing = _existing_mgrs(context.view)
-    places = host_choice.choose(
+    new_hosts = host_choice.choose(
         _missing_count(context),
         tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr")),
         load=lambda host: sum(map(_exists, host.daemons_of(DaemonType.MGR))),
-        per_host=_limit(context),
+        per_host=_max_per_host(context),
         rules=rules(context),
     )
-    letters = host_choice.next_daemon_ids(len(places), _ids_in_use(context.view))
-    leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()]
+    new_ids = host_choice.next_daemon_ids(len(new_hosts), _ids_in_use(context.view))
+    eviction_texts = [
+        f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()
+    ]
     lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.view))
-    losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
-    exist = ", ".join([f"{pluralize(len(existing), 'exists', 'exist')}", *leavers, *losses])
-    for letter, host in zip(letters, places, strict=True):
+    lost_texts = [f"Ceph does not hear mgr.{name} any more" for name in lost]
+    existing_text = ", ".join(
+        [f"{pluralize(len(existing), 'exists', 'exist')}", *eviction_texts, *lost_texts]
+    )
+    for mgr_id, host in zip(new_ids, new_hosts, strict=True):
         yield MgrChange(
             change=Change(
                 action=Action.CREATE,
-                subject=Subject(DaemonType.MGR, letter),
+                subject=Subject(DaemonType.MGR, mgr_id),
                 host=host.name,
-                reason=f"{context.spec.mgr.count} wanted, {exist}",
+                reason=f"{context.spec.mgr.count} wanted, {existing_text}",
             ),
-            target=_target(context, letter, host.name),
+            target=_target(context, mgr_id, host.name),
         )
 
 
@@ -276,15 +280,15 @@ def _ids_in_use(facts: Facts) -> set[str]:
     Sometimes only the systemd unit of a mgr is left. Its id is free if all hosts are reachable.
     """
     if unfinished_creation.has_only_run_mons(facts):
-        return _existing_ids(facts)  # no mgr has used any of the keys
+        return _existing_ids(facts)  # no mgr has ever run, so any existing mgr keys are unused
     if facts.platform.places_daemons and not _has_unreachable_host(facts):
-        return _existing_ids(facts)  # a mgr whose Deployment was deleted cannot come back itself
+        return _existing_ids(facts)  # a mgr whose Deployment was deleted will not run again
     on_hosts = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
-    remains = set() if _has_unreachable_host(facts) else on_hosts - _existing_ids(facts)
-    return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains
+    leftover_ids = set() if _has_unreachable_host(facts) else on_hosts - _existing_ids(facts)
+    return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - leftover_ids
 
 
-def _limit(context: Context) -> int | None:
+def _max_per_host(context: Context) -> int | None:
     return None if context.spec.mgr.allow_multiple_per_node else 1
 
 
@@ -302,29 +306,29 @@ def _repairs(context: Context) -> Iterator[MgrChange]:
         if host.skipped or directive.held:
             continue
         target = _target(context, mgr.id, host.name)
-        # The removal of a mgr begins with its user, which must not come back then.
+        # Removing a mgr first deletes its Ceph user. Do not recreate the user of a surplus mgr.
         too_many = len(_existing_mgrs(context.view)) > context.spec.mgr.count
         effective = mgr if too_many else caps.with_lost_user(mgr, context.view.cluster)
-        need = needed_repair(
+        repair = needed_repair(
             host, effective, directive, record=target.record, fsid=context.fsid, mons=context.mons
         )
-        if need:
-            yield MgrChange(change=need.change, target=target, alone=need.restarts)
+        if repair:
+            yield MgrChange(change=repair.change, target=target, alone=repair.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield MgrChange(change=change, target=target)
 
 
 def notices(context: Context) -> Iterator[Reason]:
     """Say why there are fewer mgrs than wanted, and which modules have a problem."""
-    yield from _shortfall(context)
+    yield from _too_few_mgrs_reasons(context)
     yield from modules.notices(context)
     yield from dashboard.notices(context)
 
 
-def _shortfall(context: Context) -> Iterator[Reason]:
-    places = [work.target.host for work in _new_mgrs(context)]
-    lacking = _missing_count(context) - len(places)
-    if lacking <= _off_for_maintenance(context):
+def _too_few_mgrs_reasons(context: Context) -> Iterator[Reason]:
+    new_hosts = [work.target.host for work in _new_mgrs(context)]
+    lacking = _missing_count(context) - len(new_hosts)
+    if lacking <= _mgrs_down_for_maintenance(context):
         return
     hosts = tuple(context.view.hosts.values())
     if unlabelled := tuple(host_rules.missing_label_reasons(rules(context).placement, hosts)):
@@ -335,31 +339,31 @@ def _shortfall(context: Context) -> Iterator[Reason]:
             text = "ceph-mgr is not installed; install the package ceph-mgr to place one here"
             yield Reason(code="MissingPackage", host=host.name, message=text)
     count = context.spec.mgr.count
-    rule = ", at most one on a host" if _limit(context) else ""
+    rule = ", at most one on a host" if _max_per_host(context) else ""
     text = f"{pluralize(count, 'mgr is', 'mgrs are')} wanted and "
     text += f"{pluralize(count - lacking, 'has', 'have')} a place{rule}; "
     yield Reason(code="MgrPlacement", message=f"{text}add hosts or lower spec.mgr.count")
-    yield from _excluded_host_reasons(context, places)
+    yield from _excluded_host_reasons(context, new_hosts)
 
 
-def _off_for_maintenance(context: Context) -> int:
-    """Return how many missing mgrs can be expected back with the hosts in maintenance."""
+def _mgrs_down_for_maintenance(context: Context) -> int:
+    """Return how many missing mgrs are expected to return when their hosts' maintenance ends."""
     facts = context.view
     hosts = (facts.hosts.get(request.host) for request in decommissioning.maintenances(facts))
     off = sum(host is not None and not host.reachable for host in hosts)
     missing = len(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(facts))
-    return min(missing, off * (_limit(context) or missing))
+    return min(missing, off * (_max_per_host(context) or missing))
 
 
-def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
+def _excluded_host_reasons(context: Context, new_hosts: Sequence[HostName]) -> Iterator[Reason]:
     staying = [
         host.name
         for host, mgr in _existing_mgrs(context.view)
         if mgr.id not in evicted_mgrs(context)
     ]
-    taken = {*places, *staying}
+    taken = {*new_hosts, *staying}
     hosts = context.view.hosts
     free = [host for host in hosts.values() if host.name not in taken]
     yield from host_rules.excluded_host_reasons(
-        rules(context), free, [hosts[name] for name in places]
+        rules(context), free, [hosts[name] for name in new_hosts]
     )

@@ -74,8 +74,8 @@ def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSett
     for name in dropped.names:
         on = name in known.enabled
         unusable = name in known.failed or _is_not_installed(context.view, name)
-        stays = name not in dropped.back or (name in OF_RESOURCES if on else unusable)
-        yield ModuleSetting(name=name, enabled=on if stays else not on, released=True)
+        keeps_state = name not in dropped.back or (name in OF_RESOURCES if on else unusable)
+        yield ModuleSetting(name=name, enabled=on if keeps_state else not on, released=True)
 
 
 def _restart_if_url_differs(
@@ -86,9 +86,9 @@ def _restart_if_url_differs(
     A module reads these options only when it starts.
     """
     url = cluster.mgr.services.get(name, "") if cluster.mgr.available else ""
-    place = expected_endpoint(context, cluster, name)
-    if url and place and not url_matches(url, place):
-        yield ModuleSetting(name=name, enabled=True, serves=place)
+    endpoint = expected_endpoint(context, cluster, name)
+    if url and endpoint and not url_matches(url, endpoint):
+        yield ModuleSetting(name=name, enabled=True, serves=endpoint)
 
 
 def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
@@ -104,8 +104,14 @@ def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service 
         for setting in config.manifest_settings(context)
     }
     for option in cluster.config:
-        single = option.name.startswith(f"{prefix}{active}/") or option.who == f"mgr.{active}"
-        if single and option.name.startswith(prefix) and (option.who, option.name) not in options:
+        is_for_active_mgr = (
+            option.name.startswith(f"{prefix}{active}/") or option.who == f"mgr.{active}"
+        )
+        if (
+            is_for_active_mgr
+            and option.name.startswith(prefix)
+            and (option.who, option.name) not in options
+        ):
             return None
     return module_options.web_endpoint(name, options, active)
 
@@ -153,12 +159,12 @@ def change(context: Context, module: ModuleSetting) -> Change:
         and module.enabled == (module.name in cluster.mgr_modules.enabled)
     ):
         return earlier_values.release(subject)
-    asked = f"{field} has it {'on' if module.enabled else 'off'}"
+    manifest_text = f"{field} has it {'on' if module.enabled else 'off'}"
     restarting = RESTARTING if cluster and cluster.mgr.available else ""
     return Change(
         action=Action.ENABLE if module.enabled else Action.DISABLE,
         subject=subject,
-        reason=f"{earlier_values.WHY if module.released else asked}{restarting}",
+        reason=f"{earlier_values.WHY if module.released else manifest_text}{restarting}",
     )
 
 

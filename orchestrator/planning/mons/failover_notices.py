@@ -42,17 +42,19 @@ It includes the 10 seconds that SSH waits for a dead host.
 def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
-    `now` is the current plan for the mons.
+    `now` is the current plan for the mons: which exist, and which are added or removed.
     """
     staying = {mon.name for mon in now.placed}
-    left = {name: seconds for name, seconds in _seconds_left(spec, view).items() if name in staying}
-    if not left:
+    seconds_left_by_mon = {
+        name: seconds for name, seconds in _seconds_left(spec, view).items() if name in staying
+    }
+    if not seconds_left_by_mon:
         return
-    seconds = max(left.values())
-    after_timeout = mon_places.of_existing_cluster(spec, _later(view, seconds))
-    names = ", ".join(f"mon.{name}" for name in left)
+    seconds = max(seconds_left_by_mon.values())
+    after_timeout = mon_places.of_existing_cluster(spec, _view_after(view, seconds))
+    names = ", ".join(f"mon.{name}" for name in seconds_left_by_mon)
     start = f"{names} out of quorum; if that lasts for another {seconds} s"
-    if any(mon.name in left for mon in after_timeout.removed):
+    if any(mon.name in seconds_left_by_mon for mon in after_timeout.removed):
         moves = ", then ".join(map(_describe, after_timeout.moves))
         yield Reason(code="MonFailoverPending", message=f"{start}, a run will {moves}")
     elif _lacks_a_host(after_timeout) and not _lacks_a_host(now):
@@ -73,9 +75,9 @@ def pause_before_next_run(
       earlier run could not replace the mon anyway.
     - Three or more mons: limit `usual` to half of the failover timeout, to report a failure early.
     """
-    if left := _seconds_left(spec, facts) if facts else {}:
+    if seconds_left_by_mon := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(
-            usual, min(left.values()), min(run_seconds, LONGEST_GATHERING_SECONDS)
+            usual, min(seconds_left_by_mon.values()), min(run_seconds, LONGEST_GATHERING_SECONDS)
         )
     limit = failover_rules.timeout(spec)
     return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
@@ -108,7 +110,7 @@ def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
     }
 
 
-def _later(view: View, seconds: float) -> View:
+def _view_after(view: View, seconds: float) -> View:
     """Return the view as it will be if the outages of mons last this much longer."""
     longer = {
         name: replace(outage, seconds=outage.seconds + seconds)

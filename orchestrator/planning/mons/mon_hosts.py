@@ -92,6 +92,7 @@ class Places:
         return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
     def unfit(self) -> tuple[Reason, ...]:
+        """Report the hosts that cannot run a mon, because they lack the package or an address."""
         reasons = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
         return (self.doubt, *reasons) if self.doubt else reasons
 
@@ -137,10 +138,10 @@ class Places:
     def networks(self) -> MonNetworks:
         """The network of the mons. It is chosen so that it suits all hosts that may get a mon."""
         rules = self.rules()
-        able = filter(
+        installed_hosts = filter(
             _has_programs, () if self.facts.platform.assigns_addresses else self.candidates
         )
-        hosts = [host for host in able if not self._rules_for(host, rules).unfit(host)]
+        hosts = [host for host in installed_hosts if not self._rules_for(host, rules).unfit(host)]
         cluster = self.facts.cluster
         return MonNetworks(
             hosts=hosts,
@@ -191,16 +192,18 @@ class Places:
         address = self.address(chosen[0]) if chosen else None
         if not chosen or address is None:
             return None
-        served = chosen[0].mon_services
-        beside = [] if served else [mon.ports for mon in placed_mons if mon.address == address]
-        may_claim = chosen[0].platform.has_volume_claims
-        template = claim_templates.for_mon(self.spec, chosen[0].labels) if may_claim else None
+        has_service_ip = chosen[0].mon_services
+        ports_in_use = (
+            [] if has_service_ip else [mon.ports for mon in placed_mons if mon.address == address]
+        )
+        supports_pvcs = chosen[0].platform.has_volume_claims
+        template = claim_templates.for_mon(self.spec, chosen[0].labels) if supports_pvcs else None
         mon = PlacedMon(
             name=name,
             host=chosen[0].name,
             address=address,
-            ports=self.ports(beside),
-            served=served,
+            ports=self.ports(ports_in_use),
+            served=has_service_ip,
             claim=claim_templates.describe(template) if template else "",
         )
         return mon_spreading.with_zone(self.zones, self.facts, mon)

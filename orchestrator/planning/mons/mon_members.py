@@ -18,12 +18,12 @@ def members(facts: Facts) -> tuple[PlacedMon, ...]:
     """
     hosts_by_address = _hosts_by_address(facts)
     mons = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
-    served = any(host.mon_services for host in facts.hosts.values())
+    has_service_ips = any(host.mon_services for host in facts.hosts.values())
     return tuple(
         replace(
             mon,
             host=_find_host(facts, hosts_by_address, mon),
-            served=served and mon.address not in hosts_by_address,
+            served=has_service_ips and mon.address not in hosts_by_address,
         )
         for mon in mons
     )
@@ -76,12 +76,12 @@ def _find_host(
     )
     if host is not None:
         return host.name if host.reachable else None
-    holders = [
+    hosts_with_data = [
         holder.name
         for holder, daemon in facts.daemons(DaemonType.MON)
         if _data_matches_member(daemon, mon)
     ]
-    return holders[0] if len(holders) == 1 else None
+    return hosts_with_data[0] if len(hosts_with_data) == 1 else None
 
 
 def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:

@@ -26,9 +26,9 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
         for member in members
         if member.addrs
     }
-    old = {name: ports for name, ports in known.items() if not ports.v2}
+    v1_only = {name: ports for name, ports in known.items() if not ports.v2}
     return tuple(
-        replace(mon, heard=old[mon.name]) if mon.name in old and mon.ports.v2 else mon
+        replace(mon, heard=v1_only[mon.name]) if mon.name in v1_only and mon.ports.v2 else mon
         for mon in mons
     )
 
@@ -39,8 +39,8 @@ def deferred_ceph_conf_changes(mons: Sequence[PlacedMon]) -> list[tuple[Change, 
     There is one change for each mon host. The result is empty if all mons use v2 already.
     """
     names = ", ".join(f"mon.{mon.name}" for mon in mons if mon.heard)
-    first = {mon.host: mon for mon in reversed(mons) if names and mon.host}
+    first_mon_by_host = {mon.host: mon for mon in reversed(mons) if names and mon.host}
     return [
         (Change(action=Action.REPAIR, subject=CONF, host=host, reason=f"v2 of {names}"), mon)
-        for host, mon in reversed(first.items())
+        for host, mon in reversed(first_mon_by_host.items())
     ]

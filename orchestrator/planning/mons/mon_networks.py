@@ -70,9 +70,9 @@ class MonNetworks:
 
     def accepts(self, address: str) -> bool:
         """Return whether a mon with this address can find the other mons."""
-        where = [str(network) for network in self.common]
+        common_ranges = [str(network) for network in self.common]
         is_in_spec = addresses.is_allowed_ip(address, self.ranges, self.family)
-        return is_in_spec and addresses.is_allowed_ip(address, where, None)
+        return is_in_spec and addresses.is_allowed_ip(address, common_ranges, None)
 
     @property
     def is_doubtful(self) -> bool:
@@ -91,8 +91,8 @@ class MonNetworks:
             networks, lambda network: self._count_mons_in(self.mons, network)
         ):
             return best[:1]
-        fewest = max(self.needed, min(2, len(self.hosts)))
-        best = tuple(network for network in networks if len(self._networks[network]) >= fewest)
+        min_hosts = max(self.needed, min(2, len(self.hosts)))
+        best = tuple(network for network in networks if len(self._networks[network]) >= min_hosts)
         if not self._is_ipv6_considered:
             best = tuple(network for network in best if network.version == IPV4) or best
         for count in (
@@ -160,7 +160,10 @@ class MonNetworks:
                     )
                     if network in hosts_by_network:
                         hosts_by_network[network].setdefault(host, address)
-        distinct = {tuple(there.items()): network for network, there in hosts_by_network.items()}
+        distinct = {
+            tuple(addresses_by_host.items()): network
+            for network, addresses_by_host in hosts_by_network.items()
+        }
         return {network: hosts_by_network[network] for network in distinct.values()}
 
     @cached_property

@@ -45,7 +45,7 @@ class KeptOut:
     """A running mon that cannot join the quorum, probably because a peer rejects it.
 
     `peers` are the suspected mons, with the leader last. `certain` is true if the mon has had
-    enough time to join.
+    enough time to join, so that a peer may be restarted.
     """
 
     mon: PlacedMon
@@ -73,25 +73,27 @@ def find_rejected_mon(
     voters = [
         (mon, daemon) for mon in members if mon.name in quorum for daemon in _daemon(facts, mon)
     ]
-    age = min((daemon.monmap_age for _, daemon in voters if daemon.monmap_age >= 0), default=None)
-    if age is None:
+    monmap_age = min(
+        (daemon.monmap_age for _, daemon in voters if daemon.monmap_age >= 0), default=None
+    )
+    if monmap_age is None:
         return None
-    older = (mon for mon, daemon in voters if daemon.running_seconds > age)
+    started_before_change = (mon for mon, daemon in voters if daemon.running_seconds > monmap_age)
     mons = (
         mon
         for mon in members
-        if mon.name not in faulty and _is_out_since_map_change(facts, mon, age)
+        if mon.name not in faulty and _is_out_since_map_change(facts, mon, monmap_age)
     )
     mon = next(mons, None)
     unreached = {
         name for daemon in (_daemon(facts, mon) if mon else ()) for name in daemon.unreached
     }
-    reachable = [peer for peer in older if peer.name not in unreached]
+    reachable = [peer for peer in started_before_change if peer.name not in unreached]
     peers = tuple(sorted(reachable, key=lambda mon: mon.name == quorum[0]))
     if mon is None or not peers:
         return None
     running = [daemon for _, daemon in voters] + list(_daemon(facts, mon))
-    certain = age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
+    certain = monmap_age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
     return KeptOut(mon=mon, peers=peers, certain=certain)
 
 

@@ -43,14 +43,15 @@ from orchestrator.shared.wording import pluralize
 class Mons:
     """The existing mons of the cluster, and the planned changes to them.
 
-    - `placed`: mons that exist
+    - `placed`: mons that exist, each with its host and address
     - `missing`: mons that will be created
     - `remade`: mons that lost their data and will be created again
     - `moves`: the changes of the monmap, in order
     - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
     - `kept_out`: a mon that cannot join the quorum, because the other mons reject it
-    - `forming`: whether the cluster is new
+    - `forming`: whether the cluster is new, so that its mons have never had a quorum
+    - `limits`: the CPU and memory settings of each mon
     """
 
     placed: tuple[PlacedMon, ...] = ()
@@ -131,11 +132,11 @@ def _mons_of_new_cluster(places: Places) -> Mons:
     stray = (*_stray_mon_reasons(places, planned), *_mixed_family_reasons(places.spec, planned))
     if stray:
         return Mons(blocked=stray, notices=places.unfit())
-    made = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
+    already_created = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
     return Mons(
         forming=True,
-        placed=tuple(mon for mon in planned if mon.name in made),
-        missing=tuple(mon for mon in planned if mon.name not in made),
+        placed=tuple(mon for mon in planned if mon.name in already_created),
+        missing=tuple(mon for mon in planned if mon.name not in already_created),
         notices=places.unfit(),
     )
 
@@ -180,20 +181,22 @@ def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> I
 def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
     """Plan which mons to add, remove or change, so that the monmap matches the manifest."""
     spec, facts = places.spec, View.of(places.facts)
-    unread = tuple(mon.name for mon in members if not mon.address)
-    if 2 * len(unread) > len(members):
-        return Mons(blocked=(_unreadable_monmap_reason(unread),))
-    if unread:
-        return Mons(placed=members)  # a monmap that cannot be read is not changed
+    without_address = tuple(mon.name for mon in members if not mon.address)
+    if 2 * len(without_address) > len(members):
+        return Mons(blocked=(_unreadable_monmap_reason(without_address),))
+    if without_address:
+        return Mons(placed=members)  # do not change a monmap that we cannot read completely
     evaluator = failover_rules.FailoverEvaluator(spec=spec, view=facts, evicted=places.evicted)
     faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
-    seats = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
+    monmap = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
     names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)
     outcomes = tuple(
         transitions(
-            seats, spec.mon.count, lambda now: _place_next_mon(places, now, unjoined, names)
+            monmap,
+            spec.mon.count,
+            lambda current_monmap: _place_next_mon(places, current_monmap, unjoined, names),
         )
     )
     moves = tuple(outcome for outcome in outcomes if not isinstance(outcome, Reason))
@@ -203,7 +206,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     gate = Gate(spec=spec, view=facts)
     with_new_ports = tuple(
         _with_wanted_ports(spec, mon)
-        if _may_change_ports(seats, mon)
+        if _may_change_ports(monmap, mon)
         and not gate.blocker(f"mon.{mon.name}")
         and not mon_pvcs.forbids_new_pod(facts, mon.name)
         else mon
@@ -219,7 +222,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     )
     if stuck and not why:
         why = (
-            *mon_spreading.missing_host_reasons(places.zones, (*seats.good, *added)),
+            *mon_spreading.missing_host_reasons(places.zones, (*monmap.good, *added)),
             *places.excluded((*members, *added), places.members),
         )
     return Mons(
@@ -232,7 +235,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         blocked=(
             *blocked,
             *(reason for reason in reasons if reason.code != "MonSurplus"),
-            *_quorum_wait_reasons(spec, seats, staying, kept_out),
+            *_quorum_wait_reasons(spec, monmap, staying, kept_out),
             *why,
         ),
         notices=(
@@ -266,27 +269,29 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
 
 
 def _quorum_wait_reasons(
-    spec: CephClusterSpec, seats: Monmap, mons: Sequence[PlacedMon], kept_out: KeptOut | None
+    spec: CephClusterSpec, monmap: Monmap, mons: Sequence[PlacedMon], kept_out: KeptOut | None
 ) -> Iterator[Reason]:
     """Say which changes must wait until a mon is in quorum again."""
     if kept_out and not kept_out.certain:
         yield kept_out.waiting
     elif (
-        seats.outside and not kept_out and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
+        monmap.outside
+        and not kept_out
+        and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
     ):
-        yield out_of_quorum_reason(seats, "no address of a mon is changed")
+        yield out_of_quorum_reason(monmap, "no address of a mon is changed")
 
 
-def _may_change_ports(seats: Monmap, mon: PlacedMon) -> bool:
+def _may_change_ports(monmap: Monmap, mon: PlacedMon) -> bool:
     """Return whether the mon may get new ports now.
 
     The mon must restart for that. So all mons must be in quorum, and the mon's host must be known.
     """
-    return mon.host is not None and bool(mon.address) and not seats.outside and not seats.faults
+    return mon.host is not None and bool(mon.address) and not monmap.outside and not monmap.faults
 
 
 def _place_next_mon(
-    places: Places, seats: Monmap, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
+    places: Places, monmap: Monmap, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
     """Return the name, host and address of the next new mon, or None if no host is available.
 
@@ -295,11 +300,11 @@ def _place_next_mon(
 
     If the new mon replaces a mon with a wrong address, it may use the host of that old mon.
     """
-    kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
+    kept = [mon for mon in monmap.members if not _frees_its_host(places, monmap, mon)]
     for name, host in unjoined_mons:
-        if placed := places.place(name, kept, places.members, host, seats.faults):
+        if placed := places.place(name, kept, places.members, host, monmap.faults):
             return placed
-    placed = places.place("", kept, places.members, leaving=seats.faults)
+    placed = places.place("", kept, places.members, leaving=monmap.faults)
     return replace(placed, name=next(names)) if placed else None
 
 
@@ -312,11 +317,11 @@ def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple
             yield mon.id, host
 
 
-def _frees_its_host(places: Places, seats: Monmap, mon: PlacedMon) -> bool:
+def _frees_its_host(places: Places, monmap: Monmap, mon: PlacedMon) -> bool:
     host = places.facts.hosts.get(mon.host) if mon.host else None
     if mon.served:
         return False
-    return mon.name in seats.faults and host is not None and places.address(host) != mon.address
+    return mon.name in monmap.faults and host is not None and places.address(host) != mon.address
 
 
 def _expected_quorum(
@@ -334,8 +339,8 @@ def _expected_quorum(
 def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
     """Return all mon ids that are known to be in use, or that were in use before."""
     on_hosts = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
-    aside = [name for host in facts.hosts.values() for name in host.removed_mons]
-    return (*(mon.name for mon in members), *on_hosts, *aside)
+    removed = [name for host in facts.hosts.values() for name in host.removed_mons]
+    return (*(mon.name for mon in members), *on_hosts, *removed)
 
 
 def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:

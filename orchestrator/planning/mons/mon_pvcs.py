@@ -1,7 +1,7 @@
-"""Decides what happens to a mon whose PersistentVolumeClaim is deleted, gone or without a volume.
+"""Handles mons whose PVC is terminating, missing or unbound.
 
-A mon that has lost its PVC gets a new one on the same node, and copies the data of the others.
-That needs their quorum: mons with empty stores could elect each other, and begin an empty cluster.
+A mon that has lost its PVC gets a new PVC on the same node, and copies the other mons' store. This
+requires their quorum: mons with empty stores could elect a leader and form an empty cluster.
 """
 
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_pvcs, pvc_tasks
 
 
-def _claim_of(facts: Facts, mon: str) -> VolumeClaim | None:
+def _pvc_of(facts: Facts, mon: str) -> VolumeClaim | None:
     return next((claim for claim in facts.claims or () if claim.mon == mon), None)
 
 
@@ -30,14 +30,14 @@ def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
 def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
         return not view.directive(host, mon).rest and bool(deleted_pvcs.lost_by(view, mon))
-    # Its Deployment is gone, so only the manifest says where the store belongs.
-    claim = _claim_of(view, mon.id)
+    # The mon's Deployment is gone, so only the manifest shows whether its store is on a PVC.
+    claim = _pvc_of(view, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
 
 
 def forbids_new_pod(facts: Facts, mon: str) -> bool:
     """Return whether a new pod could not start, because the PVC is deleted or has no volume."""
-    claim = _claim_of(facts, mon)
+    claim = _pvc_of(facts, mon)
     return claim is not None and (claim.deleting or claim.unbound)
 
 
@@ -46,7 +46,7 @@ def steps(context: Context) -> Iterator[PvcStep]:
     outdated = (
         claim
         for mon in context.mons
-        if mon.host and (claim := _claim_of(context.view, mon.name))
+        if mon.host and (claim := _pvc_of(context.view, mon.name))
         if claim_templates.is_outdated(
             claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
         )
@@ -57,7 +57,7 @@ def steps(context: Context) -> Iterator[PvcStep]:
 
 def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
     facts = context.view
-    claims = (_claim_of(facts, mon.name) for mon in context.mons)
+    claims = (_pvc_of(facts, mon.name) for mon in context.mons)
     if unbound := [claim for claim in claims if claim and claim.unbound]:
         text = pvc_tasks.describe_unbound(unbound, facts.namespace)
         yield Reason(code="ClaimPreparing", message=text)

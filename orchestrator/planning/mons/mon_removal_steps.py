@@ -36,7 +36,8 @@ def step(
     removal = daemon_removal.step(
         Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
     )
-    # `ends` is empty: the gate checks the new monmap instead, and then the mon serves nobody.
+    # `ends` (the daemon that stops for good) is empty, because gate.py checks the new monmap
+    # instead. A mon that has left the monmap has no clients.
     change = Change(
         action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
     )

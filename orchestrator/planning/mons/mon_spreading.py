@@ -1,4 +1,7 @@
-"""Spreads mons over the zones of `spec.mon.zones` or `spec.mon.stretchCluster`."""
+"""Spreads mons over the zones of `spec.mon.zones` or `spec.mon.stretchCluster`.
+
+`Zones.seats` maps each zone to the number of mons that it may have.
+"""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -42,9 +45,9 @@ def open_zones(zones: Zones, mons: Sequence[PlacedMon]) -> list[str]:
 
     The zones with the fewest mons come first.
     """
-    taken = Counter(mon.zone for mon in mons)
-    free = (zone for zone, seats in zones.seats.items() if taken[zone] < seats)
-    return sorted(free, key=lambda zone: taken[zone])
+    mon_counts = Counter(mon.zone for mon in mons)
+    free = (zone for zone, max_mons in zones.seats.items() if mon_counts[zone] < max_mons)
+    return sorted(free, key=lambda zone: mon_counts[zone])
 
 
 def misplaced(
@@ -56,14 +59,14 @@ def misplaced(
     in `faults`, or if both its zone and its host are unknown.
     """
     reasons: dict[str, str] = {}
-    taken: Counter[str] = Counter()
+    mon_counts: Counter[str] = Counter()
     for mon in sorted(mons, key=lambda mon: (len(mon.name), mon.name)):
         if zones is None or mon.name in faults or not (mon.zone or mon.host):
             continue
-        taken[mon.zone] += 1
+        mon_counts[mon.zone] += 1
         if mon.zone not in zones.seats:
             reasons[mon.name] = f"its host is in none of the zones {', '.join(zones.seats)}"
-        elif taken[mon.zone] > zones.seats[mon.zone]:
+        elif mon_counts[mon.zone] > zones.seats[mon.zone]:
             reasons[mon.name] = f"zone {mon.zone} has more than {zones.seats[mon.zone]} mon(s)"
     return reasons
 

@@ -5,6 +5,8 @@ damaged and the other mons have a quorum. The damaged data is moved aside, never
 The new mon then copies all data from the other mons.
 
 One broken mon does not stop the rest of the plan, because the other mons still work.
+
+In the facts, `mon.store` is empty for a healthy store, and otherwise says why it is unusable.
 """
 
 from collections.abc import Iterator

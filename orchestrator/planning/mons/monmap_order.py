@@ -92,44 +92,44 @@ def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition 
                 seats = seats.without(transition.mon)
 
 
-def _next_transition(seats: Monmap, count: int, place: Place) -> Transition | Reason | None:
-    if len(seats.members) > count:
-        return _removal(seats, count)
-    if len(seats.good) < count:
-        return _addition(seats, count, place)
+def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
+    if len(monmap.members) > count:
+        return _removal(monmap, count)
+    if len(monmap.good) < count:
+        return _addition(monmap, count, place)
     return None
 
 
-def _addition(seats: Monmap, count: int, place: Place) -> Transition | Reason | None:
-    if len(seats.members) == 1 and count == 1:
-        return _single_mon_reason(seats)
-    if seats.outside:
-        return out_of_quorum_reason(seats, "no mon is added")
-    mon = place(seats)
+def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
+    if len(monmap.members) == 1 and count == 1:
+        return _single_mon_reason(monmap)
+    if monmap.outside:
+        return out_of_quorum_reason(monmap, "no mon is added")
+    mon = place(monmap)
     if mon is not None:
-        return Add(mon=mon, seats=seats)
-    return _no_replacement_reason(seats) if len(seats.members) >= count else None
+        return Add(mon=mon, seats=monmap)
+    return _no_replacement_reason(monmap) if len(monmap.members) >= count else None
 
 
-def _removal(seats: Monmap, count: int) -> Transition | Reason:
-    if len(seats.members) == PAIR:
+def _removal(monmap: Monmap, count: int) -> Transition | Reason:
+    if len(monmap.members) == PAIR:
         text = (
             f"2 mons exist and spec.mon.count is {count}; 2 mons are never reduced to 1: a removal "
             "that fails halfway leaves no majority"
         )
         return Reason(code="MonSurplus", message=text)
-    victim = _mon_to_remove(seats)
-    remaining = seats.without(victim)
+    to_remove = _mon_to_remove(monmap)
+    remaining = monmap.without(to_remove)
     others = {mon.name for mon in remaining.members}
-    if victim.name in seats.quorum and not others <= seats.quorum:
-        return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
+    if to_remove.name in monmap.quorum and not others <= monmap.quorum:
+        return out_of_quorum_reason(replace(monmap, faults={}), "no mon is removed")
     if not remaining.has_majority():
-        return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
-    surplus = f"{len(seats.members)} mons exist, {count} wanted"
-    return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)
+        return out_of_quorum_reason(replace(monmap, faults={}), "no mon is removed")
+    surplus = f"{len(monmap.members)} mons exist, {count} wanted"
+    return Remove(mon=to_remove, reason=monmap.faults.get(to_remove.name, surplus), seats=monmap)
 
 
-def _mon_to_remove(seats: Monmap) -> PlacedMon:
+def _mon_to_remove(monmap: Monmap) -> PlacedMon:
     """Return the mon to remove first.
 
     The order of preference is:
@@ -139,35 +139,35 @@ def _mon_to_remove(seats: Monmap) -> PlacedMon:
     4. a mon that shares its host with another mon
     5. the newest mon
     """
-    faulty = [mon for mon in seats.members if mon.name in seats.faults]
-    newest = max(seats.members, key=lambda mon: (len(mon.name), mon.name))
+    faulty = [mon for mon in monmap.members if mon.name in monmap.faults]
+    newest = max(monmap.members, key=lambda mon: (len(mon.name), mon.name))
     replaced = [mon for mon in faulty if mon.zone and mon.zone == newest.zone]
-    candidates = replaced or faulty or list(seats.members)
-    hosts = [mon.host for mon in seats.members]
+    candidates = replaced or faulty or list(monmap.members)
+    hosts = [mon.host for mon in monmap.members]
 
     def order(mon: PlacedMon) -> tuple[bool, bool, tuple[int, str]]:
         shares = mon.host is not None and hosts.count(mon.host) > 1
-        return mon.name not in seats.quorum, shares, (len(mon.name), mon.name)
+        return mon.name not in monmap.quorum, shares, (len(mon.name), mon.name)
 
     return max(candidates, key=order)
 
 
-def _single_mon_reason(seats: Monmap) -> Reason | None:
-    mon = seats.members[0]
+def _single_mon_reason(monmap: Monmap) -> Reason | None:
+    mon = monmap.members[0]
     text = (
-        f"mon.{mon.name} should be replaced ({seats.faults[mon.name]}), but a single mon "
+        f"mon.{mon.name} should be replaced ({monmap.faults[mon.name]}), but a single mon "
         "cannot be: raise spec.mon.count to 3 first"
     )
     return Reason(code="MonNotReplaced", message=text, host=mon.host)
 
 
-def _no_replacement_reason(seats: Monmap) -> Reason:
-    faulty = [f"mon.{name} ({why})" for name, why in list(seats.faults.items())[:SHOWN]]
+def _no_replacement_reason(monmap: Monmap) -> Reason:
+    faulty = [f"mon.{name} ({why})" for name, why in list(monmap.faults.items())[:SHOWN]]
     text = f"no other host may hold a mon in place of {', '.join(faulty)}; add a host"
     return Reason(code="MonNotReplaced", message=text)
 
 
-def out_of_quorum_reason(seats: Monmap, consequence: str) -> Reason:
-    names = ", ".join(f"mon.{name}" for name in seats.outside)
+def out_of_quorum_reason(monmap: Monmap, consequence: str) -> Reason:
+    names = ", ".join(f"mon.{name}" for name in monmap.outside)
     text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

@@ -60,10 +60,10 @@ def steps(
     view: View,
     fsid: Fsid | None,
     mons: Mons,
-    beginning: InitialSettings,
+    initial_settings: InitialSettings,
 ) -> Iterator[MonStep | AbsentStep]:
     if mons.forming:
-        yield from _new_cluster_steps(view, fsid, mons, beginning)
+        yield from _new_cluster_steps(view, fsid, mons, initial_settings)
         return
     with_current_ports = mon_messengers.with_present_ports(view, mons.wanted)
     deferred = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
@@ -81,8 +81,8 @@ def steps(
     for batch in [deferred] if deferred and mons.readdressed else batches.last:
         if mons.kept_out is not None:
             return  # first all mons must be in quorum
-        if left := [(change, mon) for change, mon in batch if mon.host not in written]:
-            yield _repair_step(view, fsid, mons, left)
+        if unwritten := [(change, mon) for change, mon in batch if mon.host not in written]:
+            yield _repair_step(view, fsid, mons, unwritten)
 
 
 def _targets(step: MonStep | AbsentStep) -> tuple[PlacedDaemon, ...]:
@@ -95,13 +95,13 @@ def _steps_needing_quorum(
     """Yield the steps that need a quorum: they add, remove and change mons."""
     admin = admin_host(facts, mons.contacts)
     leftovers = tuple(mon_removal_steps.leftover_removal_steps(facts, fsid, mons, admin))
-    early = mon_removal_steps.is_leftover_in_the_way(facts, fsid, mons)
-    yield from leftovers if early else ()
+    must_go_first = mon_removal_steps.is_leftover_in_the_way(facts, fsid, mons)
+    yield from leftovers if must_go_first else ()
     yield from _restart_of_peer(facts, fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
-    yield from () if early else leftovers
+    yield from () if must_go_first else leftovers
 
 
 Batch = list[tuple[Change, PlacedMon]]
@@ -122,16 +122,16 @@ class Batches:
 
 
 def _new_cluster_steps(
-    facts: Facts, fsid: Fsid | None, mons: Mons, beginning: InitialSettings
+    facts: Facts, fsid: Fsid | None, mons: Mons, initial_settings: InitialSettings
 ) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
-    begun = {mon.name for mon in mons.placed}
+    created = {mon.name for mon in mons.placed}
     creates = tuple(
         Change(
             action=Action.CREATE,
             subject=Subject(DaemonType.MON, mon.name),
             host=mon.host,
-            reason=f"{'begun earlier, never in quorum' if mon.name in begun else 'new cluster'}, "
+            reason=f"{'begun earlier, never in quorum' if mon.name in created else 'new cluster'}, "
             f"{_format_address(mon)}",
         )
         for mon in ordered
@@ -142,23 +142,23 @@ def _new_cluster_steps(
             subject=Subject(Noun.OPTION, f"{setting.section}/{setting.name}"),
             reason=f"{option_values.display_value(setting.name, setting.value)}, new cluster",
         )
-        for setting in beginning.settings
+        for setting in initial_settings.settings
     )
     yield MonStep(
         changes=(
             *creates,
             *sets,
-            *beginning.muting.changes,
-            *full_ratios.changes(beginning.full_ratios, None),
+            *initial_settings.muting.changes,
+            *full_ratios.changes(initial_settings.full_ratios, None),
         ),
         fsid=fsid,
         mons=tuple(ordered),
         admin_host=admin_host(facts, ordered),
         targets=tuple(_target(mons, mon) for mon in ordered),
         new_cluster=True,
-        settings=beginning.settings,
-        mutes=beginning.muting.on,
-        full_ratios=beginning.full_ratios,
+        settings=initial_settings.settings,
+        mutes=initial_settings.muting.on,
+        full_ratios=initial_settings.full_ratios,
     )
 
 
@@ -169,29 +169,29 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     ceph.conf come last.
     """
     together: Batch = []
-    alone: list[Batch] = []
-    conf: Batch = []
+    one_by_one: list[Batch] = []
+    conf_only: Batch = []
     waiting: list[str] = []
     has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
     for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(view, mon)):
         for host, daemon in _daemon(view, mon):
             directive, wanted_hash = view.directive(host, daemon), mon_config_hash(mon, mons.limits)
-            need = needed_repair(
+            repair = needed_repair(
                 host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons.wanted
             )
-            if need is None or mon_stores.is_starting(daemon):
+            if repair is None or mon_stores.is_starting(daemon):
                 continue
             if mon_pvcs.forbids_new_pod(view, mon.name):
                 continue
-            if need.restarts and not has_a_restart_failed:
-                alone.append([(need.change, mon)])
-            elif need.restarts:
+            if repair.restarts and not has_a_restart_failed:
+                one_by_one.append([(repair.change, mon)])
+            elif repair.restarts:
                 waiting.append(mon.name)
             else:
-                (conf if need.conf_only else together).append((need.change, mon))
+                (conf_only if repair.conf_only else together).append((repair.change, mon))
     return Batches(
-        first=[*([together] if together else []), *alone],
-        last=[conf] if conf else [],
+        first=[*([together] if together else []), *one_by_one],
+        last=[conf_only] if conf_only else [],
         waiting=tuple(waiting),
     )
 

@@ -1,7 +1,8 @@
 """Adds a forecast of the data movement to a plan, and blocks the steps that would do harm.
 
 An edit is a change to the OSD map or the CRUSH map that moves data, such as marking an OSD out.
-The plan first lists its edits. `reconcile` asks Ceph about them, and plans again with the answer.
+Planning runs twice: the first plan lists its edits, `reconcile` asks Ceph for a forecast of them,
+and the second plan uses the answer. Each edit's `key` names its group, such as "the drain".
 """
 
 from collections.abc import Iterator
@@ -17,18 +18,19 @@ from orchestrator.shared.wording import join_limited
 
 
 def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
-    """Return the plan with its edits. Once Ceph has answered, the harmful ones are blocked."""
+    """Return the plan with its edits. If the forecast is available, block the harmful edits."""
     facts = inputs.views.in_service
     if (cluster := facts.cluster) is None:
         return plan
     moving = cluster.move.osds if cluster.move else ()
     planned = step_edits.of_steps(plan.steps, facts)
     planned = [edit for edit in planned if edit.get("osd") not in moving or edit.get("forced")]
-    planned.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their capacity
+    # New OSDs come first, because the other edits may need their capacity.
+    planned.sort(key=lambda edit: edit["key"] != edits.NEW)
     plan, forecast = replace(plan, edits=tuple(planned)), cluster.forecast
     if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
-    # New disks may be what the cluster needs to answer again.
+    # A failed forecast does not block new disks, because the cluster may need them to recover.
     checked_keys = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
     blocked = {key: reason for key in checked_keys for reason in blocking_reasons(key, cluster)}
     return replace(
@@ -41,7 +43,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
 
 
 def needs_forecast(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
-    """Return whether Ceph must be asked for a forecast now: for the next step, or `all_steps`."""
+    """Return whether to request a forecast now: if the next step moves data, or if `all_steps`."""
     if not plan.edits or plan.forecast:
         return False
     first = plan.first

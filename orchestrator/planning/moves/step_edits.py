@@ -1,4 +1,7 @@
-"""Lists the map edits of steps, which make data move, and removes the work for some of them."""
+"""Lists the edits of steps, and removes the work for given edits from the steps.
+
+An edit is a change to the OSD map or the CRUSH map that moves data, such as marking an OSD out.
+"""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
@@ -14,13 +17,13 @@ def has_data(cluster: Cluster) -> bool:
 
 
 def of_steps(steps: Iterable[Step], facts: Facts) -> list[Edit]:
-    """Return the edits of these steps. In a cluster without data, they move nothing."""
+    """Return the edits of these steps. The result is empty if the cluster has no data to move."""
     has_any = facts.cluster is not None and has_data(facts.cluster)
     return [edit for step in steps for edit in step.moves] if has_any else []
 
 
 def without(steps: Iterable[Step], dropped: Collection[Edit]) -> tuple[Step, ...]:
-    """Return the steps without the work for these edits. A step with nothing left goes."""
+    """Return the steps without the work for these edits. Steps that become empty are omitted."""
     pairs = ((step, _without(step, dropped) if dropped else step) for step in steps)
     return tuple(new for old, new in pairs if new is old or new.changes)
 

@@ -1,4 +1,7 @@
-"""Writes `status.overview.survives`: the widest single loss that clients are sure to survive."""
+"""Writes `status.overview.survives`: the largest failure domain whose loss clients survive.
+
+For example, "host" means that any one host may fail without stopping client I/O.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -12,7 +15,7 @@ FIELD = "survives"
 
 
 def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
-    """Return the status with `survives` updated. Without a quorum, the last answer stays."""
+    """Return the status with `survives` updated. Without a quorum, keep the previous value."""
     cluster = facts.cluster
     if cluster is None or overview.FIELD not in status:
         return dict(status)
@@ -30,16 +33,21 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     """
     evaluator = LossEvaluator(facts, cluster)
     rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
-    today = evaluator.by_rules([])
+    without_loss = evaluator.by_rules([])
     levels = {
-        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)] or [today]
+        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
+        or [without_loss]
         for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains)))
     }
     survived, unknown = "", ""
     for level, results in levels.items():
         if not all(result.survives for result in results):
-            is_sure = any(result.stops or result.damage.may_stop for result in results)
-            unknown = "" if is_sure else next(text for result in results for text in result.unknown)
+            is_known_to_fail = any(result.stops or result.damage.may_stop for result in results)
+            unknown = (
+                ""
+                if is_known_to_fail
+                else next(text for result in results for text in result.unknown)
+            )
             break
         survived = level
     return {
@@ -58,13 +66,13 @@ def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult
     pools = (
         pool for group in evaluator.rules.alike if group.domain == level for pool in group.pools
     )
-    promising = [pool.name for pool in pools if pool.size > (pool.data_chunks or 1)]
-    if not promising:
+    redundant_pools = [pool.name for pool in pools if pool.size > (pool.data_chunks or 1)]
+    if not redundant_pools:
         return
     if not all(result.has_quorum for result in results):
         yield f"the loss of one {level} can end the mons' quorum"
     stopped = {name for result in results for name in result.damage.may_stop}
-    if names := join_limited([name for name in promising if name in stopped]):
+    if names := join_limited([name for name in redundant_pools if name in stopped]):
         yield f"the loss of one {level} can stop the pools {names}"
     stopped_services = (
         name

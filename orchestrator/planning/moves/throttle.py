@@ -1,7 +1,8 @@
 """Throttles the backfill for new disks and drains, if the manifest sets a pace.
 
-The Ansible module `ceph_move` does the work. It holds PGs in place with upmap entries, and
-releases a few at a time.
+The Ansible module `ceph_move` does the work. Its action "hold" pins PGs to their present OSDs with
+upmap entries, and "advance" releases a few PGs at a time. `cluster.move` is the state of the
+throttled backfill in progress. An edit is a change to the OSD map or CRUSH map that moves data.
 """
 
 from collections.abc import Collection
@@ -31,42 +32,50 @@ _POLL_SECONDS = 30.0
 def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     """Return the plan in which new OSDs start empty, and the throttle moves the data."""
     wanted, facts = inputs.objects.cluster, inputs.views.in_service
-    cluster, asked = facts.cluster, pace.wanted(wanted.annotations)
+    cluster, requested_pace = facts.cluster, pace.wanted(wanted.annotations)
     if not (
-        cluster and plan.admin_host and (cluster.move or (asked and step_edits.has_data(cluster)))
+        cluster
+        and plan.admin_host
+        and (cluster.move or (requested_pace and step_edits.has_data(cluster)))
     ):
         return plan
     planned = step_edits.of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
-    new = [edit for edit in planned if edit["key"] == edits.NEW and asked]
-    move, speed = cluster.move or Move(), asked or Pace()
+    new = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
+    move, effective_pace = cluster.move or Move(), requested_pace or Pace()
     if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
         text = f"backfill cannot be throttled: {why}. Or remove the annotations that set a pace"
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
         return _without(plan, [*drains, *new])
-    grown = [edit for edit in planned if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
-    plan = _without(plan, [*drains, *grown])
+    edits_of_moving_osds = [
+        edit for edit in planned if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds
+    ]
+    plan = _without(plan, [*drains, *edits_of_moving_osds])
     if plan.forecast:
-        plan = replace(plan, forecast=replace(plan.forecast, pace=facts.pace * speed.part_of_day))
+        plan = replace(
+            plan, forecast=replace(plan.forecast, pace=facts.pace * effective_pace.part_of_day)
+        )
     up = {osd.id for osd in cluster.osds if osd.up}
     returning = [
         edit
         for edit in planned
         if edit.get("reweight") and "weight" not in edit and edit["osd"] in up
     ]
-    if asked and returning and not (plan.forecast and plan.forecast.no_upmaps):
+    if requested_pace and returning and not (plan.forecast and plan.forecast.no_upmaps):
         plan = _without(plan, returning)
-        hold = _hold(plan.layout, speed, [edit["osd"] for edit in returning])
+        hold = _hold_step(plan.layout, effective_pace, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
-    expects_osds = bool(new or (asked and _awaits_pvcs(wanted.spec, facts)))
+    expects_osds = bool(new or (requested_pace and _awaits_pvcs(wanted.spec, facts)))
     if expects_osds:
-        plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
+        plan = _with_hold_step(
+            plan, cluster, effective_pace, [edit["osd"] for edit in new if "osd" in edit]
+        )
     is_new = any(edit["osd"] not in move.osds for edit in drains)
-    must_advance = move.due or (cluster.move and pace.stored(cluster) != speed)
+    must_advance = move.due or (cluster.move and pace.stored(cluster) != effective_pace)
     if not move.error and (is_new or (must_advance and (move.osds or not expects_osds))):
-        plan = _with_step(plan, _advance(plan.layout, move, speed, is_new=is_new))
-    is_outdated = pace.stored(cluster) != speed and move.osds and not move.error
+        plan = _with_step(plan, _advance_step(plan.layout, move, effective_pace, is_new=is_new))
+    is_outdated = pace.stored(cluster) != effective_pace and move.osds and not move.error
     return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
 
 
@@ -79,17 +88,17 @@ def _with_step(plan: Plan, new: MoveStep) -> Plan:
 
 
 def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
-    made = {pvc.osd.uuid for pvc in facts.claims or () if pvc.osd}
+    existing_osds = {pvc.osd.uuid for pvc in facts.claims or () if pvc.osd}
     wanted = sum(group.count for group in spec.storage.storage_class_device_sets)
-    return facts.claims is not None and len(made) < wanted
+    return facts.claims is not None and len(existing_osds) < wanted
 
 
-def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
+def _with_hold_step(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
     """Return the plan in which the throttle is set before each step that creates OSDs."""
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
         return plan
-    hold = _hold(plan.layout, speed, replaced)
+    hold = _hold_step(plan.layout, speed, replaced)
     if not any(map(makes_osds, plan.steps)):
         return _with_step(plan, hold)  # the OSDs on PVCs come in a later plan
     steps = (
@@ -101,7 +110,7 @@ def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -
     return replace(plan, steps=tuple(steps))
 
 
-def _hold(layout: Layout, speed: Pace, replaced: list[int]) -> MoveStep:
+def _hold_step(layout: Layout, speed: Pace, replaced: list[int]) -> MoveStep:
     why = f"OSDs that come in start empty, and then get {speed}"
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "backfill throttle"), reason=why)
     return step(
@@ -113,7 +122,7 @@ def makes_osds(step: Step) -> bool:
     return any(change.action is Action.PREPARE for change in step.changes)
 
 
-def _advance(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
+def _advance_step(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
     action, what, why = Action.UPDATE, "throttled backfill", f"{speed}; the balancer rests"
     if is_new:
         action, what = Action.START, "throttled drain"
@@ -137,7 +146,11 @@ def step(layout: Layout, change: Change, **given: object) -> MoveStep:
 
 
 def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
-    """Add the move's progress: a run waits during backfill, and ends if the move is paused."""
+    """Return the plan with a message about the backfill's progress.
+
+    While PGs are moving, the message is a blocker, so the run waits. If the backfill is paused, it
+    is only a notice, so the run ends.
+    """
     if (move := cluster.move) is None:
         return plan
     plan = replace(plan, again=min(plan.again or _POLL_SECONDS, _POLL_SECONDS))

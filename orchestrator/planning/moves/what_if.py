@@ -1,7 +1,7 @@
-"""Says what clients notice if OSDs, hosts or racks are lost.
+"""Predicts how clients are affected if OSDs, hosts or racks are lost.
 
-`status`, `what-if` and `audit` all use this. What happens to the PGs follows from their OSDs if
-their placement was queried, and else from the CRUSH rules of the pools.
+The commands `status`, `what-if` and `audit` use this. If Ceph was asked which OSDs each PG is on,
+the effect on the PGs is computed from that. Otherwise it is estimated from the pools' CRUSH rules.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -21,7 +21,7 @@ from orchestrator.planning.crush import topology
 from orchestrator.shared.wording import join_limited, pluralize
 
 Ask = Callable[[Mapping[str, Any]], Forecast]
-"""Takes the option `question` of the module ceph_host_info."""
+"""Asks Ceph for a forecast. The argument is the option `question` of the module ceph_host_info."""
 
 OTHER_SERVICES = "other services"
 """In `Cluster.unanswered`, this says that the NFS servers and proxies could not be listed."""
@@ -35,10 +35,10 @@ class UnknownPartError(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """Something that can be lost. `item` is its name in the CRUSH map.
+    """An OSD or a CRUSH bucket (host, rack, ...) that can be lost. `item` is its CRUSH name.
 
-    - `possible_hosts`: hosts of which it is not known whether they are in it
-    - `unseen`: its hosts in the CRUSH map for which no facts were gathered
+    - `possible_hosts`: hosts that may be in this bucket; they are not in the CRUSH map
+    - `unseen`: the bucket's hosts in the CRUSH map for which no facts were gathered
     """
 
     level: str
@@ -57,9 +57,9 @@ class Part:
 class LossResult:
     """What clients notice after the loss of some parts.
 
-    `pools`, `filesystems` and `gateways` are those that stop, for all or some of their data.
-
-    `risks` says what else cannot be ruled out, and `blind_spots` what could not be seen.
+    - `pools`, `filesystems`, `gateways`: those that stop serving all or some of their data
+    - `risks`: further damage that cannot be ruled out
+    - `blind_spots`: information that we lack, and that could change the result
     """
 
     lost: tuple[Part, ...]
@@ -163,7 +163,7 @@ def _risks(damage: Damage) -> Iterator[str]:
 
 
 class LossEvaluator:
-    """Evaluates losses. It knows the parts of a cluster, and the daemons that go with each."""
+    """Evaluates the loss of OSDs and CRUSH buckets, including the daemons on the lost hosts."""
 
     def __init__(self, facts: Facts, cluster: Cluster) -> None:
         self._facts, self._cluster = facts, cluster
@@ -177,30 +177,36 @@ class LossEvaluator:
         for osd in self._leaves:
             yield Part(level="osd", name=f"osd.{osd}", item=f"osd.{osd}", osds=frozenset({osd}))
         cluster, hosts = self._cluster, self._facts.hosts
-        places = {name: survival.location(host, cluster) for name, host in hosts.items()}
+        locations = {name: survival.location(host, cluster) for name, host in hosts.items()}
         running = {
             name: {
                 OsdId(int(osd.id)) for osd in host.daemons_of(DaemonType.OSD) if is_whole(osd.id)
             }
             for name, host in hosts.items()
         }
-        inside = grouped(
+        osds_by_bucket = grouped(
             ((pair, osd) for osd in self._leaves.values() for pair in osd.location.items()),
             lambda entry: entry[0],
         )
-        located, unplaced = set().union(*running.values()), self._unplaced(places)
-        buckets = {place["host"] for place in places.values()}
+        located, unplaced = set().union(*running.values()), self._unplaced(locations)
+        buckets = {place["host"] for place in locations.values()}
         unseen = {
             osd.id
             for osd in cluster.osds
             if osd.up and osd.id not in located and osd.host not in buckets
         }
-        of_map = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
+        crush_locations = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
         for level, item in sorted(
-            {pair for location in (*of_map, *places.values()) for pair in location.items()}
+            {
+                pair
+                for location in (*crush_locations, *locations.values())
+                for pair in location.items()
+            }
         ):
-            bucket_hosts = frozenset(name for name in places if places[name].get(level) == item)
-            osds = {osd.id for _, osd in inside.get((level, item), ())}
+            bucket_hosts = frozenset(
+                name for name in locations if locations[name].get(level) == item
+            )
+            osds = {osd.id for _, osd in osds_by_bucket.get((level, item), ())}
             yield Part(
                 level=level,
                 name=min(bucket_hosts) if level == "host" and bucket_hosts else item,
@@ -209,27 +215,29 @@ class LossEvaluator:
                     osds.union(*map(running.__getitem__, bucket_hosts)) & self._leaves.keys()
                 ),
                 hosts=bucket_hosts,
-                possible_hosts=frozenset(name for name in unplaced if level not in places[name]),
+                possible_hosts=frozenset(name for name in unplaced if level not in locations[name]),
                 unseen=tuple(
                     sorted({self._leaves[osd_id].location["host"] for osd_id in osds & unseen})
                 ),
             )
 
-    def _unplaced(self, places: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
-        return [name for name in places if places[name]["host"] not in self._cluster.crush_hosts]
+    def _unplaced(self, locations: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
+        return [
+            name for name in locations if locations[name]["host"] not in self._cluster.crush_hosts
+        ]
 
     def find(self, text: str) -> Part:
         """Return the part that a text such as `rack/r1` names, or raise UnknownPartError.
 
-        A name alone is enough, because CRUSH gives each name only once.
+        The type (`rack/`) is optional, because names in the CRUSH map are unique.
         """
         level, _, name = text.replace("=", "/").replace("osd/", "osd.").rpartition("/")
         level = "osd" if name.startswith("osd.") else level
-        alike = [part for part in self.parts.values() if level in {"", part.level}]
-        if matches := [part for part in alike if name in {part.name, part.item}]:
+        candidates = [part for part in self.parts.values() if level in {"", part.level}]
+        if matches := [part for part in candidates if name in {part.name, part.item}]:
             return matches[0]
         examples = {part.level: part for part in self.parts.values()}
-        known = alike if level and alike else examples.values()
+        known = candidates if level and candidates else examples.values()
         names = join_limited(list(map(str, known)))
         raise UnknownPartError(f"the cluster has no {text}; name one such as {names}")
 
@@ -244,8 +252,8 @@ class LossEvaluator:
     def move(self, text: str) -> Edit:
         """Parse the arguments of `ceph osd crush move`."""
         name, _, line = " ".join(text.split()).partition(" ")
-        place = topology.parse_location(line)
-        if not (place and all(place) and all(place.values())):
+        location = topology.parse_location(line)
+        if not (location and all(location) and all(location.values())):
             raise UnknownPartError(
                 f"{text!r} names no place; write it as 'ceph-2 root=default rack=r1'"
             )
@@ -253,14 +261,14 @@ class LossEvaluator:
         what = (
             {"osd": int(part.item[len("osd.") :])} if part.level == "osd" else {"bucket": part.item}
         )
-        return {"key": "move", "forced": True, **what, "location": place}
+        return {"key": "move", "forced": True, **what, "location": location}
 
     def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
         """Evaluate the loss of these parts at the same time."""
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
             return self.by_rules(parts, forecast.error), forecast
-        return self._with_places(parts, forecast.losses[0]), forecast
+        return self._from_pg_placement(parts, forecast.losses[0]), forecast
 
     def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossResult]:
         """Evaluate each part of a level, the worst first. `forecast` covers their buckets."""
@@ -271,7 +279,7 @@ class LossEvaluator:
                 return self.by_rules([part], forecast.error)
             if len(self.items(part)) > 1:
                 return self.lose([part], ask)[0]
-            return self._with_places([part], known.get(part.item, Damage()))
+            return self._from_pg_placement([part], known.get(part.item, Damage()))
 
         parts = self.representatives(level) if forecast.error else self._of_level(level)
         return sorted(map(evaluate, parts), key=lambda result: result.rank, reverse=True)
@@ -290,7 +298,7 @@ class LossEvaluator:
 
     @cached_property
     def alike(self) -> dict[str, list[Part]]:
-        """The OSDs for which each one of `representatives` stands, by its name."""
+        """Maps the name of each OSD in `representatives` to all OSDs that it represents."""
         osds = sorted(self._cluster.osds, key=lambda osd: osd.id)
         groups = grouped(osds, lambda osd: (osd.host, osd.device_class, osd.up, osd.in_)).values()
         return {
@@ -300,24 +308,24 @@ class LossEvaluator:
     def by_rules(self, parts: Sequence[Part], why: str = "") -> LossResult:
         """Evaluate a loss from the pools' CRUSH rules alone.
 
-        `why` says why the PGs were not queried. Without it, the recovery is not worked out.
+        `why` is the reason why the PGs were not queried. If it is empty, recovery is not estimated.
         """
         osds = {osd for part in parts for osd in part.osds}
         healing = self.rules.healing(osds, why) if why else None
         return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
 
-    def _with_places(self, parts: Sequence[Part], damage: Damage) -> LossResult:
+    def _from_pg_placement(self, parts: Sequence[Part], damage: Damage) -> LossResult:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
         return self.verdict(parts, replace(damage, doubt=self.rules.damage_today))
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
-        left = list(self._staying(lost))
-        stopped = self._stopped(left, damage.inactive_pgs.keys())
-        sure = [server for server in left if not self._may_be_lost(server, lost)]
-        at_worst = self._stopped(sure, damage.inactive_pgs.keys())
-        has_mgr = any(server.type == DaemonType.MGR for server in left)
+        survivors = list(self._surviving_servers(lost))
+        stopped = self._stopped(survivors, damage.inactive_pgs.keys())
+        certain_survivors = [server for server in survivors if not self._may_be_lost(server, lost)]
+        at_worst = self._stopped(certain_survivors, damage.inactive_pgs.keys())
+        has_mgr = any(server.type == DaemonType.MGR for server in survivors)
         knows_mgrs = any(server.type == DaemonType.MGR for server in self._servers)
         return LossResult(
             lost=tuple(lost),
@@ -357,7 +365,7 @@ class LossEvaluator:
         if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
             yield from {"where the NFS servers are" for part in lost if part.hosts}
 
-    def _staying(self, lost: Sequence[Part]) -> Iterator[_Server]:
+    def _surviving_servers(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
         has_unreachable = not all(self._facts.hosts[host].reachable for host in hosts)
         for server in self._servers:
@@ -372,18 +380,20 @@ class LossEvaluator:
         wide = (part for part in lost if part.level != "osd" and not self._is_rescheduled(server))
         return any(server.host is None or server.host in part.possible_hosts for part in wide)
 
-    def _stopped(self, left: Sequence[_Server], pools: Collection[str]) -> _Stopped:
-        mons = sum(server.type == DaemonType.MON for server in left)
+    def _stopped(self, survivors: Sequence[_Server], pools: Collection[str]) -> _Stopped:
+        mons = sum(server.type == DaemonType.MON for server in survivors)
         pools = pools if 2 * mons > len(self._cluster.mons) else self._pools.keys()
-        filesystems = tuple(self._filesystems(left, pools))
-        gateways = tuple(self._gateways(left, pools, filesystems))
+        filesystems = tuple(self._filesystems(survivors, pools))
+        gateways = tuple(self._gateways(survivors, pools, filesystems))
         return _Stopped(mons, tuple(sorted(pools)), filesystems, gateways)
 
-    def _filesystems(self, left: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
-        every = self._cluster.filesystems or ()
-        alive = {server.id: server.set_name for server in left if server.type == DaemonType.MDS}
-        free = alive.keys() - {name for filesystem in every for name in filesystem.active}
-        for filesystem in every:
+    def _filesystems(self, survivors: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
+        all_filesystems = self._cluster.filesystems or ()
+        alive = {
+            server.id: server.set_name for server in survivors if server.type == DaemonType.MDS
+        }
+        free = alive.keys() - {name for filesystem in all_filesystems for name in filesystem.active}
+        for filesystem in all_filesystems:
             states, vacant = (
                 filesystem.mds_states or {},
                 filesystem.ranks - len(alive.keys() & filesystem.active),
@@ -400,13 +410,13 @@ class LossEvaluator:
                 yield filesystem.name
 
     def _gateways(
-        self, left: Sequence[_Server], pools: Collection[str], filesystems: Collection[str]
+        self, survivors: Sequence[_Server], pools: Collection[str], filesystems: Collection[str]
     ) -> Iterator[str]:
         servers = (
             server for server in self._servers if server.type in {DaemonType.RGW, *_WITH_CLIENTS}
         )
         rgw_pools = {name for name, pool in self._pools.items() if "rgw" in pool.applications}
-        staying = {server.set_name for server in left}
+        staying = {server.set_name for server in survivors}
         for service in grouped(servers, lambda server: server.set_name):
             kind, _, name = service.partition(".")
             # Pools with other names may belong to any store, and an export to any filesystem.

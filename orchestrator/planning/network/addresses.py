@@ -40,18 +40,24 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     a NAT gateway. The inventory's address is added in only two cases: the host is a
     Kubernetes node, or it reports no addresses.
     """
-    assigned = host.platform.assigns_addresses
-    texts = (host.address, *host.addresses) if assigned or not host.addresses else host.addresses
+    is_kubernetes_node = host.platform.assigns_addresses
+    texts = (
+        (host.address, *host.addresses)
+        if is_kubernetes_node or not host.addresses
+        else host.addresses
+    )
     usable = [
         interface for interface in map(_interface, texts) if interface and is_usable(interface.ip)
     ]
-    if assigned:
+    if is_kubernetes_node:
         return tuple(usable)
-    moving = {interface.ip for interface in map(_interface, host.moving_addresses) if interface}
+    temporary_ips = {
+        interface.ip for interface in map(_interface, host.moving_addresses) if interface
+    }
     permanent = [
         interface
         for interface in usable
-        if interface.ip not in moving and not _is_virtual_ip(interface, usable)
+        if interface.ip not in temporary_ips and not _is_virtual_ip(interface, usable)
     ]
     return tuple(sorted(permanent, key=lambda interface: _rank(host, interface)))
 

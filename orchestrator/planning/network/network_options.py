@@ -73,11 +73,11 @@ def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[
 
 
 def _connections(spec: CephClusterSpec) -> dict[str, str]:
-    asked = spec.network.connections
+    connections = spec.network.connections
     options = {}
-    if asked.encryption.enabled:
+    if connections.encryption.enabled:
         modes = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode")
         options = dict.fromkeys(modes, "secure") | {MAP_OPTIONS: "ms_mode=secure"}
     elif spec.network.connections.only_msgr2:
         options = {MAP_OPTIONS: "ms_mode=prefer-crc"}
-    return options | ({"ms_osd_compress_mode": "force"} if asked.compression.enabled else {})
+    return options | ({"ms_osd_compress_mode": "force"} if connections.compression.enabled else {})

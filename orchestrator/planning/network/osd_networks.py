@@ -43,15 +43,15 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Iterator[Reason]:
-    """Name the hosts whose OSDs serve only because they have not read a network option yet.
+    """Report hosts whose OSDs run now, but would fail to restart because of a network option.
 
-    `options` has Ceph's options as they are after the run, whoever has set them.
+    `options` has Ceph's options as they will be after this run, no matter who has set them.
     """
     for network in ("public", "cluster"):
-        name, single = f"{network}_network", f"{network}_addr"
+        name, addr_option = f"{network}_network", f"{network}_addr"
         ranges = options.get(("osd", name), options.get((network_options.GLOBAL, name), ""))
         if not ranges or any(
-            option == single or (option == name and (who.startswith("osd.") or "/" in who))
+            option == addr_option or (option == name and (who.startswith("osd.") or "/" in who))
             for who, option in options
         ):
             continue
@@ -59,7 +59,7 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
             in_conf = {
                 with_underscores(line) for lines in host.conf.sections.values() for line in lines
             }
-            if _runs_osds(host) and not in_conf & {name, single} and _is_outside(host, ranges):
+            if _runs_osds(host) and not in_conf & {name, addr_option} and _is_outside(host, ranges):
                 text = (
                     "the OSDs of this host run, but would not start again: it has no address in "
                     f"Ceph's option {name} ({ranges}); give it one, or correct the option"
@@ -79,7 +79,7 @@ def _is_outside(host: Host, ranges: str) -> bool:
         ]
         ips = [ipaddress.ip_interface(address).ip for address in host.addresses]
     except ValueError:
-        return False  # Ceph may read more forms than Python does
+        return False  # Ceph may accept a syntax that Python cannot parse
     return bool(ips) and not any(ip in network for ip in ips for network in networks)
 
 

@@ -22,7 +22,7 @@ Then all daemons are set up again.
 """
 
 _WRAPPERS = frozenset({"settings", "object", "gateway", "own", "resources", "cluster"})
-"""Keys that only group settings, and add nothing to their names."""
+"""Keys that only group other settings. They are omitted from the names of flattened settings."""
 _IDENTITY = frozenset({"type", "id", "service", "kind", "name", "uid"})
 _BYTES = frozenset({"memory_limit", "memory_request"})
 
@@ -41,7 +41,7 @@ def describe(**settings: object) -> Description:
 
 
 def as_texts(settings: Mapping[str, object]) -> dict[str, str]:
-    """Flatten nested settings. Of what may be a secret, only a short hash is kept."""
+    """Flatten nested settings to strings. A possible secret is replaced by a short hash."""
     return {
         name: config_hash(text=text)[:6] if redact.is_secret(name) else text
         for name, text in _flatten("", settings)
@@ -64,8 +64,11 @@ def _flatten(name: str, value: object) -> Iterator[tuple[str, str]]:
 
 
 def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
-    """Compare two results of `as_texts`. If nothing was stored, all that is wanted may be new."""
-    wanted, was = _with_whole_probes(wanted, was), _with_whole_probes(was, wanted)
+    """Return the differences between two results of `as_texts`.
+
+    If `was` is empty, the old settings are unknown, so every wanted setting is listed.
+    """
+    wanted, was = _collapse_added_probes(wanted, was), _collapse_added_probes(was, wanted)
     return tuple(
         Delta(name, redact.UNSHOWN, None)
         if redact.is_secret(name)
@@ -75,7 +78,7 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     )
 
 
-def _with_whole_probes(settings: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
+def _collapse_added_probes(settings: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
     """Return `settings`, with one entry "on" for each probe that `other` lacks.
 
     Otherwise the diff would show all of the probe's fields, which include a whole script.

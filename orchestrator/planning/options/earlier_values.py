@@ -1,7 +1,8 @@
-"""Decides what becomes of a full ratio, mgr module or pool setting that has left the manifest.
+"""Handles a full ratio, mgr module or pool setting that was removed from the manifest.
 
-The rule is that of Ceph's options: if the setting still has the value that we gave it, it gets its
-earlier value back. Otherwise it stays. If no earlier value is stored, we never set it.
+The rule is the same as for Ceph options: if the setting still has our value, restore the value that
+it had before we set it. Otherwise leave it alone. If no earlier value is stored, the setting was
+never managed by us.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -20,7 +21,7 @@ WHY = "the manifest no longer sets it"
 class Dropped:
     """The settings that we once set, and that the manifest no longer has.
 
-    `back` has the earlier value of each one that is restored. "" means that it had no value.
+    `back` maps each setting that is restored to its earlier value. "" means that it was unset.
     """
 
     names: tuple[str, ...] = ()
@@ -51,11 +52,11 @@ def dropped(
     back = {
         name: values[name].before
         for name in names
-        if _goes_back(values[name], str(current.get(name, "0")))
+        if _should_restore(values[name], str(current.get(name, "0")))
     }
     return Dropped(names=names, back=back)
 
 
-def _goes_back(entry: EarlierValue, present: str) -> bool:
+def _should_restore(entry: EarlierValue, present: str) -> bool:
     is_ours = any(option_values.are_equivalent(present, ours) for ours in entry.ours)
     return is_ours and not option_values.are_equivalent(present, entry.before)

@@ -37,7 +37,7 @@ def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
 
 
 def released(dropped_ratios: Dropped, to_set: Ratios) -> tuple[str, ...]:
-    """Return the ratios that we no longer manage. One that cannot be restored yet stays ours."""
+    """Return the ratios that we stop managing. A ratio that cannot be restored yet is omitted."""
     return tuple(
         kind for kind in dropped_ratios.names if kind in to_set or kind not in dropped_ratios.back
     )
@@ -54,14 +54,14 @@ def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, f
     For a new cluster, these are all ratios in the manifest. Nothing is set if the ratios
     would be in the wrong order, for example `nearfull` above `full`.
     """
-    asked = _wanted_ratios(spec, cluster)
+    wanted = _wanted_ratios(spec, cluster)
     if cluster is None:
-        return asked
-    if not cluster.full_ratios or _misordered_pairs(asked, cluster.full_ratios):
+        return wanted
+    if not cluster.full_ratios or _misordered_pairs(wanted, cluster.full_ratios):
         return {}
-    if _would_stop_writes(asked, cluster):
+    if _would_stop_writes(wanted, cluster):
         return {}
-    return {kind: value for kind, value in asked.items() if cluster.full_ratios[kind] != value}
+    return {kind: value for kind, value in wanted.items() if cluster.full_ratios[kind] != value}
 
 
 def changes(
@@ -85,34 +85,34 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
 
     For example, `nearfull` must not be above `full`.
     """
-    asked = _wanted_ratios(spec, cluster)
-    misordered = _misordered_pairs(asked, cluster.full_ratios) if cluster else ()
+    wanted = _wanted_ratios(spec, cluster)
+    misordered = _misordered_pairs(wanted, cluster.full_ratios) if cluster else ()
     for lower, higher, values in misordered:
         text = (
             f"the {lower} ratio would be {values[lower]:g} and the {higher} ratio "
             f"{values[higher]:g}, which Ceph calls an error; give both in spec.storage"
         )
         yield Reason(code="RatiosOutOfOrder", message=text)
-    if cluster and _would_stop_writes(asked, cluster):
+    if cluster and _would_stop_writes(wanted, cluster):
         is_named = spec.storage.full_ratio is not None
         what = (
             "spec.storage.fullRatio" if is_named else "without spec.storage.fullRatio, the earlier"
         )
         text = (
-            f"{what} {asked['full']:g} would stop all writes, because an "
+            f"{what} {wanted['full']:g} would stop all writes, because an "
             f"OSD is {_highest_use(cluster):.1%} full already. Choose a higher ratio, "
             "or add capacity"
         )
         yield Reason(code="FullRatioTooLow", message=text)
 
 
-def _would_stop_writes(asked: Ratios, cluster: Cluster) -> bool:
-    ratio = asked.get("full", 1.0)
+def _would_stop_writes(wanted: Ratios, cluster: Cluster) -> bool:
+    ratio = wanted.get("full", 1.0)
     return ratio < cluster.full_ratios.get("full", 0.0) and ratio <= _highest_use(cluster)
 
 
 def _highest_use(cluster: Cluster) -> float:
-    """Return how full the fullest OSD is. Without its own figures, it has at least the average."""
+    """Return how full the fullest OSD is. Without per-OSD figures, return the cluster's average."""
     shares = [osd.used / osd.size for osd in (cluster.osd_usage or {}).values() if osd.size]
     average = cluster.df.get("total_used_raw_ratio")
     return max(shares, default=average if isinstance(average, float) else 0.0)

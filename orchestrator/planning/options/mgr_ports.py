@@ -32,7 +32,7 @@ def mgrs_on_host_network(
     return dict(hosts_by_mgr) if host_network or not facts.platform.assigns_addresses else {}
 
 
-def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
+def port_options(spec: CephClusterSpec, hosts_by_mgr: Places) -> dict[tuple[str, str], str]:
     """Return the Ceph options that give each additional mgr on a host its own ports.
 
     The first mgr on a host needs no such option. Each key of the result is a pair:
@@ -41,7 +41,7 @@ def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str],
     ports = module_options.ports(spec)
     return {
         (module_options.SECTION, f"mgr/{module}/{mgr}/{option}"): str(_offset_port(port, index))
-        for mgr, index in _additional_mgrs(places)
+        for mgr, index in _additional_mgrs(hosts_by_mgr)
         for module, (option, port) in ports.items()
     }
 

@@ -47,12 +47,15 @@ def plan_mutes(
     if cluster and (not cluster.status or "mutes" in cluster.unanswered):
         return NO_MUTES
     on = wanted - sticky
-    asked = {code for code in policies if code not in wanted} & present
-    left = (set(cluster.owned.mutes) if cluster else set()) - wanted
+    unmuted_in_manifest = {code for code in policies if code not in wanted} & present
+    dropped = (set(cluster.owned.mutes) if cluster else set()) - wanted
     return Mutes(
         on=tuple(sorted(on)),
-        off=tuple(sorted(asked | left)),
-        changes=(*_mute_changes(on, set(policies)), *_unmute_changes(asked | left, asked, present)),
+        off=tuple(sorted(unmuted_in_manifest | dropped)),
+        changes=(
+            *_mute_changes(on, set(policies)),
+            *_unmute_changes(unmuted_in_manifest | dropped, unmuted_in_manifest, present),
+        ),
     )
 
 

@@ -36,8 +36,10 @@ def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> Daem
     Start with the entry for the OSD's device class in `spec.resources`, such as `osd-ssd`. If
     it is missing, start with the entry `osd`. Values set for the node override these values.
     """
-    every = spec.resources.get("osd", Resources())
-    common = spec.resources.get(f"osd-{device_class}", every) if device_class else every
+    for_all_osds = spec.resources.get("osd", Resources())
+    common = (
+        spec.resources.get(f"osd-{device_class}", for_all_osds) if device_class else for_all_osds
+    )
     of_node = node.resources if node else Resources()
     return read({**common.limits, **of_node.limits}, {**common.requests, **of_node.requests})
 

@@ -65,7 +65,7 @@ class EvictionRules:
     @property
     def settings(self) -> dict[str, object]:
         fields = {**asdict(self), "domains": list(self.domains), "released": list(self.released)}
-        del fields["mons_away"]  # so the hash of an earlier release still holds
+        del fields["mons_away"]  # omitted if empty, to keep the hash that older releases stored
         return fields | ({"mons_away": list(self.mons_away)} if self.mons_away else {})
 
     @property
@@ -84,8 +84,9 @@ class EvictionRules:
 class _Drain:
     """The cluster state that decides which OSDs may be evicted.
 
-    The field `noted` is the failure domain that was being drained in the previous pass. The field
-    `seconds` is the duration of that drain so far.
+    - `level`: the type of failure domain, such as `host`
+    - `noted`: the failure domain that was being drained in the previous pass
+    - `seconds`: the duration of that drain so far
     """
 
     spec: CephClusterSpec
@@ -151,8 +152,8 @@ class _Drain:
                 if self.noted and not self.clean and not self._has_pg_wait_timed_out
                 else ""
             )
-        likely = sorted(self.cordoned - {""}) or sorted(domains)
-        domain = self.noted if self.noted in domains else likely[0]
+        candidates = sorted(self.cordoned - {""}) or sorted(domains)
+        domain = self.noted if self.noted in domains else candidates[0]
         settled = domain == self.noted and self.seconds >= SETTLING
         if self.clean and not self.missed and (settled or domain not in self.cordoned):
             return ""
@@ -160,7 +161,7 @@ class _Drain:
 
     @property
     def missed(self) -> list[Osd]:
-        """The down OSDs that still have PGs. These look clean until a mgr counts them again."""
+        """The down OSDs that still have PGs. Those PGs look clean until the mgr updates them."""
         has_pgs = ok_to_stop.pgmap(self.cluster).get("num_pgs")
         weights = self.cluster.crush_weights
         return [osd for osd in self.down if has_pgs and osd.in_ and weights.get(osd.id) != 0]
@@ -177,6 +178,7 @@ class _Drain:
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
 
     def most(self, draining: str) -> int:
+        """Return how many OSDs may be unavailable at a time (`maxUnavailable`)."""
         if draining or self.in_maintenance:
             return 0
         if self.down:
@@ -198,25 +200,27 @@ def eviction_rules(
         return None
     if decommissioning.are_requests_unanswered(facts):
         return None
-    noted = notes.get("draining", "")
+    previous_domain = notes.get("draining", "")
     drain = _Drain(
         spec=spec,
         facts=facts,
         cluster=cluster,
         level=smallest_failure_domain(cluster.failure_domains),
-        noted=noted,
+        noted=previous_domain,
         seconds=float(notes.get("seconds") or 0.0),
     )
     draining = drain.draining()
     noout = drain.noout(draining)
-    set_before = noted if notes.get("noout") == "true" else ""
+    domain_with_noout = previous_domain if notes.get("noout") == "true" else ""
     return EvictionRules(
         level=drain.level,
         draining=draining,
         noout=noout,
         most=drain.most(draining),
         domains=tuple(_protected_domains(drain, draining)),
-        released=(set_before,) if set_before and not (noout and set_before == draining) else (),
+        released=(domain_with_noout,)
+        if domain_with_noout and not (noout and domain_with_noout == draining)
+        else (),
         mons_away=tuple(
             sorted(mon for request in decommissioning.maintenances(facts) for mon in request.mons)
         ),
@@ -244,7 +248,7 @@ def smallest_failure_domain(domains: tuple[str, ...]) -> str:
 def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
     """Yield the failure domains whose OSDs must not be evicted during the drain.
 
-    The drained domain is protected too while replicas are missing in a second one.
+    The drained domain is protected too while replicas are missing in another domain.
     """
     if draining:
         names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}

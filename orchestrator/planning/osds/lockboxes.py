@@ -1,4 +1,4 @@
-"""Finds encrypted OSDs that the mons cannot open, as after a recovery without a backup."""
+"""Finds encrypted OSDs whose passphrase the mons have lost, as after a recovery without backup."""
 
 from collections.abc import Collection, Iterator
 

@@ -102,16 +102,20 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         if osd is None or osd.uuid != daemon.osd_uuid or directive.rest:
             continue
         if parts.died_before_upgrade(osd, context.view) or drained_nodes.waits(host, daemon):
-            continue  # it says nothing about its settings
+            continue  # this OSD is down for a reason other than its settings
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)
-        tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
+        has_new_options = (
+            bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
+        )
         upgrade = context.view.upgrade
         if directive.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
-            tried = False  # it proves nothing about the new programs
-        if tried and osd.up:
+            has_new_options = False  # it has not run the new Ceph version or runtime yet
+        if has_new_options and osd.up:
             proven.add(wanted[osd.id])
-        elif not osd.up and (tried or did_not_come_back(daemon, expected_hash, directive)):
+        elif not osd.up and (
+            has_new_options or did_not_come_back(daemon, expected_hash, directive)
+        ):
             lost[osd.id] = host.name
     hosts = context.view.hosts
     return CanaryResults(

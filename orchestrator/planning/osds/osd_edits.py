@@ -1,4 +1,7 @@
-"""Describes how a new or moved OSD changes the CRUSH map, for the forecast of data movement."""
+"""Describes how a new or moved OSD changes the CRUSH map, for the forecast of data movement.
+
+Each such change is an `Edit`: a dict with the OSD's id, weight, device class or location.
+"""
 
 from collections.abc import Iterator, Mapping
 
@@ -31,18 +34,19 @@ def of_device(
     disk = next(
         (disk for disk in host.devices if device.path in {disk.path, disk.by_id, *disk.links}), None
     )
-    kind = device.device_class or ("hdd" if disk and disk.rotational else "ssd")
+    device_class = device.device_class or ("hdd" if disk and disk.rotational else "ssd")
     size = (disk.size if disk else device.size) // device.osds_per_device + (
         device.database_size_mb << 20
     )
-    given = (device.initial_weight, *_initial_weights(cluster))
+    configured_weights = (device.initial_weight, *_initial_weights(cluster))
     weight = next(
-        (float(text) for text in given if text and float(text) >= 0), round(size / _TIB, 4)
+        (float(text) for text in configured_weights if text and float(text) >= 0),
+        round(size / _TIB, 4),
     )
     new = {"key": edits.NEW, "size": size}
     yield from ({**new, "osd": osd} for osd in device.osd_ids)
     for _ in range(device.osds_per_device - len(device.osd_ids)):
-        yield {**new, "weight": weight, "device_class": kind, "location": place}
+        yield {**new, "weight": weight, "device_class": device_class, "location": place}
 
 
 def _initial_weights(cluster: Cluster) -> list[str]:

@@ -17,7 +17,7 @@ from orchestrator.shared.wording import format_bytes, pluralize
 
 OPTION = "osd_memory_target"
 DEFAULT_TARGET = 4 << 30
-"""Ceph's default. The system, a mon and a mgr need as much together."""
+"""Ceph's default target. We reserve the same amount for the OS, a mon and a mgr together."""
 _SLACK = 0.9  # the kernel reserves some of the installed memory
 
 
@@ -36,13 +36,13 @@ class MemoryDemand(NamedTuple):
 
     @property
     def fitting(self) -> int:
-        """The target for each OSD that leaves memory for the system. Ceph's minimum is 896 MiB."""
+        """The largest target per OSD that leaves memory for the OS; at least Ceph's 896 MiB."""
         return max(896, (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets) >> 20) << 20
 
     def __str__(self) -> str:
-        has, aimed = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
+        installed, promised = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
         osds = pluralize(len(self.targets), "OSD")
-        return f"{self.host.name} has {has} of memory, and promises {aimed} to {osds}"
+        return f"{self.host.name} has {installed} of memory, and promises {promised} to {osds}"
 
 
 def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
@@ -51,7 +51,7 @@ def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
     for osd in host.daemons_of(DaemonType.OSD):
         requested = mapping_at(osd.described, "resources").get("memory_request", DEFAULT_TARGET)
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
-        targets.append(_target(host, masks, _stored(cluster)) or int(requested))
+        targets.append(_target(host, masks, _stored_targets(cluster)) or int(requested))
     return MemoryDemand(host, targets)
 
 
@@ -60,23 +60,27 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
 
     A target that was tuned for fewer OSDs also applies to the new ones.
     """
-    new: Counter[str] = Counter()
+    new_osds_by_host: Counter[str] = Counter()
     for device in (
         decision for decision in devices if decision.state is State.SELECTED and decision.wanted
     ):
-        new[device.host] += device.wanted.osds_per_device if device.wanted else 0
+        new_osds_by_host[device.host] += device.wanted.osds_per_device if device.wanted else 0
     from_spec = {
         who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
     }
     requested = resources.for_osd(spec, None, "").memory_request or DEFAULT_TARGET
-    for host in (host for host in facts.hosts.values() if new[host.name]):
+    for host in (host for host in facts.hosts.values() if new_osds_by_host[host.name]):
         target = (
-            _target(host, _masks(host, ""), {**_stored(facts.cluster), **from_spec}) or requested
+            _target(host, _masks(host, ""), {**_stored_targets(facts.cluster), **from_spec})
+            or requested
         )
         old = [target for _ in host.daemons_of(DaemonType.OSD)] if from_spec else None
         after = MemoryDemand(
             host,
-            [*(old or memory_targets(host, facts.cluster).targets), *[target] * new[host.name]],
+            [
+                *(old or memory_targets(host, facts.cluster).targets),
+                *[target] * new_osds_by_host[host.name],
+            ],
         )
         if after.is_tight:
             text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"
@@ -102,7 +106,7 @@ def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
 
 
 @derived
-def _stored(cluster: Cluster | None) -> dict[str, str]:
+def _stored_targets(cluster: Cluster | None) -> dict[str, str]:
     return (
         {option.who: option.value for option in cluster.config if option.name == OPTION}
         if cluster

@@ -47,8 +47,13 @@ def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
         return _runs_on_new_host(context, moved_osd)
     host = context.view.hosts[moved_osd.old]
     osd = _osd_map_entry(context, moved_osd)
-    unread = any(device.error for device in host.devices)
-    return osd is not None and osd.uuid == moved_osd.daemon.osd_uuid and not osd.up and not unread
+    has_unreadable_disk = any(device.error for device in host.devices)
+    return (
+        osd is not None
+        and osd.uuid == moved_osd.daemon.osd_uuid
+        and not osd.up
+        and not has_unreadable_disk
+    )
 
 
 def _runs_on_new_host(context: Context, moved_osd: osd_places.Moved) -> bool:

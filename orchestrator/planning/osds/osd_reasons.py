@@ -27,16 +27,16 @@ def has_uuid(osd: Osd | None, uuid: str) -> bool:
 
 def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Report problems that prevent work on OSDs, such as an OSD that is on two devices."""
-    survey = context.disk_inventory
-    yield from survey.assignment.refused
+    inventory = context.disk_inventory
+    yield from inventory.assignment.refused
     yield from _conflicts(context)
-    yield from osd_places.duplicate_osd_reasons(survey.places)
+    yield from osd_places.duplicate_osd_reasons(inventory.places)
     yield from (
         osd_places.moved_osd_notice(moved)
-        for moved in _needed_units(context)
+        for moved in _moved_osds_keeping_old_unit(context)
         if moved.daemon.running
     )
-    for decisions in survey.decisions.values():
+    for decisions in inventory.decisions.values():
         yield from unused_disks.impossible_setting_reasons(decisions)
 
 
@@ -54,7 +54,7 @@ def _conflicts(context: Context) -> Iterator[Reason]:
         yield Reason(code="NoOsdAddress", host=name, message=f"no OSD is made on this host: {why}")
 
 
-def _needed_units(context: Context) -> list[osd_places.Moved]:
+def _moved_osds_keeping_old_unit(context: Context) -> list[osd_places.Moved]:
     return [
         moved for moved in context.disk_inventory.moved if not osd_moves.is_obsolete(context, moved)
     ]
@@ -88,18 +88,18 @@ def running_elsewhere_reason(
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
     """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk."""
-    survey = context.disk_inventory
-    yield from survey.assignment.unknown
+    inventory = context.disk_inventory
+    yield from inventory.assignment.unknown
     yield from _excluded_host_notices(context)
-    yield from topology.notices(context.spec, survey.buckets)
-    yield from crush_line.notices(survey.buckets)
+    yield from topology.notices(context.spec, inventory.buckets)
+    yield from crush_line.notices(inventory.buckets)
     yield from (
         osd_places.moved_osd_notice(moved)
-        for moved in _needed_units(context)
+        for moved in _moved_osds_keeping_old_unit(context)
         if not moved.daemon.running
     )
-    moved_uuids = {moved.daemon.osd_uuid for moved in survey.moved}
-    for host in survey.hosts:
+    moved_uuids = {moved.daemon.osd_uuid for moved in inventory.moved}
+    for host in inventory.hosts:
         if host.reachable:
             yield from _unused_disk_notices(context, host)
             yield from _orphans(context, host, known)
@@ -110,7 +110,8 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 def _ignored_volumes(host: Host, known: Mapping[OsdId, Osd]) -> Iterator[Reason]:
     """Report the down OSDs whose disks are missing from LVM's devices file.
 
-    If such an OSD is up, it runs on another host that sees the disk, and is hidden here on purpose.
+    If such an OSD is up, it runs on another host that shares the disk, and LVM hides the disk on
+    this host on purpose.
     """
     for group, uuids in host.system.ignored_groups.items():
         if names := [f"osd.{osd.id}" for osd in known.values() if osd.uuid in uuids and not osd.up]:
@@ -126,8 +127,8 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
     With `useAllNodes`, report nothing as long as at least one host can get OSDs.
     """
-    survey, uses_all_nodes = context.disk_inventory, context.spec.storage.use_all_nodes
-    if uses_all_nodes and any(survey.selector(host) for host in survey.hosts):
+    inventory, uses_all_nodes = context.disk_inventory, context.spec.storage.use_all_nodes
+    if uses_all_nodes and any(inventory.selector(host) for host in inventory.hosts):
         return
     placements = (
         placing.for_daemon_type(context.spec, DaemonType.OSD),
@@ -141,9 +142,9 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
     ]
     yield from lacking[:1]
     hosts_by_reason: dict[str, list[str]] = {}
-    for host in survey.hosts:
-        if host.name in survey.excluded and host.name in survey.assignment.selectors:
-            hosts_by_reason.setdefault(survey.excluded[host.name], []).append(str(host.name))
+    for host in inventory.hosts:
+        if host.name in inventory.excluded and host.name in inventory.assignment.selectors:
+            hosts_by_reason.setdefault(inventory.excluded[host.name], []).append(str(host.name))
     for why, names in hosts_by_reason.items():
         yield Reason(code="HostExcluded", message=f"no OSD is made on {', '.join(names)}: {why}")
 

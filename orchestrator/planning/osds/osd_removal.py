@@ -55,14 +55,14 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     - It is down and is being removed. Its systemd unit or Deployment is already gone.
     """
     unneeded = unneeded_osds(context)
-    idle = _osds_of_unknown_safety(context, present) | set(unneeded)
+    not_to_start = _osds_of_unknown_safety(context, present) | set(unneeded)
     daemons = host.daemons_of(DaemonType.OSD)
     kept = {daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)}
     leaving = _leaving_and_down(context) - {daemon.osd_uuid for daemon in host.daemons}
     return {
         osd: uuid
         for osd, uuid in present.items()
-        if (osd not in idle or str(osd) in kept) and uuid not in leaving
+        if (osd not in not_to_start or str(osd) in kept) and uuid not in leaving
     }
 
 
@@ -125,8 +125,8 @@ def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
     for host in context.view.hosts.values():
         for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
             if _is_removable(context, host, daemon, unneeded):
-                away = ", and its node is unreachable" if daemon in host.stranded else ""
-                why = f"it is down, out and safe to destroy{away}"
+                node_note = ", and its node is unreachable" if daemon in host.stranded else ""
+                why = f"it is down, out and safe to destroy{node_note}"
                 yield host, daemon, f"{why}; Ceph keeps its number and its key"
 
 

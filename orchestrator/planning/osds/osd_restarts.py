@@ -31,6 +31,7 @@ class Round:
     """One round of OSD restarts.
 
     - `batch`: the OSDs that restart now
+    - `restarts`: the progress of the whole rolling restart
     - `next`: the OSDs that are checked with `ceph osd ok-to-stop` afterwards
     - `blocked`, `notices`: why the remaining OSDs wait
     """
@@ -43,7 +44,10 @@ class Round:
 
 
 def plan_round(
-    context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_canaries.CanaryResults
+    context: Context,
+    waiting: Sequence[OsdId],
+    osds: int | None,
+    canaries: osd_canaries.CanaryResults,
 ) -> Round:
     """Decide which of the waiting OSDs restart next.
 
@@ -58,13 +62,13 @@ def plan_round(
     restarts = _restarts(context, order, policy.most)
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
-        or trials.obstacle(waiting, context.view.namespace)
+        or canaries.obstacle(waiting, context.view.namespace)
         or _gate_reason(context, waiting)
     )
     if blocker:
         return Round(restarts=restarts, blocked=(blocker,))
     batch = ok_to_stop.next_batch(order, answers, policy, restarts.refused_seconds)
-    batch = replace(batch, osds=trials.first(batch.osds))
+    batch = replace(batch, osds=canaries.first(batch.osds))
     refused = bool(batch.refused) and not (batch.consented or batch.unanswered)
     restarts = replace(restarts, refused=refused)
     remaining = [osd for osd in order if osd not in batch.osds]
@@ -94,9 +98,9 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 
 
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """Return the gate's blocker if none of the waiting OSDs may restart.
+    """Return the blocker from `gate.py` if none of the waiting OSDs may restart.
 
-    An ok-to-stop check would then be wasted, and no field of the manifest overrides the gate.
+    An ok-to-stop check would then be wasted, because no manifest field overrides that blocker.
     """
     names = [f"osd.{osd}" for osd in waiting]
     blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)

@@ -71,7 +71,7 @@ class Updates:
 
     @property
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
-        """The OSDs whose weight should grow. One that is being removed keeps its low weight."""
+        """The OSDs whose weight should grow. An OSD that is being removed keeps its low weight."""
         facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
         if not (facts.cluster and allowed) or decommissioning.are_requests_unknown(facts):
             return ()
@@ -149,11 +149,11 @@ class Updates:
 
 
 def _classes_on_host(
-    decisions: Iterable[Decision], placed: dict[OsdId, Osd], uuids: set[str]
+    decisions: Iterable[Decision], osds_by_id: dict[OsdId, Osd], uuids: set[str]
 ) -> Iterator[Class]:
     for decision in decisions:
         osds = (
-            placed.get(osd)
+            osds_by_id.get(osd)
             for osd in decision.osds
             if decision.code in CERTAIN and decision.device_class
         )
@@ -167,8 +167,8 @@ def _classes_on_host(
                 )
 
 
-def _class_on_claim(group: pvc_groups.Group, placed: dict[OsdId, Osd]) -> Iterator[Class]:
-    if group.osd and group.wanted and (osd := placed.get(group.osd.id)):
+def _class_on_claim(group: pvc_groups.Group, osds_by_id: dict[OsdId, Osd]) -> Iterator[Class]:
+    if group.osd and group.wanted and (osd := osds_by_id.get(group.osd.id)):
         wanted = claim_templates.annotation(group.wanted, claim_templates.DEVICE_CLASS)
         if wanted and osd.uuid == group.osd.uuid:
             yield Class(host=group.osd.node, osd=osd.id, current=osd.device_class, wanted=wanted)

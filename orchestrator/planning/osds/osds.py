@@ -55,7 +55,12 @@ from orchestrator.shared import wording
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdPlan:
-    """The part of the plan that concerns OSDs. The steps in `claims` come first."""
+    """The part of the plan that concerns OSDs.
+
+    - `claims`: the steps for PVCs, which run first
+    - `later`: the restarts that must wait for a later plan
+    - `asks`: whether the restarts still need an answer from `ceph osd ok-to-stop`
+    """
 
     claims: tuple[PvcStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
@@ -140,21 +145,21 @@ def plan_osds(context: Context) -> OsdPlan:
     )
     works = [_work(context, host, expected) for host in hosts]
     groups = pvc_groups.find(context)
-    claimed = pvc_osds.wanted_osds(context, groups, startup_network_options(context.spec))
-    needs = list(pvc_osds.needs(context, claimed))
+    osds_on_pvcs = pvc_osds.wanted_osds(context, groups, startup_network_options(context.spec))
+    needs = list(pvc_osds.needs(context, osds_on_pvcs))
     pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
     pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
     waiting = sorted(pending_restarts)
-    trials = osd_canaries.evaluate_canaries(
+    canaries = osd_canaries.evaluate_canaries(
         context,
         lambda host, daemon: (
-            claimed[daemon.osd_uuid].record
-            if daemon.osd_uuid in claimed
+            osds_on_pvcs[daemon.osd_uuid].record
+            if daemon.osd_uuid in osds_on_pvcs
             else expected.of(host, daemon)
         ),
     )
     restart_round = osd_restarts.plan_round(
-        context, waiting, None if known is None else len(known), trials
+        context, waiting, None if known is None else len(known), canaries
     )
     return OsdPlan(
         claims=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
@@ -216,13 +221,13 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
 
     OSDs outside `batch` are not touched, even if they need a restart.
     """
-    now = {osd: change for osd, change in work.restarts.items() if osd in batch}
+    restarting = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
     return OsdChanges(
         host=work.quiet.host,
-        osds=tuple((change, osd) for osd, change in now.items()),
+        osds=tuple((change, osd) for osd, change in restarting.items()),
         ignored=tuple(sorted(work.never | waiting)),
-        restarts=tuple(now),
+        restarts=tuple(restarting),
     )
 
 
@@ -232,8 +237,8 @@ def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
         phase=Phase.OSDS,
         changes=tuple(
             change
-            for work, placed in zip(works, hosts, strict=True)
-            for change in _with_edits(work, placed, context.view.cluster)
+            for work, osd_host in zip(works, hosts, strict=True)
+            for change in _with_edits(work, osd_host, context.view.cluster)
         ),
         fsid=context.fsid,
         mons=context.mons,
@@ -242,9 +247,9 @@ def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
     )
 
 
-def _with_edits(work: OsdChanges, placed: OsdHost, cluster: Cluster | None) -> Iterator[Change]:
+def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) -> Iterator[Change]:
     """Yield the changes on one host, each with its edits of the CRUSH map."""
-    location = osd_edits.location(placed, work.host)
+    location = osd_edits.location(osd_host, work.host)
     for change, _ in work.osds:
         moves = tuple(osd_edits.of_activation(change, location))
         yield replace(change, moves=moves) if moves else change
@@ -259,7 +264,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
     location = crush_line.desired_location(spec, buckets, work.host)
     weighted = any(device.initial_weight for _, device in work.devices)
     rekeyed = osd_keys.find_outdated_keys(context, work.host)
-    by_restart = supervisor.restarts_osd_for_key(work.host)
+    key_needs_restart = supervisor.restarts_osd_for_key(work.host)
     changed = [osd for _, osd in work.osds if osd in rekeyed]
     return OsdHost(
         host=work.host.name,
@@ -271,8 +276,8 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         ignored=work.ignored,
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
-        rekeyed={} if by_restart else {osd: rekeyed[osd] for osd in changed},
-        renewed=tuple(changed) if by_restart else osd_growth.among(work.host, work.restarts),
+        rekeyed={} if key_needs_restart else {osd: rekeyed[osd] for osd in changed},
+        renewed=tuple(changed) if key_needs_restart else osd_growth.among(work.host, work.restarts),
         classes=_classes(context, work.host),
         device_classes=context.classes_with_own_resources,
     )
@@ -334,9 +339,8 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     is_ahead_of_mons = (
         upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
     )
-    decisions = (
-        () if is_ahead_of_mons else context.disk_inventory.decisions[host.name]
-    )  # no OSD newer than the mons
+    # Create no OSD whose Ceph version would be newer than that of the mons.
+    decisions = () if is_ahead_of_mons else context.disk_inventory.decisions[host.name]
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
     needs = list(_needs(context, host, present, expected))
     blocked = {present[need.osd] for need in needs if need.blocked}
@@ -345,7 +349,7 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     blocked |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
     blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
     blocked |= context.disk_inventory.claimed  # a node also sees the volumes of its pods
-    never = {label.uuid for label in _our_osd_labels(context, host)} - set(
+    must_not_run = {label.uuid for label in _our_osd_labels(context, host)} - set(
         present.values()
     ) | blocked
     return HostWork(
@@ -360,11 +364,11 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
             osds=tuple(
                 (need.change, need.osd) for need in needs if need.change and not need.restarts
             ),
-            ignored=tuple(sorted(never | {present[osd] for osd in restarts})),
+            ignored=tuple(sorted(must_not_run | {present[osd] for osd in restarts})),
         ),
         restarts=restarts,
         present=present,
-        never=frozenset(never),
+        never=frozenset(must_not_run),
         blocked=tuple(need.blocked for need in needs if need.blocked),
     )
 
@@ -418,7 +422,7 @@ def _needs(
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
     location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
     rekeyed = osd_keys.find_outdated_keys(context, host)
-    conf_named = False
+    is_conf_repair_listed = False
     for osd, uuid in sorted(present.items()):
         daemon = daemons.get(str(osd))
         if daemon is None:
@@ -431,7 +435,7 @@ def _needs(
         if directive.held or directive.rest or from_cephadm.is_left_stopped(host, daemon):
             continue
         expected = hashes.of(host, daemon)
-        need = needed_repair(
+        repair = needed_repair(
             host,
             daemon,
             directive,
@@ -448,20 +452,20 @@ def _needs(
             and not (directive.upgrade_to or directive.renewal)
             and context.disk_inventory.selector(host) is None
         ):
-            continue  # only new programs restart an OSD that the manifest omits
+            continue  # if the manifest omits the host, restart only for an upgrade or redeployment
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
         elif osd_growth.needs_restart(daemon) and not directive.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
-        elif need and not (need.conf_only and conf_named):
-            conf_named = conf_named or need.conf_only
-            change = _explain_renaming(context, host, daemon, need.change)
+        elif repair and not (repair.conf_only and is_conf_repair_listed):
+            is_conf_repair_listed = is_conf_repair_listed or repair.conf_only
+            change = _explain_renaming(context, host, daemon, repair.change)
             yield Need(osd=osd, change=change, restarts=restarts)
 
 
 def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:
-    """Give the true reason if the OSD was set up while its host had the name of its bucket."""
+    """Return the change with a clearer reason if its only cause is that the host was renamed."""
     bucket = context.disk_inventory.buckets.of(host)
     if change.action is not Action.UPDATE or bucket == crush_name(str(host.name)):
         return change

@@ -20,14 +20,14 @@ def notices(facts: Facts) -> Iterator[Reason]:
         osd.uuid for osd in on_claims if osd.key_store.get("provider") == key_stores.SECRETS
     }
     backup = cluster.requests.last_backup
-    for uuids, keeper, place in (
+    for uuids, key_holder, place in (
         (encrypted, "the mons", "their stores are"),
         (in_secrets, "Secrets", "the namespace is"),
     ):
         unsaved = uuids - backup.encrypted_osds if backup else uuids
         if names := [f"osd.{osd.id}" for osd in cluster.osds if osd.uuid in unsaved]:
             text = (
-                f"only {keeper} can open the encrypted {join_limited(names)}: if {place} "
+                f"only {key_holder} can open the encrypted {join_limited(names)}: if {place} "
                 "lost, so is this data. Run `orchestrator backup`"
             )
             yield Reason(code="BackupMissing", message=text)

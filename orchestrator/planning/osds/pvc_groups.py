@@ -79,13 +79,13 @@ def find(context: Context) -> list[Group]:
 
 
 def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
-    """Mark the groups that exceed their set's `count`. Those closest to having an OSD are kept."""
+    """Mark the groups that exceed their set's `count`. Prefer to keep those that are most ready."""
 
-    def distance(group: Group) -> tuple[bool, bool, bool, int]:
+    def keep_order(group: Group) -> tuple[bool, bool, bool, int]:
         return not group.taken, group.deleting, bool(group.unbound), group.index
 
     filled: Counter[str] = Counter()
-    for group in sorted(groups, key=distance):
+    for group in sorted(groups, key=keep_order):
         filled[group.device_set] += 1
         count = group.wanted.count if group.wanted else 0
         yield replace(group, surplus=not group.taken and filled[group.device_set] > count)

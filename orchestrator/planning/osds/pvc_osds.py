@@ -134,7 +134,7 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
         return
     restarts = osd_canaries.needs_restart(daemon, directive, wanted.record)
     if restarts and not wanted.settings and not directive.upgrade_to:
-        return  # Rook made it, and its set has left the manifest: its placement is unknown
+        return  # Rook created the OSD, and its device set was removed: its placement is unknown
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
         stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
         change = osd_keys.change(host, daemon)

@@ -48,7 +48,7 @@ def _lacks_volume(group: Group) -> bool:
 
 
 def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]:
-    """Yield one reason for each set, because the scheduler says the same of all its Jobs."""
+    """Yield one reason per device set, because the scheduler's message is the same for its Jobs."""
     for name in dict.fromkeys(group.device_set for group in groups):
         of_set = [group for group in groups if group.device_set == name]
         oldest = max((group.job for group in of_set if group.job), key=lambda job: job.seconds)
@@ -74,8 +74,8 @@ def _job_reason(group: Group, job: PrepareJob) -> Reason:
         return Reason(code="ClaimJobFailed", message=text)
     waits = job.state is not JobState.RUNNING
     text = f"the Job {job.name} {f'waits: {job.message}' if job.message else 'makes an OSD'}"
-    late = waits and job.seconds > JOB_START_TIMEOUT_SECONDS
-    return Reason(code="ClaimPreparing", message=text, transient=not late)
+    is_overdue = waits and job.seconds > JOB_START_TIMEOUT_SECONDS
+    return Reason(code="ClaimPreparing", message=text, transient=not is_overdue)
 
 
 def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Reason]:

@@ -1,7 +1,7 @@
 """Decides which PersistentVolumeClaims are created or enlarged, and which get a Job.
 
-The Job creates the OSD on the claims. A claim that has a volume is never deleted here. If `count`
-is lowered, or a device set is removed from the manifest, only Jobs that do not run are ended.
+The Job creates the OSD on the PVCs. A bound PVC is never deleted here. If `count` is lowered, or a
+device set is removed from the manifest, we only delete its Jobs that are not running.
 """
 
 from collections.abc import Iterator, Sequence
@@ -72,7 +72,7 @@ def _new_groups(
 def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
     if group.osd and not group.deleting:
         yield from _osd_pvc_annotations(group)
-    if group.job and (why := _why_job_ends(context, group, group.job)):
+    if group.job and (why := _job_removal_reason(context, group, group.job)):
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
     yield from map(pvc_tasks.discarding, outdated)
@@ -98,7 +98,7 @@ def _job_config_hash(context: Context, device_set: StorageClassDeviceSet) -> str
     return config_hash(image=context.spec.ceph_version.image, roles=roles, **settings)
 
 
-def _why_job_ends(context: Context, group: Group, job: PrepareJob) -> str:
+def _job_removal_reason(context: Context, group: Group, job: PrepareJob) -> str:
     if job.state is JobState.RUNNING:
         return ""
     if group.deleting:
@@ -159,8 +159,8 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
 def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     for claim in group.used:
         if group.osd and not claim.fsid:
-            kept = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
-            yield _annotate(claim, f"osd.{group.osd.id}", kept)
+            osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
+            yield _annotate(claim, f"osd.{group.osd.id}", osd_record)
 
 
 def _mon_pvc_annotations(context: Context) -> Iterator[ClaimChanges]:

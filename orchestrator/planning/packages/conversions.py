@@ -1,7 +1,7 @@
 """Restarts daemons whose host has changed its runtime (packages or containers) or its image.
 
-Such a daemon gets a directive to be redeployed. Each planner restarts it by its usual rules, and
-none needs to know about containers.
+Such a daemon gets a directive whose `renewal` says why it is redeployed. Each planner then restarts
+it by its usual rules, so no planner has to handle containers itself.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -47,7 +47,7 @@ def _runtime_change(host: Host, daemon: Daemon) -> str:
     if host.containers.in_use == bool(daemon.unit):
         return ""
     if daemon.unit and host.runtime is not Runtime.PACKAGES:
-        return ""  # a take-over has not stored the host's image yet
+        return ""  # the takeover from cephadm has not stored the host's image yet
     return "it restarts from the packages" if daemon.unit else "it restarts as a container"
 
 
@@ -63,8 +63,8 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Announce the restarts that follow a take-over, and name the daemons that stay as they are."""
-    hosts, taken = inputs.views.in_service.hosts.values(), inputs.outlook.taken_over
+    """Report the restarts that will follow an adoption, and the daemons that are not converted."""
+    hosts, adopted = inputs.views.in_service.hosts.values(), inputs.outlook.taken_over
     foreign = [
         (host, daemon, why)
         for host in hosts
@@ -74,14 +74,14 @@ def propose(inputs: Inputs) -> Proposal:
     later = tuple(
         Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why)
         for host, daemon, why in foreign
-        if daemon.subject in taken
+        if daemon.subject in adopted
     )
-    staying = [
-        daemon.name for host, daemon, _ in foreign if daemon.subject not in taken and host.runtime
+    unconverted = [
+        daemon.name for host, daemon, _ in foreign if daemon.subject not in adopted and host.runtime
     ]
-    if not (staying and inputs.layout.admin_host):
+    if not (unconverted and inputs.layout.admin_host):
         return Proposal(later=later)
-    text = f"no manifest has {join_limited(staying)}, so ceph_runtime does not apply there"
+    text = f"no manifest has {join_limited(unconverted)}, so ceph_runtime does not apply there"
     return Proposal(later=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
 
 

@@ -38,11 +38,11 @@ def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
     if not hosts:
         return
     needed = needs.programs(wanted, view)
-    asked = host_target.image_tag(wanted.cluster.spec)
-    usual = _cluster_version(asked, view)
+    requested_tag = host_target.image_tag(wanted.cluster.spec)
+    cluster_tag = _cluster_version(requested_tag, view)
     for host in hosts:
-        joining = Demand(host=host, programs=needed[host.name], tag=usual)
-        if joining.programs and (demand := _host_demand(joining, asked, view)):
+        fresh_install = Demand(host=host, programs=needed[host.name], tag=cluster_tag)
+        if fresh_install.programs and (demand := _host_demand(fresh_install, requested_tag, view)):
             yield demand
 
 
@@ -57,13 +57,14 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     - The cluster is new.
     - We have installed packages on some host before.
 
-    Otherwise we assume that the admins install the packages themselves. For a new cluster, Ceph's
-    client alone counts as no Ceph. Later such a host is more likely that of an application.
+    Otherwise we assume that the admins install the packages themselves. In a new cluster, a host
+    with only Ceph's client counts as having no Ceph. In an existing cluster, such a host probably
+    runs an application, and is left out.
     """
     hosts = facts.hosts.values()
     paused_hosts = in_maintenance(facts)
     new = is_new(facts)
-    fills_empty = new or any(host.packages.ours for host in hosts)
+    installs_on_empty_hosts = new or any(host.packages.ours for host in hosts)
     return [
         host
         for host in hosts
@@ -74,7 +75,7 @@ def _managed_hosts(facts: Facts) -> list[Host]:
         and (
             host_target.is_managed(host)
             or (
-                fills_empty
+                installs_on_empty_hosts
                 and host.package_policy is Policy.UNSET
                 and (supervisor.has_no_programs(host) or (new and supervisor.has_only_client(host)))
             )
@@ -91,48 +92,58 @@ def is_new(facts: Facts) -> bool:
     return facts.cluster is None and not any(host.daemons for host in facts.hosts.values())
 
 
-def _cluster_version(asked: Tag, facts: Facts) -> Tag:
+def _cluster_version(requested_tag: Tag, facts: Facts) -> Tag:
     """Return the Ceph version to install on a host that joins the cluster.
 
     Use the first of these that exists:
 
     1. The lowest version among the mons, because no daemon may be newer than the mons.
-    2. The highest installed version that matches `asked`, the requested version.
-    3. `asked` itself.
+    2. The highest installed version that matches `requested_tag`.
+    3. `requested_tag` itself.
     """
     mons = facts.daemons(DaemonType.MON)
     running = versions(mon.version or host.ceph_version for host, mon in mons)
     servers = (host for host in facts.hosts.values() if supervisor.can_run(host, MON_PROGRAM))
-    installed = matching(asked, versions(host.ceph_version for host in servers))
-    return min(running, default=None) or max(installed, default=None) or asked
+    installed = matching(requested_tag, versions(host.ceph_version for host in servers))
+    return min(running, default=None) or max(installed, default=None) or requested_tag
 
 
-def _host_demand(joining: Demand, asked: Tag, view: View) -> Demand | None:
+def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Demand | None:
     """Return the programs and the Ceph version to install on one host.
 
-    Return None if the host needs nothing. `joining` is the Demand for a fresh installation on
+    Return None if the host needs nothing. `fresh_install` is the Demand for a first installation on
     this host.
     """
-    host, usual, upgrade = joining.host, joining.tag, view.upgrade
+    host, cluster_tag, upgrade = fresh_install.host, fresh_install.tag, view.upgrade
     installed = releases.parse_version(host.ceph_version)
     if unfinished := releases.parse_version(host.packages.unfinished):
-        return replace(joining, tag=asked if _is_other_patch(asked, unfinished) else unfinished)
+        return replace(
+            fresh_install,
+            tag=requested_tag if _is_other_patch(requested_tag, unfinished) else unfinished,
+        )
     if installed is None or (
-        (supervisor.has_only_client(host) or not matching(usual, [installed])) and is_new(view)
+        (supervisor.has_only_client(host) or not matching(cluster_tag, [installed]))
+        and is_new(view)
     ):
-        return joining
+        return fresh_install
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
-        install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(joining, upgrade, view)
-        return replace(joining, tag=target, upgrades=True, due=install_now)
+        install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(
+            fresh_install, upgrade, view
+        )
+        return replace(fresh_install, tag=target, upgrades=True, due=install_now)
     if (
         not upgrade
-        and installed < usual
+        and installed < cluster_tag
         and not any(daemon.running and not daemon.image for daemon in host.daemons)
     ):
-        return joining  # it has missed an upgrade
-    if not upgrade and view.cluster and _may_be_cured(host, asked):
-        return replace(joining, tag=asked)
-    return replace(joining, tag=installed) if needs.lacking(host, joining.programs) else None
+        return fresh_install  # the host has missed an upgrade
+    if not upgrade and view.cluster and _may_be_fixed_by_patch(host, requested_tag):
+        return replace(fresh_install, tag=requested_tag)
+    return (
+        replace(fresh_install, tag=installed)
+        if needs.lacking(host, fresh_install.programs)
+        else None
+    )
 
 
 def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
@@ -161,7 +172,9 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     if lost and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
     paused = not all(blocker.transient for blocker in upgrade.obstacles)
-    return not paused and _may_be_cured(demand.host, releases.parse_version(upgrade.target) or ())
+    return not paused and _may_be_fixed_by_patch(
+        demand.host, releases.parse_version(upgrade.target) or ()
+    )
 
 
 def mons_are_upgraded(view: View) -> bool:
@@ -169,7 +182,7 @@ def mons_are_upgraded(view: View) -> bool:
     return any(part.type is DaemonType.MON and not part.left for part in parts)
 
 
-def _may_be_cured(host: Host, wanted: Tag) -> bool:
+def _may_be_fixed_by_patch(host: Host, wanted: Tag) -> bool:
     """Return whether a daemon on `host` is down, and installing `wanted` might fix the daemon.
 
     `wanted` must be another patch version of the installed Ceph release.

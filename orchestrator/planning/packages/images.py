@@ -1,7 +1,8 @@
-"""Plans which image the hosts with containers pull, and when each begins to use it.
+"""Plans which Ceph image the container hosts pull, and when each host switches to it.
 
-All hosts pull and check an image before any of them uses it. A host then uses it when packages
-would be installed there: daemons that it starts or upgrades from then on get it.
+All hosts pull and check an image before any host uses it. A host switches at the same point of an
+upgrade at which it would get new packages. Daemons that it starts afterwards use the new image.
+The "pinned" image is the digest that the manifest's tag had when it was first pulled.
 """
 
 import re
@@ -97,20 +98,20 @@ def _usable(facts: Facts) -> list[Host]:
 
 
 def with_default_image(wanted: Objects, facts: Facts) -> Objects:
-    """Return the objects with an image filled in, if containers need one and none is named.
+    """Return the manifests with a default image, if containers need an image and none is set.
 
-    Hosts keep the image that they have. Otherwise they get Ceph's image of the mons' version.
+    The default is the image that hosts already use, or else Ceph's image of the mons' version.
     """
     spec, hosts = wanted.cluster.spec, container_hosts(facts)
     if spec.ceph_version.image or not hosts:
         return wanted
     mons = facts.daemons(DaemonType.MON)
     running = host_target.versions(mon.version or host.ceph_version for host, mon in mons)
-    usual = (
+    upstream_image = (
         f"{_UPSTREAM}:v{releases.format_version(min(running, default=(known_versions.DEFAULT,)))}"
     )
     present = filter(None, map(_image_name, (*(host for host, _ in mons), *hosts)))
-    version = spec.ceph_version.model_copy(update={"image": next(present, usual)})
+    version = spec.ceph_version.model_copy(update={"image": next(present, upstream_image)})
     spec = spec.model_copy(update={"ceph_version": version})
     return replace(wanted, cluster=replace(wanted.cluster, spec=spec))
 
@@ -153,7 +154,7 @@ def validation_errors(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
-    """Plan which hosts pull, use or give up an image. If `paused`, no upgrade begins."""
+    """Plan which hosts pull, use or stop using an image. If `paused`, no upgrade begins."""
     if not any(
         host.runtime.has_containers or host.containers.image for host in gathered.hosts.values()
     ):
@@ -164,46 +165,48 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
         return ImagePlan()
     hosts = [host for host in container_hosts(facts) if needed[host.name]]
     name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
-    kept = list(_kept(hosts))
+    reused = list(_reuse_tasks(hosts))
     lacking = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
     ready = [host for host in lacking if not paused and _may_use(host, pinned, facts)]
     digest = pinned.digest if pinned else ""
-    # Where no daemon can be harmed, one step pulls and uses.
-    careful = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
+    # If no running daemon is at risk, one step both pulls and activates the image.
+    pull_first = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
     pulls = [
         ImageTask(
             host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest
         )
         for host in lacking
-        if careful and not _is_pinned_image(host.containers.pulled, pinned)
+        if pull_first and not _is_pinned_image(host.containers.pulled, pinned)
     ]
     uses = [
         ImageTask(host, "used", Action.ENABLE, name, "for daemons that start", digest)
-        if careful
+        if pull_first
         else ImageTask(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
         for host in ready
     ]
-    leaving = [
+    switching_to_packages = [
         host
         for host in _usable(facts)
         if host.runtime is Runtime.PACKAGES and host.containers.in_use
     ]
-    stuck = [host for host in leaving if not _has_packages(host, needed[host.name], facts)]
-    back = [
+    stuck = [
+        host for host in switching_to_packages if not _has_packages(host, needed[host.name], facts)
+    ]
+    package_switches = [
         ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
-        for host in leaving
+        for host in switching_to_packages
         if host not in stuck
     ]
     version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
     afterwards = (
         *(
             _using(needs.with_programs(task.host, needed[task.host.name], version), image=True)
-            for task in (*kept, *uses)
+            for task in (*reused, *uses)
         ),
-        *(_using(task.host, image=False) for task in back),
+        *(_using(task.host, image=False) for task in package_switches),
         *(needs.with_programs(host, needed[host.name], "") for host in stuck),
     )
-    work = (kept, pulls, uses, back)
+    work = (reused, pulls, uses, package_switches)
     return ImagePlan(
         steps=work if any(work) or facts.upgrade else (list(_prunes(facts)),),
         afterwards={
@@ -224,9 +227,9 @@ def must_come_first(facts: Facts) -> bool:
 
 
 def without_packages(facts: Facts) -> ImagePlan:
-    """Return a plan in which the hosts that wait for their image seem to have no programs.
+    """Return a plan that treats hosts without their image as having no Ceph programs.
 
-    So such a host gets no first daemon from packages that happen to be installed.
+    This prevents their first daemon from being started from packages that happen to be installed.
     """
     waiting = (
         host for host in container_hosts(facts) if not (host.containers.in_use or host.daemons)
@@ -248,7 +251,7 @@ def _using(host: Host, *, image: bool) -> Host:
     return replace(host, containers=replace(host.containers, in_use=image))
 
 
-def _kept(hosts: Sequence[Host]) -> Iterator[ImageTask]:
+def _reuse_tasks(hosts: Sequence[Host]) -> Iterator[ImageTask]:
     for host in hosts:
         containers = host.containers
         if containers.image and not (containers.in_use and containers.has_commands):
@@ -263,10 +266,10 @@ def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
         is_patch = {source.partition(".")[0] for source in view.upgrade.sources} == {
             view.upgrade.target.partition(".")[0]
         }
-        may_cure = is_patch and not all(daemon.running for daemon in host.daemons)
+        may_fix_daemon = is_patch and not all(daemon.running for daemon in host.daemons)
         paused = not all(blocker.transient for blocker in view.upgrade.obstacles)
-        return demands.is_reached_by_upgrade(host, view.upgrade) or (may_cure and not paused)
-    # Without a quorum, or before the daemons are ours, another version must wait.
+        return demands.is_reached_by_upgrade(host, view.upgrade) or (may_fix_daemon and not paused)
+    # No upgrade is planned (no quorum, or daemons not adopted yet), so keep the running version.
     running = host_target.versions(
         daemon.version or other.ceph_version
         for other in view.hosts.values()
@@ -276,9 +279,11 @@ def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
 
 
 def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
-    fitting = [view.upgrade.target] if view.upgrade else [daemon.version for daemon in host.daemons]
-    fitting += [host.containers.image.version] if host.containers.image else []
-    is_same = releases.parse_version(host.ceph_version) in host_target.versions(fitting)
+    acceptable_versions = (
+        [view.upgrade.target] if view.upgrade else [daemon.version for daemon in host.daemons]
+    )
+    acceptable_versions += [host.containers.image.version] if host.containers.image else []
+    is_same = releases.parse_version(host.ceph_version) in host_target.versions(acceptable_versions)
     return is_same and not needs.lacking(host, programs)
 
 

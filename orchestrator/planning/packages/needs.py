@@ -44,9 +44,13 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
         }
         if not inventory.selector(host):
             kinds.discard(DaemonType.OSD)
-        named = any(groups[kind] for kind in kinds)
-        if not named and not kinds & {DaemonType.MON, DaemonType.OSD} and not host.daemons:
-            kinds.clear()  # some other machine of the inventory
+        is_in_daemon_group = any(groups[kind] for kind in kinds)
+        if (
+            not is_in_daemon_group
+            and not kinds & {DaemonType.MON, DaemonType.OSD}
+            and not host.daemons
+        ):
+            kinds.clear()  # the host is in the inventory, but is not part of the cluster
         kinds |= {daemon.type for daemon in host.daemons}
         programs_by_host[host.name] = tuple(_programs_of(kinds, dashboard=spec.dashboard.enabled))
     return programs_by_host

@@ -31,6 +31,7 @@ UNASKED = Reason(
 class PackagePlan:
     """The part of a plan that installs packages.
 
+    - `orders`: the packages to install, by host
     - `afterwards`: predicted facts of hosts, with the programs that new daemons may use
     - `queries`: the hosts whose repositories must first be asked for their versions
     - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
@@ -73,7 +74,7 @@ def propose(inputs: Inputs) -> Proposal:
             admin_host=layout.admin_host,
         )
         steps = (step,)
-    # Where we cannot install, "install the package" would only hide the cause.
+    # On hosts where the installation is blocked, the advice to install a package would mislead.
     stuck = {why.host for why in packages.blocked if why.host} | packages.queries.keys()
     return Proposal(
         steps=steps,
@@ -91,31 +92,37 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     """
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
-    asked, notices = host_target.image_tag(spec), tuple(version_notices.notices(spec, facts))
+    requested_tag, notices = (
+        host_target.image_tag(spec),
+        tuple(version_notices.notices(spec, facts)),
+    )
     if any(version_checks.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
     pending = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
-    behind = () if begun else tuple(_left_behind(facts, pending))
-    allowed = [demand for demand in pending if not (behind and demand.upgrades)]
-    if unasked := [demand for demand in allowed if demand.host.packages.offers is None]:
-        queries = {demand.host.name: _install_task(demand, asked, None) for demand in unasked}
+    mon_host_blockers = () if begun else tuple(_mon_host_blockers(facts, pending))
+    allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
+    if without_offers := [demand for demand in allowed if demand.host.packages.offers is None]:
+        queries = {
+            demand.host.name: _install_task(demand, requested_tag, None)
+            for demand in without_offers
+        }
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
     incomplete = [demand for demand in allowed if _others_not_offered(demand)]
     complete = [demand for demand in allowed if demand not in incomplete]
-    plan = _from_offers([*complete, *_without_ganesha(incomplete)], asked, begun=begun)
+    plan = _from_offers([*complete, *_without_ganesha(incomplete)], requested_tag, begun=begun)
     return replace(
         plan,
         afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
-        blocked=(*plan.blocked, *behind, *map(_ganesha_unavailable, incomplete)),
+        blocked=(*plan.blocked, *mon_host_blockers, *map(_ganesha_unavailable, incomplete)),
         notices=(*notices, *plan.notices),
-        stops_upgrade=plan.stops_upgrade or bool(behind),
+        stops_upgrade=plan.stops_upgrade or bool(mon_host_blockers),
     )
 
 
 def _others_not_offered(demand: Demand) -> list[str]:
     if _offers(demand.host).named_failed:
-        return []  # unknown, and that failure is the reason to report
+        return []  # the repository query failed, and that failure is reported instead
     names = needs.other_packages(demand.host, demand.programs)
     return [name for name in names if name not in _offers(demand.host).others]
 
@@ -150,7 +157,7 @@ def _old_hosts(view: View) -> list[Host]:
     ]
 
 
-def _left_behind(view: View, installs: Sequence[Demand]) -> Iterator[Reason]:
+def _mon_host_blockers(view: View, installs: Sequence[Demand]) -> Iterator[Reason]:
     """Report mon hosts that cannot get the new packages. These hosts prevent the upgrade.
 
     Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
@@ -183,15 +190,17 @@ def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
     }
 
 
-def _from_offers(installs: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:
+def _from_offers(installs: Sequence[Demand], requested_tag: Tag, *, begun: bool) -> PackagePlan:
     hosts = [demand.host for demand in installs]
     best = {
         tag: host_target.newest_offered(tag, hosts) for tag in {demand.tag for demand in installs}
     }
-    tasks = [(demand, _install_task(demand, asked, best[demand.tag])) for demand in installs]
+    tasks = [
+        (demand, _install_task(demand, requested_tag, best[demand.tag])) for demand in installs
+    ]
     refused = [(demand, task) for demand, task in tasks if not _is_possible(demand.host, task)]
     stopped = not begun and any(demand.upgrades for demand, _ in refused)
-    now = [
+    install_now = [
         (demand, task)
         for demand, task in tasks
         if demand.due and _is_possible(demand.host, task) and not (stopped and demand.upgrades)
@@ -200,16 +209,20 @@ def _from_offers(installs: Sequence[Demand], asked: Tag, *, begun: bool) -> Pack
         demand.host for demand, _ in refused if not demand.host.daemons and _changes_version(demand)
     )
     return PackagePlan(
-        orders={demand.host.name: task for demand, task in now},
-        changes=tuple(change for demand, task in now for change in _changes(demand.host, task)),
+        orders={demand.host.name: task for demand, task in install_now},
+        changes=tuple(
+            change for demand, task in install_now for change in _changes(demand.host, task)
+        ),
         afterwards={
             demand.host.name: needs.with_programs(demand.host, demand.programs, task.version)
-            for demand, task in now
+            for demand, task in install_now
         }
         | {host.name: supervisor.without_any_program(host) for host in unfit},
-        blocked=tuple(_unavailable(demand, task, asked) for demand, task in refused),
+        blocked=tuple(_unavailable(demand, task, requested_tag) for demand, task in refused),
         notices=tuple(
-            _unread_repository(demand.host) for demand, _ in now if _offers(demand.host).error
+            _unread_repository(demand.host)
+            for demand, _ in install_now
+            if _offers(demand.host).error
         ),
         stops_upgrade=stopped,
     )
@@ -219,10 +232,10 @@ def _changes_version(demand: Demand) -> bool:
     return not host_target.matching(demand.tag, host_target.versions([demand.host.ceph_version]))
 
 
-def _install_task(demand: Demand, asked: Tag, version: Version | None) -> PackageRequest:
-    resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
-    tag = asked if demand.upgrades or resumed else demand.tag
-    # Before a version is chosen, the repositories are asked for all that it may need.
+def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -> PackageRequest:
+    resumed = demand.host.packages.unfinished and requested_tag[:1] == demand.tag[:1]
+    tag = requested_tag if demand.upgrades or resumed else demand.tag
+    # Until a version is chosen, query the repositories for all packages that may be needed.
     release = max(tag[0], known_versions.VOLUME_APART) if tag else max(releases.NAMES)
     task = PackageRequest(
         names=needs.packages(demand.host, demand.programs, release),
@@ -288,7 +301,7 @@ def _unread_repository(host: Host) -> Reason:
     return Reason(code="RepositoryFailed", host=host.name, message=text)
 
 
-def _unavailable(demand: Demand, task: PackageRequest, asked: Tag) -> Reason:
+def _unavailable(demand: Demand, task: PackageRequest, requested_tag: Tag) -> Reason:
     host, offers = demand.host, _offers(demand.host)
     if offers.named_failed:
         text = (
@@ -303,7 +316,9 @@ def _unavailable(demand: Demand, task: PackageRequest, asked: Tag) -> Reason:
             f"solve that on the host, or name another version in spec.cephVersion.image{hint}"
         )
         return Reason(code="PackageConflict", host=host.name, message=text)
-    version = task.version or releases.format_version(asked if demand.upgrades else demand.tag)
+    version = task.version or releases.format_version(
+        requested_tag if demand.upgrades else demand.tag
+    )
     names = f"{', '.join(_not_offered(host, task))} of " if version in offers.versions else ""
     error = f"; {offers.error}" if offers.error else ""
     image = "" if host.daemons else ", or take Ceph from its image with ceph_runtime: podman"

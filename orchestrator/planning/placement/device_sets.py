@@ -45,12 +45,16 @@ def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
     """
     given = fields.get("tolerations", [])
     if all(toleration.get("key") != _UNREACHABLE for toleration in given):
-        soon = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}
-        fields = {**fields, "tolerations": [*given, {"key": _UNREACHABLE, **soon}]}
-    return {**fields, "affinity": _within(fields.get("affinity", {}), label)} if label else fields
+        quick_eviction = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}
+        fields = {**fields, "tolerations": [*given, {"key": _UNREACHABLE, **quick_eviction}]}
+    return (
+        {**fields, "affinity": _restrict_to_label(fields.get("affinity", {}), label)}
+        if label
+        else fields
+    )
 
 
-def _within(affinity: dict[str, Any], label: str) -> dict[str, Any]:
+def _restrict_to_label(affinity: dict[str, Any], label: str) -> dict[str, Any]:
     key, _, value = label.partition("=")
     needed = {"key": key, "operator": "In", "values": [value]}
     nodes = affinity.get("nodeAffinity", {})

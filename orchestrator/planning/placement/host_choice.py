@@ -42,20 +42,20 @@ def choose(
     daemons that a host already has. `per_host` is the maximum number of daemons on one
     host, or None for no limit.
     """
-    places: list[Host] = []
+    chosen_hosts: list[Host] = []
     usable = [host for host in candidates if host.reachable]
-    while len(places) < count:
+    while len(chosen_hosts) < count:
         free = [
             host
             for host in usable
-            if per_host is None or _daemon_count(host, places, load) < per_host
+            if per_host is None or _daemon_count(host, chosen_hosts, load) < per_host
         ]
         if rules:
-            free = [host for host in free if not rules.refusal(host, places)]
+            free = [host for host in free if not rules.refusal(host, chosen_hosts)]
         if not free:
             break
-        places.append(_best_host(free, places, load, rules))
-    return tuple(places)
+        chosen_hosts.append(_best_host(free, chosen_hosts, load, rules))
+    return tuple(chosen_hosts)
 
 
 def _best_host(
@@ -81,7 +81,7 @@ def _best_host(
 
 
 def _daemon_count(host: Host, chosen_hosts: Sequence[Host], load: Callable[[Host], int]) -> int:
-    return load(host) + sum(1 for place in chosen_hosts if place.name == host.name)
+    return load(host) + sum(1 for chosen in chosen_hosts if chosen.name == host.name)
 
 
 def next_daemon_ids(count: int, used_ids: Collection[str]) -> tuple[str, ...]:

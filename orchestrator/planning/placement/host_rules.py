@@ -103,8 +103,11 @@ class Rules:
         zones = mon_zones.of_stretch_cluster(self.spec)
         if zones is None or self.kind is DaemonType.MON:
             return 0
-        site, there = zones.of(host.labels), (at for at, _ in self.facts.daemons(self.kind))
-        count = sum(zones.of(other.labels) == site for other in (*there, *added))
+        site, daemon_hosts = (
+            zones.of(host.labels),
+            (daemon_host for daemon_host, _ in self.facts.daemons(self.kind)),
+        )
+        count = sum(zones.of(other.labels) == site for other in (*daemon_hosts, *added))
         return count if site in zones.with_data else math.inf
 
     @cached_property
@@ -120,13 +123,13 @@ class Rules:
 
         The result is empty if it may stay.
         """
-        scheduled = host.platform.places_daemons and self.kind is not DaemonType.MON
-        if not scheduled and decommissioning.is_drained(self.facts, host.name):
+        is_moved_by_kubernetes = host.platform.places_daemons and self.kind is not DaemonType.MON
+        if not is_moved_by_kubernetes and decommissioning.is_drained(self.facts, host.name):
             return "the host is drained"
         return (
             inventory_groups.exclusion_message(host, self.group)
             or node_affinity.refusal(host, self.placement.node_affinity)
-            or _taint_refusal(tolerations.evicting_taints(host.taints, self.placement.tolerations))
+            or _taint_reason(tolerations.evicting_taints(host.taints, self.placement.tolerations))
         )
 
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
@@ -135,7 +138,7 @@ class Rules:
         The result is empty if it may. The list `added` has the hosts that were just chosen for
         other new daemons.
         """
-        return self.unfit(host) or self._inter_pod_refusal(host, added)
+        return self.unfit(host) or self._inter_pod_reason(host, added)
 
     def unfit(self, host: Host) -> str:
         """Return the reason why this host may not get a new daemon.
@@ -146,17 +149,17 @@ class Rules:
         return (
             self.eviction(host)
             or decommissioning.out_of_service_reason(self.facts, host.name)
-            or self._unknown_requests_refusal
+            or self._unknown_requests_reason
             or inventory_groups.exclusion_message(host, self.alike)
-            or _taint_refusal(tolerations.blocking_taints(host.taints, self.placement.tolerations))
+            or _taint_reason(tolerations.blocking_taints(host.taints, self.placement.tolerations))
         )
 
     @cached_property
-    def _unknown_requests_refusal(self) -> str:
+    def _unknown_requests_reason(self) -> str:
         unknown = decommissioning.are_requests_unknown(self.facts)
         return "it is unknown whether the host is drained or in maintenance" if unknown else ""
 
-    def _inter_pod_refusal(self, host: Host, added: Sequence[Host]) -> str:
+    def _inter_pod_reason(self, host: Host, added: Sequence[Host]) -> str:
         if not self._has_inter_pod_rules:
             return ""
         return self._neighbours(added).refusal(host) or self._spread(added).refusal(host)
@@ -206,10 +209,10 @@ class Rules:
                 (SPREAD, self._spread(added).scores(hosts)),
                 (PODS, _scale_min_max([neighbours.score(host) for host in hosts])),
             ]
-        return [sum(weight * part[at] for weight, part in parts) for at in range(len(hosts))]
+        return [sum(weight * part[index] for weight, part in parts) for index in range(len(hosts))]
 
 
-def _taint_refusal(taints: Collection[object]) -> str:
+def _taint_reason(taints: Collection[object]) -> str:
     names = ", ".join(str(taint) for taint in taints)
     return f"nothing tolerates its taint{'s' if len(taints) > 1 else ''} {names}" if names else ""
 
@@ -241,7 +244,7 @@ def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
         ("osd", placing.for_daemon_type(spec, DaemonType.OSD)),
         ("prepareosd", placing.for_osd_preparation(spec)),
     ):
-        why = node_affinity.refusal(host, placement.node_affinity) or _taint_refusal(
+        why = node_affinity.refusal(host, placement.node_affinity) or _taint_reason(
             tolerations.blocking_taints(taints, placement.tolerations)
         )
         if why:

@@ -41,10 +41,10 @@ def matches(requirement: Requirement, labels: Labels) -> bool:
 def _matches_gt_or_lt(requirement: Requirement, value: str) -> bool:
     if len(requirement.values) != 1:
         return False
-    ours, limit = _integer(value), _integer(requirement.values[0])
-    if ours is None or limit is None:
+    number, limit = _integer(value), _integer(requirement.values[0])
+    if number is None or limit is None:
         return False
-    return ours > limit if requirement.operator == "Gt" else ours < limit
+    return number > limit if requirement.operator == "Gt" else number < limit
 
 
 def _integer(text: str) -> int | None:

@@ -109,11 +109,11 @@ def _merge_required_terms(
     affinity are ignored.
     """
     if base is None or own is None or not base.node_selector_terms or not own.node_selector_terms:
-        own_says = own is not None and (own.node_selector_terms or base is None)
-        return own if own_says else base
-    mine, theirs = own.node_selector_terms[0], base.node_selector_terms[0]
+        own_wins = own is not None and (own.node_selector_terms or base is None)
+        return own if own_wins else base
+    own_term, base_term = own.node_selector_terms[0], base.node_selector_terms[0]
     first = NodeSelectorTerm(
-        match_expressions=(*theirs.match_expressions, *mine.match_expressions),
-        match_fields=(*theirs.match_fields, *mine.match_fields),
+        match_expressions=(*base_term.match_expressions, *own_term.match_expressions),
+        match_fields=(*base_term.match_fields, *own_term.match_fields),
     )
     return NodeSelector(node_selector_terms=(first, *own.node_selector_terms[1:]))

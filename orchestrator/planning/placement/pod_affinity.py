@@ -36,12 +36,12 @@ class Neighbours:
         """
         labels = node_labels(host)
         return (
-            self._affinity_refusal(labels)
+            self._affinity_violation(labels)
             or next(self._unwanted_neighbour(labels), "")
             or next(self._unwanted_by_neighbour(labels), "")
         )
 
-    def _affinity_refusal(self, labels: Labels) -> str:
+    def _affinity_violation(self, labels: Labels) -> str:
         """Check a host against the new pod's required podAffinity. Return the problem, or "".
 
         The host must be near a daemon that matches all affinity terms, for example in the same
@@ -57,14 +57,14 @@ class Neighbours:
         if lacking:
             return f"podAffinity uses the label {lacking}, which it does not have"
         matching = [other for other in self.others if self._match_all(terms, other.pod)]
-        apart = [
+        unmet_terms = [
             term
             for term in terms
             if not _shares_domain_with_any(term.topology_key, labels, matching)
         ]
-        if not apart or (not matching and self._match_all(terms, self.pod)):
+        if not unmet_terms or (not matching and self._match_all(terms, self.pod)):
             return ""
-        key = apart[0].topology_key
+        key = unmet_terms[0].topology_key
         return f"no daemon that podAffinity asks for is in its {key} ({labels[key]})"
 
     def _match_all(self, terms: Sequence[PodAffinityTerm], other: Pod) -> bool:

@@ -31,9 +31,9 @@ class Spread:
 
         The result is empty if it may.
         """
-        return next(self._refusals(host), "")
+        return next(self._violations(host), "")
 
-    def _refusals(self, host: Host) -> Iterator[str]:
+    def _violations(self, host: Host) -> Iterator[str]:
         labels = node_labels(host)
         for constraint in self._constraints_with_policy("DoNotSchedule"):
             key = constraint.topology_key
@@ -84,13 +84,15 @@ class Spread:
         keys = {other.topology_key for other in self._constraints_with_policy(policy)}
         placement = self.pod.placement
         for host in self.hosts:
-            fit = constraint.node_affinity_policy == "Ignore" or not node_affinity.refusal(
-                host, placement.node_affinity
+            passes_affinity = (
+                constraint.node_affinity_policy == "Ignore"
+                or not node_affinity.refusal(host, placement.node_affinity)
             )
-            clean = constraint.node_taints_policy != "Honor" or not tolerations.blocking_taints(
-                host.taints, placement.tolerations
+            passes_taints = (
+                constraint.node_taints_policy != "Honor"
+                or not tolerations.blocking_taints(host.taints, placement.tolerations)
             )
-            if fit and clean and keys <= set(node_labels(host)):
+            if passes_affinity and passes_taints and keys <= set(node_labels(host)):
                 yield host
 
     def scores(self, feasible: Sequence[Host]) -> list[int]:

@@ -1,4 +1,4 @@
-"""Says what has become of each mon of a cluster that has no quorum."""
+"""Determines the state of each mon when a cluster has no quorum: intact, unreachable, lost, etc."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -46,7 +46,7 @@ def has_quorum(facts: Facts) -> bool:
 
 
 def count(facts: Facts) -> tuple[CountedMon, ...]:
-    """Return the state of each mon in the newest monmap, or without a monmap of each mon found."""
+    """Return the state of each mon in the newest monmap. Without a monmap, use the mons found."""
     members = mon_members.members(facts) or [
         PlacedMon(name=mon.id, host=host.name, address="")
         for host, mon in facts.daemons(DaemonType.MON)
@@ -74,9 +74,9 @@ def _count(facts: Facts, mon: PlacedMon) -> CountedMon:
 
 
 def _count_without_address(facts: Facts, mon: PlacedMon) -> CountedMon:
-    """Find the state of a mon that the monmap links to no host.
+    """Find the state of a mon whose monmap address matches no reachable host.
 
-    After a change of addresses, a recovery that was killed may have put the mon's store aside.
+    If the hosts' addresses changed, an interrupted recovery may have moved the mon's store aside.
     """
     for host in facts.hosts.values():
         if mon.address in addresses.host_ips(host):
@@ -93,7 +93,7 @@ def are_majority(mons: Sequence[CountedMon], *states: MonState) -> bool:
 
 
 def hopeless_reason(facts: Facts) -> Reason | None:
-    """Return a reason if there will be no quorum even when every host is back."""
+    """Return a reason if the mons cannot form a quorum, even after all hosts are back."""
     mons = count(facts)
     if not mons or has_quorum(facts) or are_majority(mons, MonState.INTACT, *UNKNOWN):
         return None
@@ -102,7 +102,7 @@ def hopeless_reason(facts: Facts) -> Reason | None:
 
 
 def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
-    """Report a leader that a newer monmap lacks: it has returned, and has not met the others."""
+    """Report a split brain: a mon that a recovery removed has returned and leads its own quorum."""
     mons = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if mon.monmap]
     for host, old in mons:
         newest = max((mon for _, mon in mons if mon.fsid == old.fsid), key=lambda m: m.monmap_epoch)
@@ -121,7 +121,7 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
 
 
 def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
-    """Report mons that have begun again in empty folders. Work would replace the old keys."""
+    """Report mons that formed a quorum with empty stores. Any step would overwrite the old keys."""
     cluster = facts.cluster
     if cluster is None or cluster.osds or not cluster.auth or not facts.platform.has_secrets:
         return

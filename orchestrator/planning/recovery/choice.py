@@ -1,6 +1,7 @@
-"""Chooses the smallest recovery that is enough. Hosts and Kubernetes share this decision.
+"""Chooses the least invasive way to recover a lost quorum, for both bare hosts and Kubernetes.
 
-`on_hosts` and `on_nodes` say what is left, and turn the choice into their platform's steps.
+`on_hosts.py` and `on_nodes.py` find the surviving mon stores and OSDs, and turn the chosen method
+into steps for their platform.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -34,8 +35,9 @@ class Remains:
     """What is left of a cluster.
 
     - `stores`: the usable stores of the mons in the newest monmap
+    - `scans`: what was found on each reachable host, such as its OSDs
     - `unknown`: the other mons that may still have a store, such as `mon.b`, each with its host
-    - `unreachable`: the hosts and addresses that could not be asked
+    - `unreachable`: the hosts and addresses that could not be scanned
     """
 
     stores: Sequence[MonStore]
@@ -56,7 +58,7 @@ def newest_osd_map(scans: Mapping[HostName, HostScan]) -> int:
 def newest_first(stores: Collection[MonStore]) -> list[MonStore]:
     """Sort stores from the newest to the oldest.
 
-    A rebuilt store counts its commits from the start, so the monmap's epoch decides first.
+    A rebuilt store restarts its commit counter, so the monmap epoch is compared first.
     """
     return sorted(
         stores, key=lambda store: (-store.epoch, -store.commits, store.has_moved, store.mon)
@@ -84,10 +86,10 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
         return Method.REBUILD
     newest = newest_first(remains.stores)[0]
     is_majority = 2 * sum(not store.has_moved for store in remains.stores) > len(newest.members)
-    # A mon that lacks the last OSD maps would give their epochs to other maps. But a majority may
-    # still commit one map that only the lost leader has given out.
-    grace = int(is_majority and len(newest.members) > 1)
-    if newest.osd_epoch + grace < newest_osd_map(remains.scans):
+    # A mon that lacks the newest OSD maps would reuse their epochs for different maps. A majority
+    # may lag by one epoch: it can still commit the map that only the lost leader had published.
+    allowed_lag = int(is_majority and len(newest.members) > 1)
+    if newest.osd_epoch + allowed_lag < newest_osd_map(remains.scans):
         return Method.REBUILD
     monmap, osd_map = inputs.backup_epochs
     if newest.epoch < monmap or newest.osd_epoch < osd_map:
@@ -101,7 +103,7 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
 def require_lost(needed: Mapping[str, str | None], inputs: RecoveryInputs) -> None:
     """Raise RefusedError unless `--lost` confirms each of these names.
 
-    Only the admin can know that a thing is lost. The name of a host stands for its mon.
+    Only the admin can know that something is lost for good. Naming a host also confirms its mon.
     """
     unconfirmed = [
         name
@@ -117,14 +119,14 @@ def wrong_name(lost: str) -> RefusedError:
 
 
 def kept_running(scans: Mapping[HostName, HostScan]) -> tuple[ScannedOsd, ...]:
-    """Return the OSDs that a rebuild must not stop, because they could not be opened again."""
+    """Return the encrypted OSDs that a rebuild must not stop, as they could not be unlocked."""
     return tuple(osd for _, osd in osds_in(scans) if osd.locked and osd.runs)
 
 
 def source_of_maps(
     scans: Mapping[HostName, HostScan], near: str | None
 ) -> tuple[HostName, ScannedOsd]:
-    """Return the OSD whose maps make the new store. On the host `near`, they need not travel."""
+    """Return the OSD from whose maps the mon store is rebuilt. Prefer an OSD on the host `near`."""
     epoch, kept = newest_osd_map(scans), kept_running(scans)
     newest = [(host, osd) for host, osd in osds_in(scans) if osd.epoch == epoch > 0]
     on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]

@@ -1,4 +1,4 @@
-"""Says before a recovery what it cannot bring back, and what the admin must see to."""
+"""Builds the warnings before a recovery: what it cannot restore, and what the admin must do."""
 
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -1,4 +1,4 @@
-"""Finds the cluster that is to be recovered, and its hosts, when no mon can tell."""
+"""Finds the fsid and the hosts of the cluster to recover, without querying the mons."""
 
 from dataclasses import replace
 
@@ -21,7 +21,7 @@ def members(facts: Facts) -> Facts:
 def fsid(facts: Facts) -> Fsid | Reason:
     """Return the fsid of the only cluster on these hosts, or why there is not exactly one.
 
-    The labels of disks count only if nothing else is left, as on reinstalled hosts.
+    OSD labels on disks are used only if no other fsid is found, as on reinstalled hosts.
     """
     hosts = [host for host in facts.hosts.values() if host.reachable]
     fsids = {source.fsid for host in hosts for source in identity.fsids_on_host(host)}

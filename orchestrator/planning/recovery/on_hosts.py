@@ -1,4 +1,8 @@
-"""Says what is left of a cluster on hosts, and plans the steps of the chosen recovery."""
+"""Plans `orchestrator recover` on bare hosts: finds the surviving stores and builds the steps.
+
+`choice.py` chooses the method. `first` is the mon that the recovered cluster starts with. A mon's
+directory is never deleted; it is renamed ("put aside").
+"""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -92,7 +96,7 @@ class _Planner:
 
     @property
     def unknown_mon_ips(self) -> list[str]:
-        """Addresses of mons that ceph.conf has, and no host. They count if no monmap is left."""
+        """The mon IPs in ceph.conf that belong to no host. Empty if a monmap has survived."""
         hosts = self.facts.hosts.values()
         if any(counted.mon.address for counted in self.mons):
             return []
@@ -112,8 +116,8 @@ class _Planner:
         yield from (
             f"the mon at {ip} is on no host of the inventory; add it" for ip in self.unknown_mon_ips
         )
-        if whole := sum(not osd.problem for _, osd in self.osds):
-            yield f"the data is still on the OSDs; {whole} can be read (OSD map {self.epoch})"
+        if readable := sum(not osd.problem for _, osd in self.osds):
+            yield f"the data is still on the OSDs; {readable} can be read (OSD map {self.epoch})"
         for host, osd in self.osds:
             if osd.problem:
                 yield f"{osd.name} on {host} cannot be read: {osd.problem}"
@@ -137,7 +141,7 @@ class _Planner:
                 "starts them; if they run, look at the network between them and at their clocks"
             )
         if method is Method.START and len(self.mons) > 1:
-            return Recovery()  # only the usual run is left
+            return Recovery()  # the recovery is done; `orchestrator run` does the rest
         by_name = {counted.mon.name: counted for counted in self.mons}
         newest = next((by_name[store.mon] for store in choice.newest_first(remains.stores)), None)
         places = Places(spec=self.spec, facts=self.facts)
@@ -161,8 +165,8 @@ class _Planner:
             absent += [
                 f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
             ]
-        fence = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
-        return replace(recovery, warnings=(*recovery.warnings, *fence))
+        absent_mon_warnings = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
+        return replace(recovery, warnings=(*recovery.warnings, *absent_mon_warnings))
 
     def _remains(self) -> choice.Remains:
         daemons = [mon for _, mon in self.facts.daemons(DaemonType.MON)]
@@ -195,7 +199,7 @@ class _Planner:
     def _is_wrongly_called_lost(self, lost: str) -> bool:
         """Return whether a name from `--lost` is unknown, or is that of a surviving daemon.
 
-        A killed recovery may have removed the last trace of a lost mon or address.
+        An interrupted recovery may have removed the last trace of a lost mon or address.
         """
         alive = {counted.name for counted in self.mons if counted.state in census.SURVIVED}
         alive |= {osd.name for _, osd in self.osds if not osd.problem}
@@ -255,9 +259,9 @@ class _Planner:
             "caps": self.inputs.caps,
             "several_ranks": list(self.inputs.several_ranks),
         }
-        if not self.unreachable_hosts:  # nobody knows which OSDs those have
+        if not self.unreachable_hosts:  # otherwise the list of OSDs may be incomplete
             options["known_osds"] = [*(osd.name for _, osd in self.osds), *self.inputs.lost]
-        also = (
+        extra_source = (
             ", its old store" if from_store else ", the backup" if self.inputs.backup_made else ""
         )
         steps = (
@@ -271,8 +275,8 @@ class _Planner:
             RecoveryStep(
                 StepKind.REBUILD,
                 {_host(first): options},
-                f"make a new store for {_named(first)} from these maps{also} and the keys on the "
-                f"hosts, and start it at {first.address}; an old folder is put aside",
+                f"make a new store for {_named(first)} from these maps{extra_source} and the keys "
+                f"on the hosts, and start it at {first.address}; an old folder is put aside",
             ),
             *self._start_steps(first),
         )
@@ -280,7 +284,7 @@ class _Planner:
         if lost := ", ".join(name for name in self.inputs.lost if not name.startswith("mon.")):
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         aside = join_limited([host.name for host in self.facts.hosts.values() if host.removed_mons])
-        if aside and not also:
+        if aside and not extra_source:
             page = "docs/reference/recovery.md#what-a-rebuilt-mon-store-has"
             warnings.append(f"{aside} may have an older store; {page} says how to use it")
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
@@ -304,8 +308,8 @@ class _Planner:
 
     def _stop_step(self, kept: Sequence[ScannedOsd]) -> RecoveryStep:
         options = {"kept_osds": [osd.id for osd in kept], **self._networks}
-        but = f" except {join_limited([osd.name for osd in kept])}" if kept else ""
-        text = f"stop all other daemons{but}, and write the mon's address into each ceph.conf"
+        exception = f" except {join_limited([osd.name for osd in kept])}" if kept else ""
+        text = f"stop all other daemons{exception}, and write the mon's address into each ceph.conf"
         return RecoveryStep(StepKind.STOP, dict.fromkeys(self.scans, options), text)
 
     def _start_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:

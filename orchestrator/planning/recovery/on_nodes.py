@@ -1,6 +1,7 @@
-"""Says what is left of a cluster in Kubernetes, and what the chosen recovery does there.
+"""Plans `orchestrator recover` in Kubernetes, from the mon stores and OSDs found on the nodes.
 
-The namespace may be lost too, so the nodes' folders must tell which stores are the cluster's.
+The namespace may be lost too. Then only the data directories on the nodes show which stores belong
+to the cluster. `choice.py` chooses the method.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -23,7 +24,7 @@ class NodeFacts:
     - `damaged`: the mons whose stores cannot be read
     - `unreachable`: the nodes that could not be scanned
     - `is_whole`: the namespace has its Secret and ConfigMap, and no recovery is unfinished
-    - `unconfirmed_folder`: where the stores were looked for, if only the manifest names that place
+    - `unconfirmed_folder`: the `dataDirHostPath` that was searched, if only the manifest names it
     """
 
     stores: Sequence[MonStore]
@@ -43,7 +44,8 @@ class NodeFacts:
 class Recovery:
     """A recovery from mon stores that have survived.
 
-    `kept` begins with the newest store. If `forced`, the mons in `others` leave its monmap.
+    `kept` are the stores to use, newest first. If `forced`, the mons in `others` are removed from
+    the monmap.
     """
 
     kept: tuple[MonStore, ...]
@@ -53,7 +55,11 @@ class Recovery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rebuild:
-    """The maps of `source` become the store of `mon`. `outdated`: that mon has an older one."""
+    """A recovery that rebuilds the store of `mon` from the maps of the OSD `source`.
+
+    - `kept`: the encrypted OSDs that must keep running
+    - `outdated`: whether the mon still has an older store
+    """
 
     mon: str
     node: str
@@ -63,39 +69,44 @@ class Rebuild:
     outdated: bool
 
 
-def plan(seen: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
+def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     """Choose the recovery, or raise RefusedError. A store named by `--lost` is not used."""
-    ours = _own_stores(seen)
+    ours = _own_stores(node_facts)
     if any(store.answers for store in ours):
         raise RefusedError("the mons have a quorum; `orchestrator plan` says what is left to do")
-    lost = _lost_mons(seen, ours, inputs)
+    lost = _lost_mons(node_facts, ours, inputs)
     inputs = replace(inputs, lost=(*inputs.lost, *(f"mon.{mon}" for mon in lost)))
-    kept = _survivors(seen, ours, lost)
+    kept = _survivors(node_facts, ours, lost)
     missing = sorted(
-        (kept[0].members if kept else seen.mon_nodes).keys() - {store.mon for store in kept}
+        (kept[0].members if kept else node_facts.mon_nodes).keys() - {store.mon for store in kept}
     )
     without_store = {
-        mon for mon in missing if seen.mon_nodes.get(mon) in seen.scans and mon not in seen.damaged
+        mon
+        for mon in missing
+        if node_facts.mon_nodes.get(mon) in node_facts.scans and mon not in node_facts.damaged
     }
     remains = choice.Remains(
         stores=kept,
-        scans=seen.scans,
+        scans=node_facts.scans,
         unknown={
-            f"mon.{mon}": seen.mon_nodes.get(mon) for mon in missing if mon not in without_store
+            f"mon.{mon}": node_facts.mon_nodes.get(mon)
+            for mon in missing
+            if mon not in without_store
         },
-        unreachable=seen.unreachable,
-        is_stretched=seen.is_stretched,
+        unreachable=node_facts.unreachable,
+        is_stretched=node_facts.is_stretched,
     )
-    _require_confirmed_folder(seen, lost)
+    _require_confirmed_folder(node_facts, lost)
     method = choice.choose(remains, inputs)
     if method is Method.REBUILD:
-        return _rebuild(seen)
-    if seen.unreachable and not seen.listed:  # nothing tells whether these nodes had mons
+        return _rebuild(node_facts)
+    # Without the ConfigMap, we cannot know whether the unreachable nodes had mons.
+    if node_facts.unreachable and not node_facts.listed:
         choice.require_lost(dict.fromkeys(f"mon.{mon}" for mon in missing), inputs)
     if method is Method.REDUCE:
         others = tuple(sorted(kept[0].members.keys() - {kept[0].mon}))
         return Recovery(kept=kept[:1], others=others, forced=True)
-    if seen.is_whole:
+    if node_facts.is_whole:
         raise RefusedError(
             "the namespace knows its mons, and most of them have their stores. The operator "
             "starts them; if it does not, `orchestrator plan` says why"
@@ -103,84 +114,96 @@ def plan(seen: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     return Recovery(kept=kept, others=tuple(missing), forced=False)
 
 
-def _own_stores(seen: NodeFacts) -> list[MonStore]:
+def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
     """Return the stores of this cluster, the newest first.
 
     A store with epoch 0 was never in a quorum, and holds nothing.
     """
-    has_osds = choice.newest_osd_map(seen.scans) > 0
+    has_osds = choice.newest_osd_map(node_facts.scans) > 0
     filled = [
-        store for store in seen.stores if store.epoch > 0 and not (has_osds and store.is_blank)
+        store
+        for store in node_facts.stores
+        if store.epoch > 0 and not (has_osds and store.is_blank)
     ]
     fsids = sorted({store.fsid for store in filled})
-    if seen.fsid and fsids and seen.fsid not in fsids:
+    if node_facts.fsid and fsids and node_facts.fsid not in fsids:
         others = ", ".join(fsids)
-        raise RefusedError(f"the stores are of another cluster ({others}) than {seen.fsid}")
-    if not seen.fsid and len(fsids) > 1:
+        raise RefusedError(f"the stores are of another cluster ({others}) than {node_facts.fsid}")
+    if not node_facts.fsid and len(fsids) > 1:
         raise RefusedError("the stores are of several clusters; give a backup of yours with --from")
-    return choice.newest_first([store for store in filled if seen.fsid in {"", store.fsid}])
+    return choice.newest_first([store for store in filled if node_facts.fsid in {"", store.fsid}])
 
 
-def _lost_mons(seen: NodeFacts, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
+def _lost_mons(node_facts: NodeFacts, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
     """Return the ids of the mons that `--lost` names.
 
     A mon may be named with or without `mon.`, or by its node.
     """
     others = {
-        *seen.unreachable,
-        *(osd.name for _, osd in choice.osds_in(seen.scans) if osd.problem),
+        *node_facts.unreachable,
+        *(osd.name for _, osd in choice.osds_in(node_facts.scans) if osd.problem),
     }
-    known = {*seen.used, *(mon for store in ours for mon in store.members)}
+    known = {*node_facts.used, *(mon for store in ours for mon in store.members)}
     named = [name for name in inputs.lost if name not in others]
     if unknown := sorted(name for name in named if name.removeprefix("mon.") not in known):
         raise choice.wrong_name(unknown[0])
-    on_lost_nodes = {mon for mon in seen.listed if seen.mon_nodes.get(mon) in inputs.lost}
+    on_lost_nodes = {
+        mon for mon in node_facts.listed if node_facts.mon_nodes.get(mon) in inputs.lost
+    }
     return {name.removeprefix("mon.") for name in named} | on_lost_nodes
 
 
-def _survivors(seen: NodeFacts, ours: Sequence[MonStore], lost: set[str]) -> tuple[MonStore, ...]:
+def _survivors(
+    node_facts: NodeFacts, ours: Sequence[MonStore], lost: set[str]
+) -> tuple[MonStore, ...]:
     """Return the stores of the current mons that are not lost.
 
-    A mon that was replaced leaves its folder behind. The newest monmap tells which count.
+    A replaced mon leaves its directory behind, so only mons in the newest monmap count.
     """
     members = set(ours[0].members if ours else ()) - lost
-    stores = tuple(store for store in ours if store.mon in members & set(seen.listed or members))
+    stores = tuple(
+        store for store in ours if store.mon in members & set(node_facts.listed or members)
+    )
     if len({store.mon for store in stores}) < len(stores):
         raise RefusedError("two nodes have a store of the same mon; move the older folder away")
     return stores
 
 
-def _require_confirmed_folder(seen: NodeFacts, lost: set[str]) -> None:
+def _require_confirmed_folder(node_facts: NodeFacts, lost: set[str]) -> None:
     """Refuse if a wrong `dataDirHostPath` may be why no store was found."""
-    unconfirmed = sorted(seen.mon_nodes.keys() - lost)
-    if unconfirmed and seen.unconfirmed_folder and not (seen.stores or seen.damaged):
+    unconfirmed = sorted(node_facts.mon_nodes.keys() - lost)
+    if (
+        unconfirmed
+        and node_facts.unconfirmed_folder
+        and not (node_facts.stores or node_facts.damaged)
+    ):
         raise RefusedError(
-            f"no node has a store in {seen.unconfirmed_folder}. Is that the old "
+            f"no node has a store in {node_facts.unconfirmed_folder}. Is that the old "
             f"spec.dataDirHostPath? If it is, add --lost mon.{' --lost mon.'.join(unconfirmed)}"
         )
 
 
-def _rebuild(seen: NodeFacts) -> Rebuild:
+def _rebuild(node_facts: NodeFacts) -> Rebuild:
     commits = {
         store.mon: store.commits
-        for store in seen.stores
-        if store.fsid == seen.fsid
-        and seen.mon_nodes.get(store.mon) == store.node
+        for store in node_facts.stores
+        if store.fsid == node_facts.fsid
+        and node_facts.mon_nodes.get(store.mon) == store.node
         and not store.is_blank
     }
-    mons = sorted(mon for mon, node in seen.mon_nodes.items() if node in seen.scans)
+    mons = sorted(mon for mon, node in node_facts.mon_nodes.items() if node in node_facts.scans)
     if not mons:
         raise RefusedError(
             "the data is still on the OSDs, but no reachable node of a mon is known. Bring one "
             "back, or give a backup with --from"
         )
     mon = max(mons, key=lambda mon: commits.get(mon, 0))
-    node, source = choice.source_of_maps(seen.scans, seen.mon_nodes[mon])
+    node, source = choice.source_of_maps(node_facts.scans, node_facts.mon_nodes[mon])
     return Rebuild(
         mon=mon,
-        node=seen.mon_nodes[mon],
+        node=node_facts.mon_nodes[mon],
         source=source,
         source_node=node,
-        kept=choice.kept_running(seen.scans),
+        kept=choice.kept_running(node_facts.scans),
         outdated=bool(commits.get(mon)),
     )

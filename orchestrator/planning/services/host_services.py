@@ -90,21 +90,28 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 def _work_by_host(
     context: Context, outlook: Outlook
 ) -> Iterator[tuple[HostName, tuple[ServiceChange, ...]]]:
-    busy, off = _hosts_with_daemons(context, outlook), context.spec.crash_collector.disable
+    daemon_hosts, crash_disabled = (
+        _hosts_with_daemons(context, outlook),
+        context.spec.crash_collector.disable,
+    )
     for host in context.view.hosts.values():
         if host.skipped:
             continue
         work = tuple(
             (change, desired)
             for service in host.services
-            if service.name in _ASKED  # planning/budgets.py plans the budgets
+            if service.name in _SETTINGS_BY_SERVICE  # planning/budgets.py plans the budgets
             if not (
                 context.view.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
             )
-            for here in [host.name in busy or service.name in NAMESPACED]
-            for desired in [_wanted_state(context, service, present=here)]
+            for is_needed in [host.name in daemon_hosts or service.name in NAMESPACED]
+            for desired in [_wanted_state(context, service, present=is_needed)]
             for observed in [_with_lost_users(context, service, desired)]
-            if (change := change_of(host, observed, desired, forbidden=off and host.name in busy))
+            if (
+                change := change_of(
+                    host, observed, desired, forbidden=crash_disabled and host.name in daemon_hosts
+                )
+            )
         )
         if work:
             yield host.name, work
@@ -155,8 +162,8 @@ def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> Wan
 
     `present` is true if the host has daemons. Without daemons, a host does not need the service.
     """
-    asked, settings = _ASKED[name](spec)
-    if not asked or not present:
+    is_enabled, settings = _SETTINGS_BY_SERVICE[name](spec)
+    if not is_enabled or not present:
         off_settings = {"as_found": True} if name == CRASH and not present else {}
         return WantedService(name=name, present=False, settings=off_settings)
     return WantedService(
@@ -199,7 +206,7 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
     return spec.crash_collector.days_to_retain > 0 and not spec.crash_collector.disable, {}
 
 
-_ASKED = {
+_SETTINGS_BY_SERVICE = {
     CRASH: _crash,
     LOGROTATE: _logrotate,
     EXPORTER: _exporter,
@@ -299,7 +306,7 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
         for service in host.services
-        if service.name in _ASKED and not service.installed
+        if service.name in _SETTINGS_BY_SERVICE and not service.installed
         if service_from_spec(spec, service.name, present=True).present
     ]
     if any(program == MONITORS for _, program in lacking):

@@ -1,7 +1,7 @@
 """Pauses the PG autoscaler (`noautoscale`) from the first restart of an upgrade to its end.
 
-A new mgr may want other numbers of placement groups. They would split while OSDs restart, and each
-batch of OSDs would wait for that. A flag that an admin has set is not ours, and stays.
+A new mgr may choose other PG counts. The PGs would then split while OSDs restart, and each batch of
+OSDs would have to wait for that. If an admin has set the flag, we never unset it.
 """
 
 from collections.abc import Iterable, Iterator
@@ -31,18 +31,19 @@ def is_paused_by_us(cluster: Cluster | None) -> bool:
 def with_pause(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
     """Return the steps, with `noautoscale` set before each one that upgrades a mon, mgr or OSD.
 
-    So an upgrade that is refused, paused or delayed sets nothing, and repairs need not wait.
+    As a result, a refused, paused or delayed upgrade does not set the flag, and does not delay
+    repairs.
     """
     cluster = facts.cluster
     return tuple(
-        replace(step, prepared_by=(_hold(step),))
+        replace(step, prepared_by=(_pause_step(step),))
         if _upgrades_core(step) and cluster and _lacks_flag(cluster)
         else step
         for step in steps
     )
 
 
-def _hold(step: Step) -> ConfigStep:
+def _pause_step(step: Step) -> ConfigStep:
     return ConfigStep(
         phase=step.phase,
         changes=(HOLD,),
@@ -56,7 +57,7 @@ def _hold(step: Step) -> ConfigStep:
 def release_changes(view: View) -> Iterator[Change]:
     """Yield the change that unsets our `noautoscale` after the upgrade.
 
-    While the versions of the daemons or of the image are unknown, the upgrade may still be open.
+    The flag stays set while the versions are unknown, because the upgrade may be unfinished.
     """
     is_target_known = not view.platform.has_one_image or target.image_version(view)
     is_known = view.cluster and view.cluster.versions and is_target_known
@@ -65,7 +66,7 @@ def release_changes(view: View) -> Iterator[Change]:
 
 
 def notices(view: View) -> Iterator[Reason]:
-    """Announce the splits that a higher default brings, while they can still be avoided."""
+    """Warn that the new version's higher PG target will split PGs, while that can be avoided."""
     cluster, upgrade = view.cluster, view.upgrade
     if cluster is None or upgrade is None or any(entry.name == _TARGET for entry in cluster.config):
         return
@@ -91,7 +92,7 @@ def _upgrades_core(step: Step) -> bool:
 
 
 def _lacks_flag(cluster: Cluster) -> bool:
-    """Return whether the flag must be set. Mons that do not know it are upgraded first."""
+    """Return whether the flag must be set. False while any mon is too old to support it."""
     mons = releases.count_daemons_by_version(cluster, DaemonType.MON)
     if not mons or not all(mon in known_versions.AUTOSCALER_FLAG for mon in mons):
         return False

@@ -1,8 +1,9 @@
 """Decides which daemons may be upgraded now, and which must keep their version.
 
-An upgrade has no plan steps of its own. This module only gives each daemon a directive.
-The planner of each daemon type then restarts those that may upgrade, with its usual checks: mons
-must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
+An upgrade has no plan steps of its own. This module only gives each daemon a `Directive`:
+`upgrade_to` lets it upgrade, and `held` pins it to its version. The planner of each daemon type
+then restarts those that may upgrade, with its usual checks: mons must keep their quorum, and OSDs
+must pass `ceph osd ok-to-stop`.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -30,8 +31,8 @@ def mark_daemons_for_upgrade(
 ) -> View:
     """Return a view of the facts with the pending upgrade, if any, and each daemon's directive.
 
-    `lenient_zones` are the zones whose manifests accept the signatures of older gateways. Later
-    types of daemons do not wait for the daemons in `passed`.
+    `lenient_zones` are the zones whose manifests accept the signatures of older gateways.
+    `passed` names daemons that are skipped: the upgrade moves on to the next type without them.
     """
     view = View.of(facts)
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
@@ -53,7 +54,7 @@ def mark_daemons_for_upgrade(
         part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed}
     )
     current = next(pending, unfinished[0])
-    of_gateways = multisite.obstacles(spec, cluster, wanted, lenient_zones)
+    gateway_blockers = multisite.obstacles(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
         target=releases.format_version(wanted),
@@ -64,7 +65,7 @@ def mark_daemons_for_upgrade(
             *upgrade_blockers.safety_blockers(
                 spec, cluster, current, begun=bool(progress[0].upgraded)
             ),
-            *(of_gateways if current.type is DaemonType.RGW else ()),
+            *(gateway_blockers if current.type is DaemonType.RGW else ()),
         ),
         osd_release=_osd_release(cluster, wanted),
     )
@@ -137,7 +138,7 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
         return Directive()
     if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
-        return Directive()  # nothing would give it the new version
+        return Directive()  # a restart would not give it the new version
     down = supervisor.awaits_process(host, daemon)
     if down and (daemon.drifted or not daemon.keyring):
         return Directive()  # its repair cannot wait

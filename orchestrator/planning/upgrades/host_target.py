@@ -33,7 +33,7 @@ def image_tag(spec: CephClusterSpec) -> Tag:
 
 
 def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
-    """Return what the manifest's image meant when it was first pulled. A tag may move later."""
+    """Return the image that the manifest's tag referred to when first pulled. Tags can move."""
     hosts = sorted(facts.hosts.values(), key=lambda host: not host.daemons_of(DaemonType.MON))
     containers = [host.containers for host in hosts if host.runtime.has_containers]
     images = (
@@ -71,7 +71,7 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     """Choose a Ceph version from the hosts' package repositories, or None if none fits.
 
     The version must match the tag `asked`, such as `v20`. We prefer the version that is available
-    on the largest number of hosts. In a tie, the newest one up to the default release wins.
+    on the largest number of hosts. In a tie, take the newest that is not above our default release.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     offered = [
@@ -111,6 +111,6 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
         by_hand = any(host.package_policy is Policy.UNMANAGED for host in hosts)
         ready = by_hand and len(installed) == 1
         return max(matching(asked, installed), default=None) if ready else None
-    begun = max(matching(asked, running) or matching(asked, installed), default=None)
+    version_in_progress = max(matching(asked, running) or matching(asked, installed), default=None)
     major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])
-    return begun or newest_offered(asked, hosts) or (major, minor, patch)
+    return version_in_progress or newest_offered(asked, hosts) or (major, minor, patch)

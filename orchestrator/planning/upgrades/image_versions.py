@@ -37,7 +37,7 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
 
 
 def tag_error(image: str, *, allow_unsupported: bool) -> str:
-    """Return the reason to reject an image that has the version of its tag, or ""."""
+    """Return the reason to reject an image, judging only by the version in its tag, or ""."""
     if not image:
         return NO_IMAGE
     tag = TAG.search(image)

@@ -28,17 +28,17 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
     if cluster is None:
         return
     target = releases.parse_version(upgrade.target) if upgrade else None
-    coming = not cluster.ciphers and target in known_versions.KEY_TYPES
-    errors = {KEYS, TICKETS} if coming else health_checks.error_codes(cluster)
+    upcoming = not cluster.ciphers and target in known_versions.KEY_TYPES
+    errors = {KEYS, TICKETS} if upcoming else health_checks.error_codes(cluster)
     steps = {}
-    # Ceph updates the check only some seconds after the last rotation, so the keys decide.
-    if KEYS in errors and (coming or not cluster.auth or _old_keys(cluster)):
+    # Ceph updates its health check a few seconds after the last rotation, so check the keys too.
+    if KEYS in errors and (upcoming or not cluster.auth or _old_keys(cluster)):
         steps[KEYS] = _rotation_step(spec, view, _old_keys(cluster))
     if TICKETS in errors:
         steps[TICKETS] = f"run `ceph mon set auth_service_cipher {SECURE}`"
     if steps:
         text = (
-            f"Ceph {'will report' if coming else 'reports'} HEALTH_ERR for the old type of keys "
+            f"Ceph {'will report' if upcoming else 'reports'} HEALTH_ERR for the old type of keys "
             f"({', '.join(steps)}), but clients keep working; "
             f"{'after the upgrade, ' if upgrade else ''}{'; then '.join(steps.values())}"
         )
@@ -46,7 +46,7 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
 
 
 def _old_keys(cluster: Cluster) -> list[str]:
-    """Name the daemons with an old key. For a client, Ceph only warns."""
+    """Return the daemons whose key has the old type. For clients, Ceph only gives a warning."""
     daemons = (user for user in cluster.auth if not user.entity.startswith("client."))
     return [user.entity for user in daemons if user.key_type != SECURE]
 
@@ -60,7 +60,7 @@ def _rotation_step(spec: CephClusterSpec, facts: Facts, old_keys: list[str]) -> 
             "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"
         )
     policy = spec.security.cephx.daemon
-    reached = key_generations.group_status(facts, "osd").generation  # the last
+    reached = key_generations.group_status(facts, "osd").generation  # OSDs are rotated last
     missing = {
         f"keyType: {SECURE}": policy.key_type != SECURE,
         "keyRotationPolicy: KeyGeneration": policy.key_rotation_policy != "KeyGeneration",

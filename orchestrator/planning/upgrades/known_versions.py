@@ -18,7 +18,7 @@ OLDEST_IN_PODS: Version = (18, 2, 0)
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A bug that is in the versions from `first` on, and is gone in `fixed`."""
+    """A bug in the versions from `first` up to, but not including, `fixed`."""
 
     first: Version
     fixed: Version
@@ -30,9 +30,9 @@ class Fault:
 
 @dataclass(frozen=True, slots=True)
 class Since:
-    """A change of behaviour. `firsts` has the first version with it in each release.
+    """The versions that have a change of behaviour; test with `version in ...`.
 
-    All later releases have it too.
+    `firsts` has the first such version of each major release. All later releases have it too.
     """
 
     firsts: tuple[Version, ...]
@@ -49,14 +49,14 @@ BAD_VERSIONS = (
     Fault((18, 2, 5), (18, 2, 7), "has a critical bug in BlueStore"),
     Fault((19, 2, 1), (19, 2, 2), "can lose the data of an S3 object that is copied onto itself"),
 )
-"""The faults that only another version cures."""
+"""The bugs that have no workaround except another version."""
 
 BAD_JUMPS = {
     (16, 18): "OSDs of 16 claim a feature of 18, so Ceph can call the upgrade finished too early",
 }
 """The upgrades from one release to another that Ceph allows, but advises against."""
 
-# The faults that the plan avoids with a setting.
+# The bugs for which the plan has a workaround.
 ELASTIC_SHARED_BLOBS = Fault((19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools")
 READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
 
@@ -64,7 +64,7 @@ BAD_FOR_GATEWAYS = (
     Fault((19, 2, 6), (19, 2, 7), "rejects presigned S3 uploads with an unsigned Content-Type"),
     Fault((20, 2, 4), (20, 2, 5), "rejects presigned S3 uploads with an unsigned Content-Type"),
 )
-"""These lose no data. So they are named only when an upgrade would bring them to gateways."""
+"""These bugs lose no data, so we warn only when an upgrade would bring them to gateways."""
 
 OWN_SIGNATURES = Fault((19, 2, 6), (19, 2, 7), "can reject the requests of its own zones")
 
@@ -80,19 +80,19 @@ GUARDED_MAX_MDS = Since(((19, 2, 4), (20, 0, 0)))
 """The mons change `max_mds` only with a confirmation while any MDS has a warning."""
 
 UNEQUAL_SITES = Since(((19, 2, 7), (20, 2, 2)))
-"""Stretch mode begins although the weights of the two sites differ a little."""
+"""Stretch mode can be enabled even if the CRUSH weights of the two sites differ a little."""
 
 AUTOSCALER_FLAG = Since(((17, 2, 7), (18, 2, 1)))
 """`noautoscale` is a flag of the OSD map. Earlier, it overwrote the mode of each pool."""
 
 LATE_OBJECT_LOCK = Since(((18, 2, 8), (19, 2, 3)))
-"""A bucket with versioning can get object lock after it was made."""
+"""Object lock can be enabled on an existing bucket that has versioning."""
 
 MORE_PGS = Since(((21, 0, 0),))
 """The default of `mon_max_pg_per_osd` is raised, and the autoscaler's target is 200."""
 
 PG_LIMIT, RAISED_PG_LIMIT = 250, 500
-"""The defaults of `mon_max_pg_per_osd`. A plan needs them only if the mons have not told theirs."""
+"""The defaults of `mon_max_pg_per_osd`. They are used only if the mons did not report a value."""
 
 VOLUME_APART = 17
 """The first release with a package for ceph-volume. Earlier, it was in ceph-osd."""

@@ -1,8 +1,9 @@
 """Decides whether the number of active MDS may change while an MDS has a health warning.
 
-Ceph then wants a confirmation, even if the warning is muted or belongs to another filesystem.
-More ranks are always confirmed: after an upgrade, the single MDS may warn just because it is alone.
-Fewer ranks put more load on an MDS that may be in trouble, so the user must accept the warning.
+Ceph then requires a confirmation flag, even if the warning is muted or is about another filesystem.
+We always confirm an increase, because after an upgrade the single MDS may warn merely from being
+the only one. A decrease puts more load on an MDS that may be in trouble, so the user must first
+accept the warning.
 """
 
 from collections.abc import Iterator

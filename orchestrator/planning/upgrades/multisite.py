@@ -1,8 +1,8 @@
-"""Keeps the sync between zones working in an upgrade to gateways with strict signatures.
+"""Keeps multisite sync working during an upgrade to RGWs that check signatures strictly.
 
-These gateways reject what older gateways of other zones send, unless `rgw_sigv4_insecure` is set.
-That option turns a security fix off, and only the user knows when the last site is upgraded. So we
-neither set nor remove it.
+These RGWs reject requests from older RGWs of other zones, unless `rgw_sigv4_insecure` is set. That
+option disables a security fix, and only the user knows when the last site is upgraded. So we never
+set or remove it ourselves.
 """
 
 from collections.abc import Collection, Iterator
@@ -29,7 +29,7 @@ def obstacles(
 ) -> Iterator[UpgradeBlocker]:
     """Yield a blocker while a gateway with peer zones would start without the option.
 
-    The gateways of `lenient_zones` get it from their manifests when they restart.
+    The gateways of `lenient_zones` get the option from their manifests when they restart.
     """
     if spec.skip_upgrade_checks or not _becomes_strict(cluster, target):
         return
@@ -52,7 +52,7 @@ def obstacles(
 
 
 def notices(view: View) -> Iterator[Reason]:
-    """Announce the option before the gateways are upgraded, and remind of it afterwards."""
+    """Advise setting the option before the gateways are upgraded, and removing it afterwards."""
     cluster, upgrade = view.cluster, view.upgrade
     if cluster is None:
         return
@@ -62,7 +62,7 @@ def notices(view: View) -> Iterator[Reason]:
             text = f"{OPTION} turns off the fix for CVE-2026-54330; remove it when all sites of "
             yield Reason(
                 code="MultisiteSignatures",
-                message=f"{text}the realm are upgraded{_way_out(running)}",
+                message=f"{text}the realm are upgraded{_fixed_version_hint(running)}",
             )
     elif (
         _becomes_strict(cluster, releases.parse_version(upgrade.target))
@@ -80,7 +80,7 @@ def is_on(value: str) -> bool:
     return option_values.are_equivalent("true", value)
 
 
-def _way_out(running: Collection[Version]) -> str:
+def _fixed_version_hint(running: Collection[Version]) -> str:
     if not any(version in OWN_SIGNATURES for version in running):
         return ""
     first, fixed = map(releases.format_version, (OWN_SIGNATURES.first, OWN_SIGNATURES.fixed))

@@ -1,6 +1,8 @@
 """Computes the upgrade progress of each daemon type, and how long its last upgrade took.
 
 The progress is not stored. It is computed from the versions that the daemons and Ceph report.
+In a `Part`, `waiting` are our outdated daemons, `unseen` counts outdated daemons that only Ceph
+reports, and `absent` counts daemons that need no upgrade, but that Ceph does not list as running.
 """
 
 from collections.abc import Iterator, Sequence

@@ -10,7 +10,7 @@ from orchestrator.shared import wording
 
 
 def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[tuple[str, str]]:
-    """Yield for each pause the type of daemon before which it stops, and how to end it.
+    """Yield for each pause the daemon type before which the upgrade stops, and how to resume.
 
     A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
     `orchestrator upgrade pause`. A plain pause has the type "", and stops the whole upgrade.

@@ -49,7 +49,7 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     if upgrade is None or upgrade.obstacles or plan.steps or plan.asks:
         return
     if plan.restarts and plan.restarts.waiting:
-        return  # it has Ceph's reason for each OSD
+        return  # the plan already has Ceph's reason for each waiting OSD
     causes = wording.join_limited(list(_causes(upgrade, facts)))
     text = f"the upgrade to Ceph {upgrade.target} waits for {causes}"
     yield Reason(code="UpgradeWaits", message=text, transient=True)

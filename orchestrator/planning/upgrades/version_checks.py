@@ -101,7 +101,7 @@ def _advised_path(release: int, wanted: int) -> Iterator[int]:
 
 
 def _refuse_unsupported(spec: CephClusterSpec, newest: Version, wanted: Version) -> Reason | None:
-    """Refuse a release whose upgrade may need steps that we do not know. There is no way back."""
+    """Refuse a release whose upgrade may need steps unknown to us, as it cannot be undone."""
     if wanted[0] <= max(newest[0], known_versions.NEWEST) or spec.ceph_version.allow_unsupported:
         return None
     text = (
@@ -136,12 +136,12 @@ def _refuse_if_previous_unfinished(
 def _refuse_if_unmanaged_daemons(
     spec: CephClusterSpec, facts: Facts, newest: Version, wanted: Version
 ) -> Reason | None:
-    left = sorted(_services_of_others(facts))
-    if not left or wanted[0] == newest[0] or spec.skip_upgrade_checks:
+    unmanaged = sorted(_services_of_others(facts))
+    if not unmanaged or wanted[0] == newest[0] or spec.skip_upgrade_checks:
         return None
     text = (
-        f"the cluster has daemons that the orchestrator does not upgrade ({', '.join(left)}): they "
-        f"would stay at Ceph {format_version(newest)}; "
+        f"the cluster has daemons that the orchestrator does not upgrade "
+        f"({', '.join(unmanaged)}): they would stay at Ceph {format_version(newest)}; "
         "stop them for the time of the upgrade, or set "
         "spec.skipUpgradeChecks and upgrade them yourself after the OSDs"
     )
@@ -160,9 +160,8 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     )
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()
-        are_replicas = (
-            facts.platform.places_daemons and ours[name]
-        )  # a Deployment counts as one daemon
+        # A Deployment counts as one daemon, although Ceph lists each of its replicas.
+        are_replicas = facts.platform.places_daemons and ours[name]
         has_others = listed > ours[name] and not are_replicas
         if has_others and name not in {"overall", *releases.ALWAYS_UPGRADED}:
             yield name

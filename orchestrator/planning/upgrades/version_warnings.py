@@ -51,7 +51,7 @@ def _of_gateways(upgrade: Upgrade) -> Iterator[str]:
 
 
 def _of_jump(upgrade: Upgrade) -> Iterator[str]:
-    """Warn of a jump only while another path can still be taken."""
+    """Warn of a discouraged release jump, but only before any daemon has been upgraded."""
     source = min(host_target.versions(upgrade.sources), default=None)
     target = releases.parse_version(upgrade.target)
     if source is None or target is None or any(part.upgraded for part in upgrade.parts):

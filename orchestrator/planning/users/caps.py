@@ -83,12 +83,15 @@ def plan_repairs(view: View, *, crashes: bool = False) -> Iterator[tuple[Change,
 
 
 def is_lost(entity: str, cluster: Cluster | None) -> bool:
-    """Return whether Ceph lacks this user. A list without the admin is not a whole list."""
+    """Return whether Ceph lacks this user. A list without `client.admin` counts as incomplete."""
     return ADMIN in _entities(cluster) and entity not in _entities(cluster)
 
 
 def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
-    """Mark a daemon of ours whose user was removed. It works only until its tickets expire."""
+    """Return the daemon, marked for repair if we manage it and its Ceph user was removed.
+
+    Such a daemon works only until its cephx tickets expire.
+    """
     user = daemon.type.about.entity(daemon.id)
     if not daemon.record or not is_lost(user, cluster):
         return daemon
@@ -135,10 +138,10 @@ def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
     Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
     crash` (as in Ceph's manual) or `allow *`.
     """
-    has, needs = _normalize_caps(user.caps), _normalize_caps(wanted)
+    actual, required = _normalize_caps(user.caps), _normalize_caps(wanted)
     if user.entity != CRASH:
-        return has == needs
-    return all(has.get(service) in {cap, *HANDING_IN} for service, cap in needs.items())
+        return actual == required
+    return all(actual.get(service) in {cap, *HANDING_IN} for service, cap in required.items())
 
 
 HANDING_IN = ("profile crash", "allow *")

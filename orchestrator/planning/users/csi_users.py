@@ -65,7 +65,7 @@ def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
     )
 
 
-def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
+def _users_to_remove(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     """Return the names of the old CSI users to remove.
 
     `keepPriorKeyCountMax` in the manifest says how many old users to keep. Without that
@@ -88,7 +88,7 @@ def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
     policy = spec.security.cephx.csi
     if _is_behind(spec, cluster):
         yield f"the drivers get users of generation {policy.key_generation}"
-    if retired := _retired(spec, cluster):
+    if retired := _users_to_remove(spec, cluster):
         yield (
             f"keepPriorKeyCountMax is {policy.keep_prior_key_count_max}, so these users are "
             f"removed, and volumes that are mounted with them lose access: {', '.join(retired)}"
@@ -113,7 +113,7 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
         "key_type": key_type(spec),
         "keys_renewed": spec.security.cephx.csi.key_type is not None,
         "ciphers": _ciphers(spec, cluster),
-        **({"retired": retired} if (retired := _retired(spec, cluster)) else {}),
+        **({"retired": retired} if (retired := _users_to_remove(spec, cluster)) else {}),
     }
 
 
@@ -172,8 +172,10 @@ def _users(cluster: Cluster) -> list[AuthEntity]:
 
 
 def _users_with_wrong_key(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
-    asked = spec.security.cephx.csi.key_type
-    return [user for user in _users(cluster) if asked and user.key_type not in {"", asked}]
+    wanted_type = spec.security.cephx.csi.key_type
+    return [
+        user for user in _users(cluster) if wanted_type and user.key_type not in {"", wanted_type}
+    ]
 
 
 def _describe_users(users: Sequence[AuthEntity]) -> str:

@@ -1,7 +1,7 @@
-"""Names the keys of mgrs and gateways that no host has any more, as after a reinstallation.
+"""Reports cephx keys of mgrs and RGWs that exist on no host, as after a host was reinstalled.
 
-Their successors get new names. The old keys are not deleted: a host that is missing from the
-inventory may still use them.
+The replacement daemons get new names. We do not delete the old keys, because a host that is missing
+from the inventory may still use them.
 """
 
 from collections.abc import Iterator

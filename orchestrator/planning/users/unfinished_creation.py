@@ -40,8 +40,10 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     cluster = context.view.cluster
     if cluster is None or not has_only_run_mons(context.view):
         return
-    if left := tuple(user.entity for user in cluster.auth if user.entity in BOOTSTRAP_USERS):
+    if leftover_users := tuple(
+        user.entity for user in cluster.auth if user.entity in BOOTSTRAP_USERS
+    ):
         reason = "an interrupted creation of the cluster has left it"
-        users = (Subject(Noun.USER, user) for user in left)
+        users = (Subject(Noun.USER, user) for user in leftover_users)
         changes = [Change(action=Action.REMOVE, subject=user, reason=reason) for user in users]
         yield bootstrap_users.removal(Phase.SETTINGS, context, changes)
