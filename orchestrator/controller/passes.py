@@ -248,7 +248,8 @@ class Passes:
         blocking = self._dependents(cluster)
         if blocking:
             blocked = condition_times.deletion_blocked_condition(managed.key, blocking)
-            if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):  # set until the end
+            if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):
+                # This finalizer of Kubernetes remains until the deletion has ended.
                 blocked = replace(blocked, message=f"{blocked.message}. {DAEMONS_REMOVED}")
                 self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())

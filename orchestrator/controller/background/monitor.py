@@ -146,7 +146,7 @@ class Monitor:
         written = self.managed.statuses.get(key)
         self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
         self.metrics.certified(key, written.get("overview", {}).get("certificates", ()))
-        self.metrics.replicated(key, written.get("replication") or ())
+        self.metrics.set_replication(key, written.get("replication") or ())
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)

@@ -85,7 +85,7 @@ class Metrics:
         if health in HEALTH:
             self.health.labels(key.namespace, key.name).set(HEALTH[health])
 
-    def replicated(self, key: ClusterKey, entries: Iterable[Mapping[str, str]]) -> None:
+    def set_replication(self, key: ClusterKey, entries: Iterable[Mapping[str, str]]) -> None:
         """Replace the cluster's gauges of replication with the entries of `status.replication`."""
         for gauge in (self.replication_health, self.last_copy):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

@@ -23,14 +23,14 @@ from orchestrator.stores.kubernetes.orphans import Orphans
 class IndirectDeletions:
     """Handles indirect deletions during one reconcile pass over child resources.
 
-    `alone` calls a function and reports its errors in the status of that one resource. `retry`
+    `isolate` calls a function and reports its errors in the status of one resource. `retry`
     collects the resources that need another pass soon.
     """
 
     objects: Objects
     try_write: Callable[[ChildResource, Callable[[ChildResource], bool | None]], bool]
     write_status: Callable[[ChildResource, State], None]
-    alone: Callable[[ChildResource, Callable[[], bool]], bool | None]
+    isolate: Callable[[ChildResource, Callable[[], bool]], bool | None]
     retry: set[ObjectKey]
 
     def aimed(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
@@ -42,7 +42,7 @@ class IndirectDeletions:
         return [
             resource
             for resource in deleted
-            if self.alone(
+            if self.isolate(
                 resource, partial(self._is_deleted_on_purpose, resource, intents, orphans)
             )
         ]

@@ -76,7 +76,8 @@ class ObjectPasses:
         writer, began = ObjectWriter(objects=self.objects, tell=self.tell), time.monotonic()
         delay = self._read_and_reconcile(writer, managed, claims)
         writer.report_oversized(max(OVERSIZED_SECONDS, time.monotonic() - began))
-        if delay and managed.tenant_reads.is_behind:  # that list may miss recent changes
+        if delay and managed.tenant_reads.is_behind:
+            # The list of tenants' resources is stale, and newer changes trigger no pass again.
             return min(delay, WAITING_SECONDS)
         return min(delay, UNWRITTEN_SECONDS) if delay and writer.unwritten else delay
 

@@ -39,7 +39,7 @@ class Removals:
             objects=self.writer.objects,
             try_write=self.writer.try_write,
             write_status=self.writer.write_status,
-            alone=self.writer.isolate,
+            isolate=self.writer.isolate,
             retry=self.writer.unwritten,
         )
 

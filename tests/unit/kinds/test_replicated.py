@@ -74,9 +74,9 @@ def test_the_table_shows_the_age():
 
 def test_metrics_come_and_go_with_the_status():
     metrics = Metrics()
-    metrics.replicated(KEY, replicated.into_status(BEFORE, [STUCK], NOW)["replication"])
+    metrics.set_replication(KEY, replicated.into_status(BEFORE, [STUCK], NOW)["replication"])
     lines = [line for line in metrics.text().decode().splitlines() if 'subject="pool vms"' in line]
-    metrics.replicated(KEY, ())
+    metrics.set_replication(KEY, ())
 
     assert [float(line.split()[-1]) for line in lines] == [3, 1767225600]
     assert b"pool vms" not in metrics.text()
