@@ -2,9 +2,9 @@
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-# A planner lists the daemons in mon_removed, mgr_removed and osd_removed of their hosts, and daemons of other types in
-# daemon_removed. The latter come first, because they need the OSDs until they have stopped. The mons come last, because
-# removing the others needs them.
+# The orchestrator lists the daemons in the host variables mon_removed, mgr_removed and osd_removed, and daemons of
+# other types in daemon_removed. The other types are removed first, because they need the OSDs until they have stopped.
+# The mons are removed last, because removing any other daemon needs a quorum.
 - name: Remove daemons
   hosts: "{{ ceph_targets | default('ceph_targets') }}"
   gather_facts: false

@@ -2,8 +2,8 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# It takes no lock, so that a long upgrade delays no backup.
-- name: Back up what only the mons know
+# This playbook takes no lock, so that a long upgrade does not delay a backup.
+- name: Back up the data that only the mons store
   hosts: "{{ ceph_targets | default('mons[0]') }}"
   gather_facts: false
   become: true
@@ -15,7 +15,7 @@
         dest: "{{ backup_file }}"
       register: _backup
 
-    - name: Tell the cluster that it has a backup
+    - name: Store a note of the backup in the cluster
       ceph_orchestrator.ceph.ceph_intent:
         fsid: "{{ ceph_fsid | default('') }}"
         intents:

@@ -2,8 +2,8 @@
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-# The last step of a deletion. The daemons were removed before.
-- name: Remove the rest of the cluster from its hosts
+# This is the last step of deleting a cluster. Its daemons were already removed.
+- name: Remove what is left of the cluster from its hosts
   hosts: "{{ ceph_targets | default('ceph_targets') }}"
   gather_facts: false
   become: true

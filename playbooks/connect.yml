@@ -2,9 +2,9 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# Ansible has no terminal and no stream. So it only logs in, with all that the inventory says, and leaves a shared
-# connection of SSH in connect_folder. Commands such as `orchestrator logs` then use that, and become root
-# in the way that connect_socket has learnt.
+# Ansible cannot provide a terminal or stream output. So it only logs in, with the inventory's connection settings, and
+# leaves a shared SSH connection open in connect_folder. Commands such as `orchestrator logs` reuse that connection, and
+# become root with the method that was reported through connect_socket.
 - name: Open connections
   hosts: "{{ ceph_targets | default([]) }}"
   gather_facts: false
@@ -12,7 +12,7 @@
     _connect_name: "{{ connect_name | default((inventory_hostname | hash('sha1'))[:12]) }}"
     _connect_path: "{{ connect_folder }}/{{ _connect_name }}"
   tasks:
-    - name: Put our options before those of the admin
+    - name: Put our SSH options before the user's options
       ansible.builtin.set_fact:
         ansible_ssh_args: >-
           -o ControlMaster=auto -o ControlPersist=120s -o ControlPath={{ _connect_path | quote }}
@@ -25,7 +25,7 @@
         socket: "{{ connect_socket }}"
       become: true
 
-    - name: See that the mons of this cluster answer
+    - name: Check that the mons of this cluster answer
       ceph_orchestrator.ceph.ceph_intent:
         fsid: "{{ ceph_fsid }}"
       become: true

@@ -2,13 +2,14 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# It changes nothing, so it needs no lock. The keys go to the pipe, and are in no result.
+# This playbook changes nothing, so it needs no lock. The keys are written to a named pipe, and appear in no task
+# result.
 - name: Read what applications need to reach the cluster
   hosts: "{{ credentials_host | default('mons[0]') }}"
   gather_facts: false
   become: true
   tasks:
-    - name: Read them, or say why not
+    - name: Read the keys, and report a failure
       block:
         - name: Read the credentials
           ceph_orchestrator.ceph.ceph_credentials_info:
@@ -20,7 +21,7 @@
             pipe: "{{ credentials_pipe }}"
           no_log: true
       rescue:
-        # no_log hides the reason too. The module has removed all keys from it.
-        - name: Say why the credentials cannot be read
+        # no_log also hides the error message, so it is repeated here. The module has removed all keys from it.
+        - name: Report why the credentials cannot be read
           ansible.builtin.fail:
             msg: "{{ ansible_failed_result.msg | default('the module gave no reason') }}"

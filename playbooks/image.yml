@@ -10,7 +10,7 @@
     - name: Run the role image
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.image
-        rolespec_validate: false  # the check would evaluate all of ceph_secrets
+        rolespec_validate: false  # validation would evaluate all of ceph_secrets
 
 - name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml

@@ -6,7 +6,7 @@
   hosts: "{{ ceph_admin_host if upgrade_times_name is defined else [] }}"
   gather_facts: false
   tasks:
-    - name: Note when the run begins
+    - name: Save the start time of the run
       ansible.builtin.set_fact:
         upgrade_run_began: "{{ now().timestamp() }}"
 

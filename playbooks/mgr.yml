@@ -1,7 +1,7 @@
 ---
-# Makes or changes mgrs. The mons must have a quorum. These files in roles/mgr/tasks run in this order:
+# Creates or changes mgrs. The mons must have a quorum. These files in roles/mgr/tasks run in this order:
 #
-#   keyrings.yml   makes the user mgr.ID of each mgr, and writes its keyring
+#   keyrings.yml   creates the user mgr.ID of each mgr, and writes its keyring
 #   modules.yml    enables and disables mgr modules
 #   start.yml      starts the mgrs, and waits until they are active or standby
 #   dashboard.yml  gives the dashboard its certificate and its admin
@@ -16,7 +16,7 @@
     - name: Run the role mgr
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.mgr
-        rolespec_validate: false  # the check would evaluate all of ceph_secrets
+        rolespec_validate: false  # validation would evaluate all of ceph_secrets
 
 - name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml

@@ -1,9 +1,9 @@
 ---
-# Makes the mons of a new cluster, adds mons, or changes them. These files in roles/mon/tasks run in this order:
+# Creates the mons of a new cluster, adds mons, or changes them. These files in roles/mon/tasks run in this order:
 #
 #   preflight.yml  checks that no host belongs to another cluster
 #   keyrings.yml   writes the fsid, and the keyrings of mon. and client.admin
-#   mkfs.yml       makes the monmap, runs `ceph-mon --mkfs` for each new mon, and starts the mons
+#   mkfs.yml       creates the monmap, runs `ceph-mon --mkfs` for each new mon, and starts the mons
 #   quorum.yml     waits until these mons are in quorum; without that the run ends on all hosts
 #   settings.yml   sets the first options, muted warnings and full ratios
 - name: Lock the cluster

@@ -1,14 +1,15 @@
 ---
-# What stands on a cluster, such as pools. A planner names the roles that have work in object_roles.
-- name: Let nobody else work on the cluster
+# Creates, updates and removes objects inside a cluster, such as pools and filesystems. The orchestrator lists the roles
+# to run in object_roles.
+- name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Keep what stands on the cluster
+- name: Create, update and remove objects in the cluster
   hosts: "{{ ceph_targets | default('mons[0]') }}"
   gather_facts: false
   become: true
   tasks:
-    - name: Record what Ceph has lost, before it is made again
+    - name: Record which objects Ceph has lost, before they are recreated
       ceph_orchestrator.ceph.ceph_intent:
         fsid: "{{ ceph_fsid }}"
         intents: "{{ objects_lost.records }}"
@@ -17,7 +18,7 @@
       run_once: true # noqa: run-once[task]
       when: objects_lost is defined
 
-    - name: Run the roles that have work
+    - name: Run the role of each kind of object
       ansible.builtin.include_tasks: tasks/object_role.yml
       loop: "{{ object_roles | default(['pools', 'clients']) }}"
       loop_control:
@@ -28,8 +29,8 @@
         msg: "{{ objects_lacking | unique | join('; ') }}"
       when: objects_lacking | default([]) | length > 0
 
-- name: Let others work on the cluster
+- name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml
 
-- name: Report what is there now
+- name: Report the present state
   ansible.builtin.import_playbook: facts.yml

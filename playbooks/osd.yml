@@ -1,5 +1,5 @@
 ---
-# Makes or changes OSDs. The mons must have a quorum. These files in roles/osd/tasks run in this order:
+# Creates or changes OSDs. The mons must have a quorum. These files in roles/osd/tasks run in this order:
 #
 #   preflight.yml  checks which devices are blank, and writes nothing
 #   prepare.yml    runs `ceph-volume raw prepare` or `lvm prepare` on them, with a temporary bootstrap-osd key

@@ -2,7 +2,7 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# It asks Ceph nothing. `orchestrator host reboot` does that first, and waits for the hosts afterwards.
+# This playbook runs no safety checks. `orchestrator host reboot` runs them first, and waits for the hosts afterwards.
 - name: Reboot hosts
   hosts: "{{ ceph_targets | default('ceph_targets') }}"
   gather_facts: false

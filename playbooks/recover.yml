@@ -1,9 +1,9 @@
 ---
-# One look or step of `orchestrator recover`. Each host has its options in `recovery`.
+# Gathers the facts for `orchestrator recover`, or runs one of its steps. Each host has its options in `recovery`.
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Look at what is left
+- name: Gather facts about the remaining mon stores and OSDs
   hosts: "{{ ceph_targets if recovery_step | default('') == 'look' else [] }}"
   gather_facts: false
   become: true
@@ -13,7 +13,7 @@
         fsid: "{{ ceph_fsid }}"
         read: "{{ recovery.read }}"
 
-- name: Bring keys and maps to the new mon
+- name: Copy keys and OSD maps to the host of the new mon
   hosts: "{{ 'all' if recovery_step | default('') == 'rebuild' else [] }}"
   gather_facts: false
   become: true
@@ -28,7 +28,7 @@
       register: _recovery_keys
       no_log: true
 
-    - name: Carry the maps, which have no key
+    - name: Copy the OSD maps, which contain no keys
       when: recovery_source != ceph_admin_host
       block:
         # With sudo, Ansible would hold the whole file in memory.

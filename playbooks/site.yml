@@ -1,5 +1,5 @@
 ---
-# Makes a whole cluster in one run: first the mons, then the mgrs, then the OSDs. By default these groups have the
+# Creates a whole cluster in one run: first the mons, then the mgrs, then the OSDs. By default these groups have the
 # hosts. A planner gives the hosts of each play. mon.yml, mgr.yml and osd.yml list the steps of these three plays.
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
@@ -11,7 +11,7 @@
   roles:
     - role: ceph_orchestrator.ceph.mon
 
-# Without a quorum the run has already ended on all hosts in the role of the mons.
+# If the mons formed no quorum, the role `mon` has already ended the run on all hosts.
 - name: Write the mgrs' keyrings, enable the mgr modules, and start the mgrs
   hosts: "{{ mgr_targets | default('mgrs') }}"
   gather_facts: false
@@ -20,7 +20,7 @@
     - name: Run the role mgr
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.mgr
-        rolespec_validate: false  # the check would evaluate all of ceph_secrets
+        rolespec_validate: false  # validation would evaluate all of ceph_secrets
 
 - name: Prepare and activate the OSDs
   hosts: "{{ osd_targets | default('osds') }}"

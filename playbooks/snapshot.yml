@@ -2,13 +2,13 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# No plan reads these records, so it takes no lock.
-- name: Tell ceph orch what a run has seen
+# This playbook takes no lock, because no plan depends on these config-key entries.
+- name: Store the cluster's last observed state for ceph orch
   hosts: "{{ ceph_admin_host | default('mons[0]') }}"
   gather_facts: false
   become: true
   tasks:
-    - name: Write it into the mons' store
+    - name: Write the state to the config-key store
       ceph_orchestrator.ceph.ceph_orch_backend:
         fsid: "{{ ceph_fsid | default('') }}"
         snapshot: "{{ snapshot_records }}"

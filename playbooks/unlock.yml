@@ -15,7 +15,7 @@
           seconds: "{{ upgrade_times.seconds | default(0) | float + now().timestamp() - upgrade_run_began | float }}"
           daemons: "{{ upgrade_times.daemons | default(0) | int + upgrade_daemons | length }}"
       when: upgrade_run_began is defined and not ansible_check_mode
-      failed_when: false # no upgrade stops for its statistics
+      failed_when: false # a failure to save statistics must not stop an upgrade
 
 - name: Release the lock
   hosts: "{{ lock_release_hosts | default([]) }}"

@@ -23,7 +23,7 @@
         msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_ok_to_stop.reason }}"
       when: upgrade_consent_osds | length > 0 and not _upgrade_ok_to_stop.ok
 
-    - name: Wait until the quorum can do without the mon
+    - name: Wait until the mon can stop without the loss of quorum
       ceph_orchestrator.ceph.ceph_restart:
         fsid: "{{ ceph_fsid }}"
         daemon: "mon.{{ item }}"
@@ -41,7 +41,7 @@
         daemon_upgraded: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
         daemon_respawning: "{{ upgrade_respawning_mgrs | default([]) }}"
 
-    - name: Wait until Ceph has the daemons back
+    - name: Wait until the daemons have rejoined the cluster
       ceph_orchestrator.ceph.ceph_upgrade_info:
         fsid: "{{ ceph_fsid }}"
         daemons: "{{ upgrade_daemons_by_host[inventory_hostname] }}"

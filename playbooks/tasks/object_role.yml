@@ -1,13 +1,13 @@
 ---
-# What one kind of object lacks is noted, so that the other kinds still get theirs.
-- name: Keep one kind of object
+# A failure is saved for the end of the play, so that the roles for the other kinds of object still run.
+- name: Create, update and remove one kind of object
   block:
     - name: Run its role
       ansible.builtin.include_role:
         name: "ceph_orchestrator.ceph.{{ object_role }}"
-        rolespec_validate: false  # the check would evaluate all of ceph_secrets
+        rolespec_validate: false  # validation would evaluate all of ceph_secrets
   rescue:
-    - name: Note what is lacking
+    - name: Save the failure for the final report
       ansible.builtin.set_fact:
         objects_lacking: >-
           {{ objects_lacking | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}

@@ -7,5 +7,5 @@ addons_wanted: []
 # The names of add-ons to remove.
 addons_removed: []
 
-# The name of the host's release of Ceph, for its repository.
+# The name of the Ceph release on the host. It is used in the URL of the package repository.
 addons_release: ""

@@ -3,10 +3,11 @@ argument_specs:
   main:
     short_description: Run programs beside Ceph
     description:
-      - Sets up or removes programs such as haproxy and Prometheus, each with a unit of its own.
+      - Sets up or removes add-ons, which are programs such as haproxy and Prometheus. Each gets its own systemd unit.
     options:
       ceph_descriptions:
-        description: The settings behind each C(record). They are stored with it, for later plans.
+        description: The settings from which each config hash (C(record)) was computed. They are stored with the hash,
+          so that later plans can show what has changed.
         type: dict
       addons_wanted:
         description: The add-ons of this host, with the options of the module ceph_addon.
@@ -19,7 +20,7 @@ argument_specs:
         elements: str
         default: []
       addons_release:
-        description: The name of the host's release of Ceph, for its repository.
+        description: The name of the Ceph release on the host. It is used in the URL of the package repository.
         type: str
         default: ""
       ceph_secrets:
@@ -33,6 +34,6 @@ argument_specs:
         description: A repository besides the host's own, as for M(ceph_orchestrator.ceph.ceph_packages).
         type: raw
       ceph_firewall:
-        description: Whether to open their ports if firewalld or ufw runs.
+        description: Whether to open the add-ons' ports if firewalld or ufw runs.
         type: str
         choices: [managed, unmanaged]

@@ -1,23 +1,24 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# Whether the hosts are recorded or restored.
+# `adopted` takes the hosts over. `released` hands them back, as `orchestrator release` does.
 adoption_state: "adopted"
 
-# Records for the mons' store, by name.
+# Entries to write to the mons' config-key store, by name.
 adoption_intents: {}
 
-# Options that the mons must have before they leave ceph.conf, with section, name and value.
+# Options to set in the mons' configuration database before they are removed from ceph.conf. Each has a section, a name
+# and a value.
 adoption_settings: []
 
-# Values by section and name that leave this host's ceph.conf. At a release they return to it.
+# Options to remove from this host's ceph.conf, by section and name. With `released` they are written back.
 adoption_options: {}
 
-# Values by daemon and name for the running daemons of this host.
+# Options to set in the running daemons of this host, by daemon and name. They apply until a daemon restarts.
 adoption_running: {}
 
-# Whether a release must keep the present addresses of the mons in ceph.conf.
+# With `released`, whether the restored ceph.conf must list the mons' current addresses instead of the original ones.
 adoption_mons_changed: true
 
-# Users of Ceph that a release removes.
+# Ceph users to delete with `released`.
 adoption_removed_users: []

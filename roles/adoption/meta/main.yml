@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: adoption
   author: The ceph-orchestrator authors
-  description: Records the hosts of an adopted Ceph cluster, and restores them.
+  description: Takes over the hosts of an existing Ceph cluster, or hands them back
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Record the cluster as it was found
+- name: Save the cluster's original state in the config-key store
   ceph_orchestrator.ceph.ceph_intent:
     fsid: "{{ ceph_fsid }}"
     intents: "{{ adoption_intents }}"
@@ -7,7 +7,7 @@
   run_once: true
   when: adoption_intents | length > 0
 
-- name: Make sure that the mons have the options that leave ceph.conf
+- name: Copy the options from ceph.conf to the configuration database
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid }}"
     settings: "{{ adoption_settings }}"
@@ -16,7 +16,7 @@
   run_once: true
   when: adoption_settings | length > 0
 
-- name: Record or restore the files of this host
+- name: Save or restore the original files of this host
   ceph_orchestrator.ceph.ceph_host_adoption:
     fsid: "{{ ceph_fsid }}"
     state: "{{ adoption_state }}"
@@ -24,8 +24,8 @@
     running: "{{ adoption_running }}"
     mons_changed: "{{ adoption_mons_changed }}"
 
-# If a host has failed, the next release needs these records.
-- name: Remove the orchestrator's records from the cluster
+# Skipped if a host has failed, because the next `orchestrator release` then needs these entries.
+- name: Remove the orchestrator's config-key entries from the cluster
   ceph_orchestrator.ceph.ceph_cluster_release:
     fsid: "{{ ceph_fsid }}"
     users: "{{ adoption_removed_users }}"

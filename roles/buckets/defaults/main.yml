@@ -1,23 +1,24 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# The option `claims` of the module `ceph_orchestrator.ceph.ceph_bucket_claim`.
+# The OBCs that need a bucket. See the option `claims` of `ceph_orchestrator.ceph.ceph_bucket_claim`.
 buckets_wanted: []
 
-# The option `removed` of that module.
+# The OBCs whose bucket is deleted or whose access is revoked. See the option `removed` of that module.
 buckets_removed: []
 
-# The claims of `buckets_wanted` whose file this host gets, each as `NAMESPACE/NAME`.
+# The OBCs in `buckets_wanted` for which this host gets a file with the variables, each as `NAMESPACE/NAME`.
 buckets_files: []
 
-# The claims whose file this host loses.
+# The OBCs whose file is deleted from this host.
 buckets_files_removed: []
 
 # In Kubernetes, the namespace of the cluster.
 buckets_namespace: ""
 
-# The option `claims` of the module `ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim`.
+# The OBCs whose Secret, ConfigMap and ObjectBucket are written. See the option `claims` of
+# `ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim`.
 buckets_objects: []
 
-# The claims of `buckets_removed` that have an ObjectBucket.
+# The OBCs in `buckets_removed` whose ObjectBucket is set to the phase Released.
 buckets_released: []

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: buckets
   author: The ceph-orchestrator authors
-  description: Keeps the buckets of bucket claims
+  description: Manages the buckets of bucket claims
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

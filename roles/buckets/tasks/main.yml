@@ -1,6 +1,6 @@
 ---
-# A claim that fails does not block the others. The last task reports it.
-- name: Give the OBCs their buckets
+# If one ObjectBucketClaim (OBC) fails, the others are still processed. The last task reports the failure.
+- name: Create the buckets and users of the OBCs
   ceph_orchestrator.ceph.ceph_bucket_claim:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
@@ -37,8 +37,8 @@
   ignore_errors: true
   when: buckets_objects | length > 0
 
-# This comes after the new claims, because a full bucket takes long to delete.
-- name: Take buckets or access from deleted OBCs
+# This comes after the new OBCs, because deleting a full bucket takes a long time.
+- name: Delete the buckets of deleted OBCs, or revoke their access
   ceph_orchestrator.ceph.ceph_bucket_claim:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
@@ -65,7 +65,7 @@
          | select('failed') | list }}
   when: _buckets_failed | length > 0
   block:
-    - name: Note the failures, which no_log has hidden
+    - name: Save the failures, which no_log has hidden
       ansible.builtin.set_fact:
         _buckets_failures: "{{ _buckets_failed | map(attribute='failures', default=[]) | flatten }}"
 

@@ -1,19 +1,19 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# What to do. It is take_over or hand_back.
+# `take_over` takes the cluster from cephadm. `hand_back` gives it to cephadm.
 cephadm_task: "take_over"
 
-# The address and labels of all hosts, by the names that they give themselves.
+# The address and labels of each host, by the hostname that the host itself reports.
 cephadm_hosts: {}
 
-# For each of these hosts, the service of each container.
+# For each of these hosts, the cephadm service to which each container belongs.
 cephadm_daemons: {}
 
-# The service of each container of this host.
+# The cephadm service to which each container of this host belongs.
 cephadm_services: {}
 
-# The services whose specs do not fit any more, each with settings for a new spec.
+# The cephadm services whose specs are outdated, each with the settings for a new spec.
 cephadm_changed_services: {}
 
 # Address and port of each mgr's metrics, for cephadm's Prometheus.

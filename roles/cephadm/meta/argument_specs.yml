@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Take a cluster from cephadm, or give it back
     description:
-      - Turns cephadm's module off, or gives it the cluster. No daemon stops. The play needs all hosts.
+      - Disables cephadm's mgr module, or hands the cluster over to it. No daemon stops. The play must include all
+        hosts.
     options:
       ceph_fsid:
         description: The fsid of the cluster. Another cluster is refused.
@@ -12,23 +13,23 @@ argument_specs:
         description: The inventory host that runs Ceph's commands. By default it is that of the first mon.
         type: str
       cephadm_task:
-        description: What to do. It is take_over or hand_back.
+        description: V(take_over) takes the cluster from cephadm. V(hand_back) gives it to cephadm.
         type: str
         default: take_over
       cephadm_hosts:
-        description: The address and labels of all hosts, by the names that they give themselves.
+        description: The address and labels of each host, by the hostname that the host itself reports.
         type: dict
         default: {}
       cephadm_daemons:
-        description: For each of these hosts, the service of each container.
+        description: For each of these hosts, the cephadm service to which each container belongs.
         type: dict
         default: {}
       cephadm_services:
-        description: The service of each container of this host.
+        description: The cephadm service to which each container of this host belongs.
         type: dict
         default: {}
       cephadm_changed_services:
-        description: The services whose specs do not fit any more, each with settings for a new spec.
+        description: The cephadm services whose specs are outdated, each with the settings for a new spec.
         type: dict
         default: {}
       cephadm_mgrs:

@@ -10,17 +10,17 @@ cleanup_services: []
 # Daemons of this host whose data is removed if cleanup_data is set.
 cleanup_daemons: []
 
-# Devices with OSDs of the cluster. They are cleared if cleanup_data is set.
+# Devices with OSDs of the cluster. They are wiped if cleanup_data is set.
 cleanup_devices: []
 
 # The uuids of OSDs on logical volumes. They are removed if cleanup_data is set.
 cleanup_osds: []
 
-# Whether to clear only labels and signatures, or the complete disk.
+# `quick` wipes only labels and signatures. `complete` overwrites the whole disk.
 cleanup_method: "quick"
 
-# The data that overwrites a complete disk.
+# What the method `complete` writes to a disk.
 cleanup_data_source: "zero"
 
-# How many times a complete disk is overwritten.
+# How many times the method `complete` overwrites a disk.
 cleanup_iteration: 1

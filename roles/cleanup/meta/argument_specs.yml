@@ -1,15 +1,15 @@
 ---
 argument_specs:
   main:
-    short_description: Remove the rest of a Ceph cluster from a host
+    short_description: Remove what is left of a Ceph cluster from a host
     description:
-      - Removes the rest of a cluster from a host. Remove its daemons before. By default the role removes only what the
-        roles wrote into C(ceph.conf). With C(cleanup_data) it also clears the cluster's disks and removes its stores
-        and keys. A disk is cleared only if its label says, right before the write, that it holds an OSD of
-        C(ceph_fsid). Everything that belongs to another cluster stays and is reported.
+      - Removes what is left of a cluster from a host. Remove the daemons first. By default the role removes only what
+        the roles wrote into C(ceph.conf). With C(cleanup_data) it also wipes the cluster's disks and deletes its mon
+        stores and keys. A disk is wiped only if its label, read right before the write, shows an OSD of C(ceph_fsid).
+        Anything that belongs to another cluster is left alone and reported.
     options:
       ceph_fsid:
-        description: The cluster's fsid. Everything that belongs to another cluster stays.
+        description: The cluster's fsid. Anything that belongs to another cluster is left alone.
         type: str
         required: true
       cleanup_data:
@@ -38,7 +38,7 @@ argument_specs:
             type: str
             required: true
       cleanup_devices:
-        description: Devices with OSDs of the cluster. They are cleared if cleanup_data is set.
+        description: Devices with OSDs of the cluster. They are wiped if cleanup_data is set.
         type: list
         elements: str
         default: []
@@ -48,16 +48,16 @@ argument_specs:
         elements: str
         default: []
       cleanup_method:
-        description: Whether to clear only labels and signatures, or the complete disk.
+        description: V(quick) wipes only labels and signatures. V(complete) overwrites the whole disk.
         type: str
         choices: [quick, complete]
         default: quick
       cleanup_data_source:
-        description: The data that overwrites a complete disk.
+        description: What the method V(complete) writes to a disk.
         type: str
         choices: [zero, random]
         default: zero
       cleanup_iteration:
-        description: How many times a complete disk is overwritten.
+        description: How many times the method V(complete) overwrites a disk.
         type: int
         default: 1

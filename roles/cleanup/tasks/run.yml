@@ -1,5 +1,5 @@
 ---
-- name: Clear the disks of the cluster
+- name: Wipe the disks of the cluster
   ceph_orchestrator.ceph.ceph_osd_disk:
     fsid: "{{ ceph_fsid }}"
     devices: "{{ cleanup_devices }}"
@@ -10,8 +10,8 @@
   register: _cleanup_disks
   when: cleanup_data and (cleanup_devices + cleanup_osds) | length > 0
 
-# Before ceph.conf is removed: as long as it exists, the next run continues with this host.
-- name: Make sure that all disks were cleared
+# Fail before ceph.conf is removed. As long as that file exists, the next run continues with this host.
+- name: Make sure that all disks were wiped
   ansible.builtin.assert:
     that: _cleanup_problems | length == 0
     fail_msg: "{{ _cleanup_problems | join('; ') }}"
@@ -28,7 +28,7 @@
 - name: Remove the add-ons
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.addons
-    rolespec_validate: false  # the check would evaluate all of ceph_secrets
+    rolespec_validate: false  # validation would evaluate all of ceph_secrets
   vars:
     addons_removed: ["*"]
   when: "'addons' in cleanup_services"

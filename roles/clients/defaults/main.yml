@@ -5,8 +5,8 @@
 # `ceph_orchestrator.ceph.ceph_auth`.
 clients_wanted: []
 
-# Types of keys that the mons must accept before the users are made, as in the module
-# `ceph_orchestrator.ceph.ceph_auth`. If the list is empty, they stay as they are.
+# Key types that the mons must accept before the users are created, as in the module `ceph_orchestrator.ceph.ceph_auth`.
+# An empty list changes nothing.
 clients_ciphers: []
 
 # Keyrings that the host must have. Each has a `path` and an `entity`, which must be in `clients_wanted` too.
@@ -15,11 +15,11 @@ clients_keyrings: []
 # Names of users that are deleted, such as `client.app`. Applications with their keys lose access.
 clients_removed: []
 
-# Keyrings that the host loses. Each has a `path` and an `entity`. If the file has keys of other users, it stays with
-# those.
+# Keyrings to remove from the host. Each has a `path` and an `entity`. If the file also has keys of other users, only
+# this user's key is removed.
 clients_keyrings_removed: []
 
 # In Kubernetes, Secrets from which applications read their key. Their options are those of the module
-# `ceph_orchestrator.ceph.ceph_kubernetes_secret`. For each of the `keys`, they have the name of a user in
-# `clients_wanted`.
+# `ceph_orchestrator.ceph.ceph_kubernetes_secret`. Each value in `keys` is the name of a user in `clients_wanted`, and
+# is replaced by that user's key.
 clients_secrets: []

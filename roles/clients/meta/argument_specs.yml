@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the users of applications, and their keyrings
+    short_description: Manage the Ceph users of applications, and their keyrings
     description:
-      - Makes users of Ceph for applications, sets their caps, and writes their keyrings where applications read them. A
-        user keeps its key. Only users in C(clients_removed) are deleted.
+      - Creates Ceph users for applications, sets their caps, and writes their keyrings where applications read them. An
+        existing user keeps its key. Only users in C(clients_removed) are deleted.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -21,8 +21,8 @@ argument_specs:
         default: []
       clients_ciphers:
         description:
-          - Types of keys that the mons must accept before the users are made, as in the module
-            M(ceph_orchestrator.ceph.ceph_auth). If the list is empty, they stay as they are.
+          - Key types that the mons must accept before the users are created, as in the module
+            M(ceph_orchestrator.ceph.ceph_auth). An empty list changes nothing.
         type: list
         elements: str
         default: []
@@ -40,16 +40,16 @@ argument_specs:
         default: []
       clients_keyrings_removed:
         description:
-          - Keyrings that the host loses. Each has a I(path) and an I(entity). If the file has keys of other users, it
-            stays with those.
+          - Keyrings to remove from the host. Each has a I(path) and an I(entity). If the file also has keys of other
+            users, only this user's key is removed.
         type: list
         elements: dict
         default: []
       clients_secrets:
         description:
           - In Kubernetes, Secrets from which applications read their key. Their options are those of the module
-            M(ceph_orchestrator.ceph.ceph_kubernetes_secret). For each of the I(keys), they have the name of a user in
-            I(clients_wanted).
+            M(ceph_orchestrator.ceph.ceph_kubernetes_secret). Each value in I(keys) is the name of a user in
+            I(clients_wanted), and is replaced by that user's key.
         type: list
         elements: dict
         default: []

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: clients
   author: The ceph-orchestrator authors
-  description: Keeps the users of applications in a Ceph cluster
+  description: Manages the users of applications in a Ceph cluster
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,4 +1,4 @@
 ---
-- name: Keep the users and their keyrings
+- name: Create, update and remove the users and their keyrings
   ansible.builtin.import_tasks: run.yml
   tags: clients_run

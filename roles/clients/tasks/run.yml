@@ -1,6 +1,6 @@
 ---
-# A user that Ceph refuses does not hold up the others: it is told at the end.
-- name: Make and remove the users
+# If Ceph refuses one user, the others are still processed. The last task reports the failure.
+- name: Create and remove the users
   ceph_orchestrator.ceph.ceph_auth:
     fsid: "{{ ceph_fsid | default('') }}"
     ciphers: "{{ clients_ciphers }}"
@@ -36,7 +36,7 @@
 - name: Write the Secrets
   when: clients_secrets | length > 0
   block:
-    - name: Write the Secrets of users that are there
+    - name: Write the Secrets of the users that exist
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: secrets
@@ -44,13 +44,13 @@
       vars:
         daemon_secrets: "{{ clients_secrets | ceph_orchestrator.ceph.for_users(_clients_auth['keys'] | default({})) }}"
   rescue:
-    - name: Note what could not be written
+    - name: Save the failure for the final report
       ansible.builtin.set_fact:
         _clients_unwritten: "{{ ansible_failed_result.msg }}"
         _clients_failures: "{{ ansible_failed_result.failures | default([]) }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error
 
-- name: Note the failures, which no_log has hidden
+- name: Save the failures, which no_log has hidden
   ansible.builtin.set_fact:
     _clients_failures: "{{ _clients_auth.failures }}"
   when: _clients_auth.failures is defined

@@ -1,8 +1,8 @@
 ---
 argument_specs:
-  # Under the name `main`, Ansible would add a task to each role that depends on this one.
+  # This entry point is not called `main`, because Ansible would then add a validation task to each dependent role.
   variables:
-    short_description: Tell the other roles how to reach the cluster
+    short_description: Define the variables with which the other roles reach the cluster
     options:
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.

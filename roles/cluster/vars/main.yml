@@ -2,11 +2,11 @@
 # The host on which Ceph's commands run.
 _cluster_admin_host: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
 
-# The same for roles that know the mons. The first host of the group may be one that is only now getting its mon.
+# The admin host for roles that have the list of mons. The first host of the group `mons` may not run a mon yet.
 _cluster_quorum_host: >-
   {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(_cluster_admin_host) }}
 
-# All present and new mons. By default those of the monmap, and one for each new host of the group.
+# All existing and new mons. By default these are the mons of the monmap, and one for each new host in the group `mons`.
 _cluster_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
 
 # What every daemon needs in ceph.conf beside the fsid.

@@ -10,7 +10,7 @@ config_secret_settings: []
 # Settings that the database must not have.
 config_removed: []
 
-# Settings that stay as they are, but are no longer recorded as ours.
+# Settings to stop managing. They keep their values.
 config_released: []
 
 # Codes of health checks that must be muted.
@@ -19,17 +19,18 @@ config_muted: []
 # Codes of health checks that must not be muted.
 config_unmuted: []
 
-# The ratios at which OSDs count as full. Others stay as they are.
+# The ratios at which OSDs count as full. Others are not changed.
 config_full_ratios: {}
 
-# Ratios whose earlier values the mons forget.
+# Ratios to stop managing. Their saved original values are deleted.
 config_released_ratios: []
 
-# The release that all OSDs run. OSDs of older releases can then no longer join. An empty text changes nothing.
+# The Ceph release for `ceph osd require-osd-release`. OSDs of older releases can then no longer join. An empty string
+# changes nothing.
 config_osd_release: ""
 
-# `held` sets the flag noautoscale for an upgrade. `released` unsets it, if this role has set it. An empty text changes
-# nothing.
+# `held` sets the flag noautoscale for an upgrade. `released` unsets it, if this role has set it. An empty string
+# changes nothing.
 config_autoscaler: ""
 
 # OSDs that get another device class. This moves data if a CRUSH rule uses classes.
@@ -38,10 +39,10 @@ config_osd_classes: []
 # OSDs that get another weight in the CRUSH map. This moves data.
 config_osd_weights: []
 
-# Active mgr modules that are turned off and on again.
+# Enabled mgr modules to restart, by disabling and enabling them.
 config_restarted_modules: []
 
-# Users with all their wanted caps. Their keys stay.
+# Ceph users, each with the complete caps that it must have. Their keys do not change.
 config_users: []
 
 # Users to remove.

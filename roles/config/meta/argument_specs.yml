@@ -3,19 +3,19 @@ argument_specs:
   main:
     short_description: Manage settings in a Ceph cluster's configuration database
     description:
-      - Manages settings in the cluster's configuration database. It makes the settings that differ and removes the
-        unwanted ones. Settings that are not listed stay as they are. Values are compared as Ceph reads them, so C(1Gi)
-        equals C(1073741824). The cluster stores a record of these settings under the key C(ceph-orchestrator/config).
-        With it any workstation can tell them from settings of others. Secrets come from C(ceph_secrets) and are never
-        shown.
+      - Manages settings in the cluster's configuration database. It sets those that differ and removes the unwanted
+        ones. Settings that are not listed are not changed. Values are compared as Ceph reads them, so C(1Gi) equals
+        C(1073741824). The config-key entry C(ceph-orchestrator/config) lists the settings that this role manages, so
+        that a run from any workstation can distinguish them from other people's settings. Secrets come from
+        C(ceph_secrets) and are never shown.
       - The role also mutes health checks, corrects users' caps, sets the ratios at which OSDs count as full, completes
         an upgrade of OSDs, and changes OSDs' device classes and weights.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons:
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -56,7 +56,7 @@ argument_specs:
             type: raw
             required: true
           owned:
-            description: Whether the record in the cluster lists the setting.
+            description: Whether to add the setting to the cluster's list of managed settings.
             type: bool
       config_secret_settings:
         description:
@@ -94,7 +94,7 @@ argument_specs:
             type: str
             required: true
       config_released:
-        description: Settings that stay as they are, but are no longer recorded as ours.
+        description: Settings to stop managing. They keep their values.
         type: list
         elements: dict
         default: []
@@ -118,7 +118,7 @@ argument_specs:
         elements: str
         default: []
       config_full_ratios:
-        description: The ratios at which OSDs count as full. Others stay as they are.
+        description: The ratios at which OSDs count as full. Others are not changed.
         type: dict
         default: {}
         options:
@@ -132,20 +132,20 @@ argument_specs:
             description: Clients can no longer write when an OSD has used this part of its capacity.
             type: float
       config_released_ratios:
-        description: Ratios whose earlier values the mons forget.
+        description: Ratios to stop managing. Their saved original values are deleted.
         type: list
         elements: str
         default: []
       config_osd_release:
         description:
-          - The release that all OSDs run. OSDs of older releases can then no longer join. An empty text changes
-            nothing.
+          - The Ceph release for C(ceph osd require-osd-release). OSDs of older releases can then no longer join. An
+            empty string changes nothing.
         type: str
         default: ""
       config_autoscaler:
         description:
           - V(held) sets the flag noautoscale for an upgrade. V(released) unsets it, if this role has set it. An empty
-            text changes nothing.
+            string changes nothing.
         type: str
         choices: ["", held, released]
         default: ""
@@ -178,12 +178,12 @@ argument_specs:
             type: str
             required: true
       config_restarted_modules:
-        description: Active mgr modules that are turned off and on again.
+        description: Enabled mgr modules to restart, by disabling and enabling them.
         type: list
         elements: str
         default: []
       config_users:
-        description: Users with all their wanted caps. Their keys stay.
+        description: Ceph users, each with the complete caps that it must have. Their keys do not change.
         type: list
         elements: dict
         default: []

@@ -61,7 +61,7 @@
   when: config_full_ratios | length > 0 or config_released_ratios | length > 0
   tags: config_run
 
-- name: Keep OSDs of older releases out of the cluster
+- name: Set require-osd-release
   ceph_orchestrator.ceph.ceph_osd_release:
     fsid: "{{ ceph_fsid | default('') }}"
     release: "{{ config_osd_release }}"
@@ -70,7 +70,7 @@
   when: config_osd_release | length > 0
   tags: config_run
 
-- name: Hold or release the autoscaler
+- name: Pause or resume the PG autoscaler
   ceph_orchestrator.ceph.ceph_autoscaler:
     fsid: "{{ ceph_fsid | default('') }}"
     state: "{{ config_autoscaler }}"

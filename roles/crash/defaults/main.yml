@@ -4,11 +4,11 @@
 # Whether the host collects crash reports.
 crash_state: "present"
 
-# With an absent state, whether a collector that ran before this role stays on. A keyring that others wrote always
-# stays.
+# With `crash_state=absent`, whether to leave `ceph-crash` running if it ran before this role set it up. A keyring that
+# somebody else wrote is never removed.
 crash_as_found: false
 
-# A text that is stored with it. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored on deployment, so that later runs can detect changes.
 crash_record: ""
 
 # Its resource limits, as documented for the module ceph_systemd_service.

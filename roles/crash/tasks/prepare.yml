@@ -2,7 +2,7 @@
 - name: Make the key
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the collector's user
+    - name: Create the collector's user
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: ["{{ _crash_user }}"]

@@ -2,8 +2,8 @@
 # The same caps as in Rook. An existing user keeps its caps, because somebody may have changed them.
 _crash_user: {entity: client.crash, caps: {mon: allow profile crash, mgr: allow rw}, keep_caps: true}
 
-# The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
-# set for this host alone, the default of the others is `present`.
+# The user is created once for all hosts, if any host needs it. This runs on the first host, which may have
+# `crash_state: absent`. If that is a variable of this host only, assume `present` for hosts without the variable.
 _crash_default_state: "{{ 'present' if 'crash_state' in hostvars[inventory_hostname] else crash_state }}"
 _crash_states: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_default_state) }}
@@ -15,7 +15,7 @@ _crash_keyring:
   state: "{{ crash_state }}"
   service: crash
 
-# It runs as the user ceph, and moves reports that were sent to the second folder.
+# The collector runs as the user ceph. It moves the reports that it has sent to the second folder.
 _crash_service:
   name: crash
   state: "{{ crash_state }}"

@@ -8,19 +8,21 @@ csi_users: true
 # If it is empty, Ceph chooses. Ceph before 19.2.6 and 20.2.4 has only `aes`.
 csi_key_type: ""
 
-# Whether to make newer users, such as `client.csi-rbd-node.1`, if the present users' keys have another type.
-# The present users stay, so that mounted volumes keep working.
+# Whether to create a new generation of the users, such as `client.csi-rbd-node.1`, if the current users' keys are not
+# of the type `csi_key_type`.
+# The current users are not deleted, so that mounted volumes keep working.
 csi_keys_renewed: false
 
-# The least generation of the users. 2 makes client.csi-rbd-node.2 if that user is older.
+# The minimum generation of the users. For example, 2 creates client.csi-rbd-node.2 unless that or a later generation
+# exists.
 csi_generation: 0
 
-# Older users that are removed when the Secrets have the newest ones.
+# Users of older generations to delete, after the Secrets have been updated to the newest generation.
 csi_retired: []
 
 # Types of keys that the mons should accept. A type that a user still has stays accepted.
 # An empty list changes nothing.
 csi_ciphers: []
 
-# A text that is stored with what the drivers read. Later runs compare it to notice changes.
+# A hash of the desired configuration, stored with the drivers' ConfigMap. Later runs compare it to detect changes.
 csi_record: ""

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Give Ceph's CSI drivers in Kubernetes their users and the cluster's mons
+    short_description: Create the users of Ceph's CSI drivers in Kubernetes, and publish the mons' addresses to them
     description:
       - >-
         Writes the objects that Ceph's CSI drivers in Kubernetes get from Rook: the users C(client.csi-rbd-provisioner),
@@ -12,7 +12,7 @@ argument_specs:
         drivers. On bare hosts it does nothing.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -30,16 +30,18 @@ argument_specs:
         default: ""
       csi_keys_renewed:
         description:
-          - Whether to make newer users, such as C(client.csi-rbd-node.1), if the present users' keys have another type.
-          - The present users stay, so that mounted volumes keep working.
+          - Whether to create a new generation of the users, such as C(client.csi-rbd-node.1), if the current users'
+            keys are not of the type C(csi_key_type).
+          - The current users are not deleted, so that mounted volumes keep working.
         type: bool
         default: false
       csi_generation:
-        description: The least generation of the users. 2 makes client.csi-rbd-node.2 if that user is older.
+        description: The minimum generation of the users. For example, 2 creates client.csi-rbd-node.2 unless that or a
+          later generation exists.
         type: int
         default: 0
       csi_retired:
-        description: Older users that are removed when the Secrets have the newest ones.
+        description: Users of older generations to delete, after the Secrets have been updated to the newest generation.
         type: list
         elements: str
         default: []
@@ -52,6 +54,7 @@ argument_specs:
         choices: [aes, aes256k]
         default: []
       csi_record:
-        description: A text that is stored with what the drivers read. Later runs compare it to notice changes.
+        description: A hash of the desired configuration, stored with the drivers' ConfigMap. Later runs compare it to
+          detect changes.
         type: str
         default: ""

@@ -1,5 +1,5 @@
 ---
-- name: Make the drivers' users
+- name: Create the drivers' users
   ansible.builtin.import_tasks: prepare.yml
   tags: csi_prepare
 

@@ -1,5 +1,5 @@
 ---
-- name: Write what the drivers read
+- name: Write the configuration of the CSI drivers
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

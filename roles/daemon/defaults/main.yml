@@ -11,13 +11,13 @@ daemon_cluster: {}
 # They are opened only if `ceph_firewall` is `managed`.
 daemon_ports: []
 
-# Settings for ceph.conf by section. Its other lines stay as they are.
+# Settings for ceph.conf by section. Its other lines are not changed.
 daemon_conf: {}
 
 # Settings that are written only if ceph.conf does not have them.
 daemon_conf_defaults: {}
 
-# The contents of the daemons' `given_files`, by the name and key of a secret.
+# The secret values that the daemons' `given_files` refer to, by the name and key of each secret.
 daemon_given: {}
 
 # Files that all these daemons need.
@@ -27,18 +27,18 @@ daemon_files: []
 # as documented for the module ceph_systemd_daemon.
 daemon_instances: []
 
-# Whether they start with their host. The entry point quorum later turns this on for those that don't.
+# Whether the daemons start at boot. For mons that do not, the entry point `quorum` enables this later.
 daemon_enabled: true
 
-# On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
+# On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon responds to a check for its type.
 # With 0 the role does not wait for that.
 daemon_serve_timeout: 0
 
-# Seconds to wait until all of them run.
-# The time does not count while commands before a start still run, such as opening volumes.
+# Seconds to wait until all the daemons run.
+# The time spent in pre-start commands, such as those that open volumes, does not count.
 daemon_start_timeout: 60
 
-# The fsid of the cluster to which they must belong. If it is empty, any is accepted.
+# The fsid of the cluster to which the daemons must belong. If it is empty, any cluster is accepted.
 daemon_fsid: ""
 
 # The daemons to remove, each with type, id, data_dir and settings, data (keep, aside or delete) and state `absent`, as
@@ -60,13 +60,13 @@ daemon_services: []
 # Hosts that should have a mgr.
 daemon_mgr_hosts: []
 
-# The key of mon.
+# The key of the Ceph user `mon.`.
 daemon_mon_key: ""
 
 # The key of client.admin.
 daemon_admin_key: ""
 
-# All present and new mons of the cluster, each with name, host and address.
+# All existing and new mons of the cluster, each with name, host and address.
 daemon_mons: []
 
 # The keyrings, as documented for the module ceph_keyring.

@@ -5,17 +5,18 @@ argument_specs:
     description:
       - >-
         Runs a host's daemons under their supervisor, which is systemd or Kubernetes. Only this role depends on the
-        supervisor. The other roles give it descriptions of their daemons: the commands that make their data, commands
-        before each start, settings and files.
-      - Under systemd each daemon uses Ceph's packaged unit with a drop-in, its own lines in C(ceph.conf), and a record
-        in C(/var/lib/ceph-orchestrator). All daemons of a host start at the same time, and the role waits for all of
-        them. A running daemon is restarted only if its environment or C(restart_on) changes.
+        supervisor. The other roles pass it a description of each daemon: the commands that create its data directory,
+        commands to run before each start, its settings and its files.
+      - Under systemd each daemon uses Ceph's packaged unit with a drop-in, its own lines in C(ceph.conf), and a state
+        file in C(/var/lib/ceph-orchestrator). All daemons of a host start at the same time, and the role waits for all
+        of them. A running daemon is restarted only if its environment or C(restart_on) changes.
     options:
       ceph_descriptions:
-        description: The settings behind each C(record). They are stored with it, for later plans.
+        description: The settings from which each config hash (C(record)) was computed. They are stored with the hash,
+          so that later plans can show what has changed.
         type: dict
       ceph_renewed:
-        description: Daemons that restart now with the host's runtime and image, such as C(osd.3).
+        description: Daemons to redeploy now with the host's current runtime and image, such as C(osd.3). They restart.
         type: list
         elements: str
       daemon_supervisor: &daemon_supervisor
@@ -42,7 +43,7 @@ argument_specs:
         elements: str
         default: []
       daemon_conf:
-        description: Settings for ceph.conf by section. Its other lines stay as they are.
+        description: Settings for ceph.conf by section. Its other lines are not changed.
         type: dict
         default: {}
       daemon_conf_defaults:
@@ -50,7 +51,7 @@ argument_specs:
         type: dict
         default: {}
       daemon_given:
-        description: The contents of the daemons' I(given_files), by the name and key of a secret.
+        description: The secret values that the daemons' I(given_files) refer to, by the name and key of each secret.
         type: dict
         default: {}
       daemon_files:
@@ -79,19 +80,20 @@ argument_specs:
         default: []
       daemon_enabled:
         description:
-          - Whether they start with their host. The entry point quorum later turns this on for those that don't.
+          - Whether the daemons start at boot. For mons that do not, the entry point C(quorum) enables this later.
         type: bool
         default: true
       daemon_serve_timeout:
         description:
-          - On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
+          - On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon responds to a check for its
+            type.
           - With 0 the role does not wait for that.
         type: int
         default: 0
       daemon_start_timeout:
         description:
-          - Seconds to wait until all of them run.
-          - The time does not count while commands before a start still run, such as opening volumes.
+          - Seconds to wait until all the daemons run.
+          - The time spent in pre-start commands, such as those that open volumes, does not count.
         type: int
         default: 60
   absent:
@@ -101,7 +103,7 @@ argument_specs:
       daemon_cluster: *daemon_cluster
       ceph_admin_host: *ceph_admin_host
       daemon_fsid:
-        description: The fsid of the cluster to which they must belong. If it is empty, any is accepted.
+        description: The fsid of the cluster to which the daemons must belong. If it is empty, any cluster is accepted.
         type: str
         default: ""
       daemon_removed:
@@ -118,7 +120,7 @@ argument_specs:
   explain:
     short_description: Ask the supervisor why daemons are not ready
     description:
-      - Registers daemon_explained. Its text has the last messages of daemons that don't run.
+      - Registers the variable daemon_explained. Its field C(text) has the last log lines of daemons that do not run.
     options:
       daemon_supervisor: *daemon_supervisor
       daemon_cluster: *daemon_cluster
@@ -155,7 +157,8 @@ argument_specs:
         elements: str
         required: true
       daemon_respawning:
-        description: Mgrs that are started at once if this ends them, each with name and host.
+        description: Mgrs that may exit because of this upgrade, and are then started again without systemd's delay.
+          Each has a name and a host.
         type: list
         elements: dict
   reboot:
@@ -235,7 +238,7 @@ argument_specs:
         type: str
         default: ""
       daemon_mon_key:
-        description: The key of mon.
+        description: The key of the Ceph user C(mon.).
         type: str
         default: ""
       daemon_admin_key:
@@ -243,7 +246,7 @@ argument_specs:
         type: str
         default: ""
       daemon_mons:
-        description: All present and new mons of the cluster, each with name, host and address.
+        description: All existing and new mons of the cluster, each with name, host and address.
         type: list
         elements: dict
         default: []
@@ -290,7 +293,7 @@ argument_specs:
       daemon_cluster: *daemon_cluster
       ceph_admin_host: *ceph_admin_host
       daemon_enabled:
-        description: Whether the mons already start with their host. If not, they will from now on.
+        description: Whether the mons already start at boot. If not, they are enabled now.
         type: bool
         default: true
       daemon_mons:
@@ -310,7 +313,7 @@ argument_specs:
         elements: dict
         default: []
   cleanup:
-    short_description: Remove the rest of a deleted cluster from a host
+    short_description: Remove what is left of a deleted cluster from a host
     options:
       daemon_supervisor: *daemon_supervisor
       daemon_cluster: *daemon_cluster

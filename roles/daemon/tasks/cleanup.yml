@@ -1,3 +1,3 @@
 ---
-- name: Remove what the daemons left
+- name: Remove the remaining files of the daemons
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_cleanup.yml"

@@ -2,7 +2,7 @@
 - name: Remove the cluster's data from this node
   when: daemon_data_removed
   block:
-    - name: Read the identity that the data must have
+    - name: Read the fsid and key that identify the cluster's data
       ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"

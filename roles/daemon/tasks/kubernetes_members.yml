@@ -1,5 +1,5 @@
 ---
-# Only mons are looked up. A mgr belongs to no node, and its name can have only one Deployment.
+# Only mons are looked up. A mgr is not tied to a node, and each mgr name has only one Deployment.
 - name: Read which mons the nodes have
   ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
     cluster: "{{ daemon_cluster }}"

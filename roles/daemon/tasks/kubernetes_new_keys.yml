@@ -1,5 +1,5 @@
 ---
-- name: Write the new keys into the Secrets, and restart who needs it
+- name: Write the new keys into the Secrets, and restart the daemons that need it
   ceph_orchestrator.ceph.ceph_kubernetes_key:
     cluster: "{{ daemon_cluster }}"
     new_keys: "{{ daemon_new_keys }}"

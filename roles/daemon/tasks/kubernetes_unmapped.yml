@@ -1,5 +1,5 @@
 ---
-# This does not wait for the mons' nodes. If a node never comes back, its objects would stay forever.
+# This does not wait for the mons' nodes. Otherwise the objects of a node that never returns would remain forever.
 - name: Remove the objects of mons that were removed from the monmap
   ceph_orchestrator.ceph.ceph_kubernetes_daemon:
     cluster: "{{ daemon_cluster }}"

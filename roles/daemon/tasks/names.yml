@@ -1,5 +1,5 @@
 ---
-- name: Keep the names of mons, and give new hosts free ones
+- name: Reuse the names of existing mons, and choose unused names for new mons
   ansible.builtin.set_fact:
     daemon_members: >-
       {{ _daemon_answers.results | ceph_orchestrator.ceph.placed_mons(
@@ -7,7 +7,7 @@
   run_once: true
   when: ceph_mons is not defined
 
-- name: Keep the names of mgrs, and give new hosts free ones
+- name: Reuse the names of existing mgrs, and choose unused names for new mgrs
   ansible.builtin.set_fact:
     daemon_mgrs: "{{ _daemon_answers.results | ceph_orchestrator.ceph.placed_mgrs(daemon_mgr_hosts) }}"
   run_once: true

@@ -1,5 +1,5 @@
 ---
-# Hosts outside the play and outside --limit are asked too, because their names are taken.
+# Hosts outside the play and outside --limit are queried too, so that the names of their daemons are not reused.
 - name: Read which mons and mgrs the hosts have
   ceph_orchestrator.ceph.ceph_members_info:
     fsid: "{{ ceph_fsid | default('') | lower }}"
@@ -12,7 +12,7 @@
   ignore_errors: true
   ignore_unreachable: true
 
-- name: Go on without the hosts that gave no answer
+- name: Continue without the hosts that did not answer
   when: _daemon_failed_queries | length > 0
   block:
     - name: Let Ansible count the host as unreachable

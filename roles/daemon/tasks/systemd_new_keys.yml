@@ -1,5 +1,5 @@
 ---
-- name: Write the new keys into the keyrings, and restart who needs it
+- name: Write the new keys into the keyrings, and restart the daemons that need it
   ceph_orchestrator.ceph.ceph_systemd_key:
     new_keys: "{{ daemon_new_keys }}"
     restarts: "{{ daemon_restarts }}"

@@ -1,5 +1,5 @@
 ---
-# Only now: if the creation fails, its mons must not start again after a reboot.
+# The mons are enabled only after they have a quorum. If creating the cluster fails, they must not start after a reboot.
 - name: Enable the mons of a new cluster
   ansible.builtin.systemd_service:
     name: >-

@@ -1,4 +1,4 @@
 ---
 # There is nothing to do here: hosts have no Secrets. Applications get keyring files instead.
-- name: Leave the applications to their keyring files
+- name: Skip Secrets, because hosts use keyring files
   ansible.builtin.meta: noop

@@ -1,12 +1,13 @@
 ---
-# Only for hosts: a pod gets its new image with its description.
+# Only for hosts. In Kubernetes, a daemon gets its new image when its Deployment is updated.
 - name: Restart the daemons with the installed version
   ceph_orchestrator.ceph.ceph_systemd_upgrade:
     daemons: "{{ daemon_upgraded }}"
     wait: "{{ daemon_start_timeout }}"
 
-# A leader of a new release makes the mgrs run their old program again, which fails with the new libraries.
-- name: Start mgrs that the new leader has ended, without systemd's delay
+# When the leader mon moves to a new Ceph release, the mgrs respawn their old binary, which fails with the new
+# libraries.
+- name: Start the mgrs that exited after the leader's upgrade, without systemd's delay
   ceph_orchestrator.ceph.ceph_systemd_upgrade:
     daemons: ["{{ item.name }}"]
     only_ended: true

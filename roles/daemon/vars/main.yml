@@ -4,7 +4,7 @@ _daemon_name: {type: "{type}", id: "{id}"}
 _daemon_mon: {name: "{name}", host: "{host}", address: "{address}"}
 _daemon_absent_mon: {type: mon, id: "{id}", state: absent, data: delete}
 _daemon_keyring: {entity: "{entity}", key: "{key}", state: "{state}"}
-# Programs that run in pods. That for encryption is only read if a daemon is on a PVC.
+# Programs that run in pods. The encryption program is read only if a daemon is on a PVC.
 _daemon_mgr_watcher_file:
   path: watch-active
   content: "{{ lookup('ansible.builtin.file', 'ceph_mgr_watch_active.py', rstrip=false) }}"

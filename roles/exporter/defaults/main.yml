@@ -4,7 +4,7 @@
 # Whether the host runs an exporter.
 exporter_state: "present"
 
-# A text that is stored with it. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored on deployment, so that later runs can detect changes.
 exporter_record: ""
 
 # Its resource limits, as documented for the module ceph_systemd_service.

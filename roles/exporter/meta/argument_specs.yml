@@ -11,7 +11,7 @@ argument_specs:
         uses this role only in Kubernetes.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -22,7 +22,8 @@ argument_specs:
         choices: [present, absent]
         default: present
       exporter_record:
-        description: A text that is stored with it. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+          changes.
         type: str
         default: ""
       exporter_resources:

@@ -2,7 +2,7 @@
 - name: Make the key
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the exporter's user
+    - name: Create the exporter's user
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: ["{{ _exporter_user }}"]

@@ -4,8 +4,8 @@ _exporter_user:
   entity: client.ceph-exporter
   caps: {mon: allow profile ceph-exporter, mgr: allow r, osd: allow r, mds: allow r}
 
-# The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
-# set for this host alone, the default of the others is `present`.
+# The user is created once for all hosts, if any host needs it. This runs on the first host, which may have
+# `exporter_state: absent`. If that is a variable of this host only, assume `present` for hosts without the variable.
 _exporter_default_state: "{{ 'present' if 'exporter_state' in hostvars[inventory_hostname] else exporter_state }}"
 _exporter_states: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_default_state) }}

@@ -5,22 +5,22 @@ argument_specs:
     description:
       - >-
         Gathers facts about a host in one read-only task: its disks, its Ceph daemons and changes to their files. On the
-        host of the leading mon it also describes the whole cluster. With C(facts_speaks) the host of a mon that follows
-        the leader does so too. Every playbook ends with this role, so that each run reports the state that it left. The
-        facts are the task's result, which C(ansible-doc ceph_orchestrator.ceph.ceph_host_info) documents. They have no
-        keys, so the task needs no C(no_log).
+        host of the leader mon it also describes the whole cluster. With C(facts_speaks) the host of a peon mon does so
+        too. Every playbook ends with this role, so that each run reports the resulting state. The facts are the task's
+        result, which C(ansible-doc ceph_orchestrator.ceph.ceph_host_info) documents. They contain no keys, so the task
+        needs no C(no_log).
     options:
       facts_timeout:
         description: Seconds until a host that gives no facts counts as unreachable. 0 means no limit.
         type: int
         default: 120
       facts_late_hosts:
-        description: Hosts whose last look has hung.
+        description: Hosts on which the last fact gathering timed out.
         type: list
         elements: str
         default: []
       facts_late_timeout:
-        description: Seconds that the hosts in C(facts_late_hosts) get in place of C(facts_timeout).
+        description: The shorter timeout for the hosts in C(facts_late_hosts), in seconds. It replaces C(facts_timeout).
         type: int
         default: 15
       facts_device_timeout:
@@ -28,7 +28,7 @@ argument_specs:
         type: float
         default: 5.0
       facts_cluster_timeout:
-        description: Seconds for connecting to the cluster. All questions together get the same time again.
+        description: Seconds for connecting to the cluster. The same limit applies again to all queries together.
         type: float
         default: 10.0
       ceph_secrets:
@@ -60,14 +60,16 @@ argument_specs:
         description: Whether the host takes Ceph from V(packages) or, with V(podman) or V(docker), from an image.
         type: str
       facts_speaks:
-        description: Whether to describe the cluster also on the host of a mon that follows the leader.
+        description: Whether to describe the cluster even if this host's mon is a peon, not the leader.
         type: bool
         default: false
       facts_thorough:
-        description: Whether to read all that is otherwise read in turns.
+        description: Whether to read all objects. By default, each run reads only a sample of long lists, such as S3
+          users.
         type: bool
         default: false
       facts_question:
-        description: A question about the places of data. The module ceph_host_info describes it.
+        description: A what-if query about data placement, such as the loss of a host. See I(question) of the module
+          ceph_host_info.
         type: dict
         default: {}

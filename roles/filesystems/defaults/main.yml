@@ -5,10 +5,10 @@
 # `ceph_orchestrator.ceph.ceph_filesystem`.
 filesystems_wanted: []
 
-# The MDS of these filesystems. If a filesystem is not served, the error says what they wait for.
+# The MDS daemons of these filesystems. If a filesystem is not served, the error includes their state.
 filesystems_mds: []
 
-# Filesystems to delete with all their files. One with subvolumes stays, and the role fails.
+# Filesystems to delete with all their files. If a filesystem has subvolumes, it is not deleted and the role fails.
 filesystems_removed: []
 
 # Seconds to wait until their MDS serve them.

@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the filesystems of a Ceph cluster
+    short_description: Manage the filesystems of a Ceph cluster
     description:
-      - Makes filesystems that are missing, on pools that are there, and changes what differs. Then it waits until their
-        MDS serve them. It deletes only filesystems that C(filesystems_removed) names, and none that has subvolumes. The
-        role C(mds) runs the MDS, and the role C(pools) makes the pools.
+      - Creates missing filesystems on existing pools, and updates settings that differ. Then it waits until MDS daemons
+        serve them. It deletes only the filesystems in C(filesystems_removed), and never one that has subvolumes. The
+        role C(mds) runs the MDS daemons, and the role C(pools) creates the pools.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -21,7 +21,8 @@ argument_specs:
         elements: dict
         default: []
       filesystems_mds:
-        description: The MDS of these filesystems. If a filesystem is not served, the error says what they wait for.
+        description: The MDS daemons of these filesystems. If a filesystem is not served, the error includes their
+          state.
         type: list
         elements: dict
         default: []
@@ -35,7 +36,8 @@ argument_specs:
             type: str
             required: true
       filesystems_removed:
-        description: Filesystems to delete with all their files. One with subvolumes stays, and the role fails.
+        description: Filesystems to delete with all their files. If a filesystem has subvolumes, it is not deleted and
+          the role fails.
         type: list
         elements: dict
         default: []
@@ -52,7 +54,8 @@ argument_specs:
             description: Whether its mirroring is turned off first.
             type: bool
           preserve:
-            description: Delete only its MDS, and only if it has no subvolumes. The filesystem and its pools stay.
+            description: Delete only its MDS daemons, and only if it has no subvolumes. The filesystem and its pools are
+              preserved.
             type: bool
           mds:
             description: Its MDS, each with its I(id).
@@ -63,7 +66,7 @@ argument_specs:
             type: list
             elements: str
           settings:
-            description: Options of its MDS in the mons, each with I(section) and I(name).
+            description: Options of its MDS in the configuration database, each with I(section) and I(name).
             type: list
             elements: dict
       filesystems_timeout:

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: filesystems
   author: The ceph-orchestrator authors
-  description: Keeps the filesystems of a Ceph cluster
+  description: Manages the filesystems of a Ceph cluster
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

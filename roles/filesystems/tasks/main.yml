@@ -3,7 +3,7 @@
   when: filesystems_wanted | length > 0
   tags: filesystems_run
   block:
-    - name: Make and change filesystems
+    - name: Create and update filesystems
       ceph_orchestrator.ceph.ceph_filesystem:
         fsid: "{{ ceph_fsid | default('') }}"
         filesystems: "{{ filesystems_wanted }}"
@@ -21,13 +21,13 @@
         daemon_instances: "{{ filesystems_mds }}"
       when: filesystems_mds | length > 0
 
-    - name: Note what is lacking, so that other filesystems are still removed
+    - name: Save the failure, so that the removals below still run
       ansible.builtin.set_fact:
         _filesystems_left:
           - "{{ ([_filesystems_kept.msg] + [daemon_explained.text | default('')]) | select | join('; ') }}"
 
-# Only now no filesystem needs them any more.
-- name: Remove MDS that are too many
+# Surplus MDS daemons are removed only after max_mds was lowered, so that no filesystem still needs them.
+- name: Remove surplus MDS daemons
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.mds
     tasks_from: absent
@@ -42,7 +42,7 @@
     label: "{{ filesystem_removed.name }}"
   tags: filesystems_run
 
-- name: Report which filesystems are lacking, and which stay
+- name: Report the filesystems that could not be created, updated or removed
   ansible.builtin.fail:
     msg: "{{ _filesystems_left | join('; ') }}"
   when: _filesystems_left | default([]) | length > 0

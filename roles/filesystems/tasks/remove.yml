@@ -1,9 +1,10 @@
 ---
-# Each filesystem is removed on its own: if one must stay, with its MDS, the others still go.
+# Each filesystem is removed separately. If one cannot be removed, it keeps its MDS daemons and the others are still
+# removed.
 - name: Remove a filesystem
   block:
-    # Otherwise its peers would accept no other source.
-    - name: End its mirroring
+    # Otherwise the peer clusters would refuse to mirror from any other filesystem.
+    - name: Disable its mirroring
       ceph_orchestrator.ceph.ceph_mirroring:
         fsid: "{{ ceph_fsid | default('') }}"
         mirrored:
@@ -33,7 +34,7 @@
         mds_removed_users: "{{ filesystem_removed.users | default([]) }}"
         mds_removed_settings: "{{ filesystem_removed.settings | default([]) }}"
   rescue:
-    - name: Note why it stays
+    - name: Save why the filesystem was not removed
       ansible.builtin.set_fact:
         _filesystems_left: "{{ _filesystems_left | default([]) + [ansible_failed_result.msg] }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -4,8 +4,9 @@
 # The image, with its registry.
 image_name: ""
 
-# What that name means on the other hosts.
+# The digest to which that name resolved on the other hosts, so that all hosts run the same image.
 image_digest: ""
 
-# What to do. It is pulled, used, packages or pruned, as for the module ceph_image.
+# `pulled` only pulls the image, `used` runs new daemons from it, `packages` switches back to packages, and `pruned`
+# removes former images.
 image_state: "used"

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Take Ceph from an image
     description:
-      - Pulls Ceph's image with podman or Docker. The other roles then make new daemons as containers.
+      - Pulls Ceph's image with podman or Docker. The other roles then create new daemons as containers.
     options:
       ceph_secrets:
         description: Its entry C(registry) has the C(username) and C(password) for the pull.
@@ -19,10 +19,11 @@ argument_specs:
         type: str
         default: ""
       image_digest:
-        description: What that name means on the other hosts.
+        description: The digest to which that name resolved on the other hosts, so that all hosts run the same image.
         type: str
         default: ""
       image_state:
-        description: What to do. It is pulled, used, packages or pruned, as for the module ceph_image.
+        description: V(pulled) only pulls the image, V(used) runs new daemons from it, V(packages) switches back to
+          packages, and V(pruned) removes former images.
         type: str
         default: used

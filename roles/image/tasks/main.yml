@@ -1,5 +1,5 @@
 ---
-- name: Get, choose or remove Ceph's image
+- name: Pull, select or remove Ceph's image
   ceph_orchestrator.ceph.ceph_image:
     name: "{{ image_name }}"
     digest: "{{ image_digest }}"
@@ -9,5 +9,6 @@
     password: "{{ _image_secrets.registry.password | default(omit) }}"
     install: "{{ ceph_packages | default('') != 'unmanaged' }}"
   vars:
-    # If it cannot be read, the pull is tried without a login, and the plan says why.
+    # If the registry's Secret cannot be read, the pull is tried without a login. The plan reports the unreadable
+    # Secret.
     _image_secrets: "{{ lookup('ceph_orchestrator.ceph.secrets', named_in='registry') }}"

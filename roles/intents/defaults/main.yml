@@ -1,11 +1,11 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# Dictionaries with the records to write, by name.
+# The entries to write. Each item of the list maps names of entries to their contents.
 intents_stored: []
 
-# The names of records to remove.
+# The names of entries to remove.
 intents_removed: []
 
-# After so many days the records end. With 0 they stay.
+# The number of days after which the entries expire. With 0 they never expire.
 intents_days: 0

@@ -1,5 +1,5 @@
 ---
-- name: Write or remove records
+- name: Write or remove config-key entries
   ceph_orchestrator.ceph.ceph_intent:
     fsid: "{{ ceph_fsid | default('') }}"
     intents: "{{ intents_stored | combine }}"

@@ -4,7 +4,7 @@
 # The generation of the new keys.
 keys_generation: 2
 
-# The group under which the users are recorded, such as osd.
+# The group of users whose rotation is tracked together, such as osd.
 keys_group: ""
 
 # The users that get new keys.
@@ -13,23 +13,23 @@ keys_users: []
 # The type of the new keys, aes or aes256k. If it is empty, Ceph chooses.
 keys_type: ""
 
-# OSDs and MDS that are told their new key while they run.
+# OSDs and MDS daemons that receive their new key at runtime, without a restart.
 keys_live: []
 
-# Daemons that restart when the keys are stored.
+# Daemons that restart after the new keys are written.
 keys_restarts: []
 
-# The one among them that must be allowed to stop, and must come back.
+# The restarting daemon for which the role waits, first until it may stop and then until it is back.
 keys_awaited: ""
 
-# Whether an OSD restarts only if Ceph allows it.
+# Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
 keys_osds_need_consent: true
 
-# Whether the old keys end before the restart, for daemons that fetch their key from Ceph.
+# Whether to invalidate the old keys before the restart. Use it for daemons that fetch their key from Ceph.
 keys_commit_first: false
 
-# The hosts of the play, if other hosts need the key later. The rotation then stays open.
+# The hosts of this play, if other hosts can get the key only later. The rotation then remains unfinished.
 keys_only_hosts: []
 
-# All members of each group. A group gets the generation when all of them have it.
+# All users of each group. A group reaches the new generation when all its users have reached it.
 keys_groups: {}

@@ -4,7 +4,7 @@ argument_specs:
     short_description: Rotate the keys of daemons and of the admin
     description:
       - Rotates the keys of some daemons, or one key that several hosts share. Ceph accepts the old key until the new
-        one is in use. The play must have all hosts with a keyring of these users. It needs Ceph 18 or later.
+        one is in use. The play must include every host that has a keyring of these users. It needs Ceph 18 or later.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts.
@@ -17,7 +17,7 @@ argument_specs:
         type: int
         default: 2
       keys_group:
-        description: The group under which the users are recorded, such as osd.
+        description: The group of users whose rotation is tracked together, such as osd.
         type: str
         default: ""
       keys_users:
@@ -30,33 +30,35 @@ argument_specs:
         type: str
         default: ""
       keys_live:
-        description: OSDs and MDS that are told their new key while they run.
+        description: OSDs and MDS daemons that receive their new key at runtime, without a restart.
         type: list
         elements: str
         default: []
       keys_restarts:
-        description: Daemons that restart when the keys are stored.
+        description: Daemons that restart after the new keys are written.
         type: list
         elements: str
         default: []
       keys_awaited:
-        description: The one among them that must be allowed to stop, and must come back.
+        description: The restarting daemon for which the role waits, first until it may stop and then until it is back.
         type: str
         default: ""
       keys_osds_need_consent:
-        description: Whether an OSD restarts only if Ceph allows it.
+        description: Whether an OSD restarts only if C(ceph osd ok-to-stop) allows it.
         type: bool
         default: true
       keys_commit_first:
-        description: Whether the old keys end before the restart, for daemons that fetch their key from Ceph.
+        description: Whether to invalidate the old keys before the restart. Use it for daemons that fetch their key from
+          Ceph.
         type: bool
         default: false
       keys_only_hosts:
-        description: The hosts of the play, if other hosts need the key later. The rotation then stays open.
+        description: The hosts of this play, if other hosts can get the key only later. The rotation then remains
+          unfinished.
         type: list
         elements: str
         default: []
       keys_groups:
-        description: All members of each group. A group gets the generation when all of them have it.
+        description: All users of each group. A group reaches the new generation when all its users have reached it.
         type: dict
         default: {}

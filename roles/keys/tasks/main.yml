@@ -1,7 +1,7 @@
 ---
-- name: Hand out the new keys
+- name: Distribute the new keys
   block:
-    - name: Make new keys that are valid beside the old ones
+    - name: Create new keys that are valid beside the old ones
       ceph_orchestrator.ceph.ceph_key_rotation:
         fsid: "{{ ceph_fsid | default('') }}"
         state: begun
@@ -29,11 +29,11 @@
         daemon_new_keys: "{{ _keys_begun.new_keys }}"
         daemon_restarts: "{{ keys_restarts }}"
   rescue:
-    - name: Report why the keys were not handed out
+    - name: Report why the keys were not distributed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
-# If a host has dropped out, the rotation stays open, and a later run gives that host its key.
+# If a host has failed, the rotation remains unfinished, and a later run gives that host its key.
 - name: End the old keys
   ceph_orchestrator.ceph.ceph_key_rotation:
     fsid: "{{ ceph_fsid | default('') }}"

@@ -10,7 +10,7 @@ logrotate_periodicity: "daily"
 # A log that reaches this size is rotated sooner.
 logrotate_max_size_mb: 500
 
-# A text that is stored with it. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored on deployment, so that later runs can detect changes.
 logrotate_record: ""
 
 # Its resource limits, as documented for the module ceph_systemd_service.

@@ -4,9 +4,9 @@ argument_specs:
     short_description: Rotate the logs of a host's Ceph daemons
     description:
       - >-
-        Rotates the logs of a host's Ceph daemons by time and by size. It checks them every 15 minutes. The rules in
-        Ceph's package stay on the host but are ignored. C(logrotate_state: absent) makes them valid again. A logrotate
-        older than 3.21 (EL 9, Ubuntu 22.04) cannot ignore them, so there logs are rotated at least once a day.
+        Rotates the logs of a host's Ceph daemons by time and by size. It checks them every 15 minutes. The rules from
+        Ceph's package remain on the host but are ignored. With C(logrotate_state: absent) they apply again. A logrotate
+        older than 3.21 (EL 9, Ubuntu 22.04) cannot ignore them, so on such hosts logs are rotated at least once a day.
     options:
       logrotate_state:
         description: Whether this role's rules rotate the host's logs.
@@ -23,7 +23,8 @@ argument_specs:
         type: int
         default: 500
       logrotate_record:
-        description: A text that is stored with it. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+          changes.
         type: str
         default: ""
       logrotate_resources:

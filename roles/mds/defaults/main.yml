@@ -4,11 +4,11 @@
 # The MDS of this host.
 mds_daemons: []
 
-# Options in the mons for the MDS of all hosts.
+# Options in the configuration database for the MDS of all hosts.
 mds_settings: []
 
-# Filesystems whose MDS change to another release, each as documented for the module
-# `ceph_orchestrator.ceph.ceph_filesystem`. They get these settings before an MDS restarts.
+# Filesystems to reduce to a single active MDS for an upgrade, each as documented for the module
+# `ceph_orchestrator.ceph.ceph_filesystem`. These settings are applied before an MDS restarts.
 mds_alone: []
 
 # The MDS of this host to remove.
@@ -17,5 +17,5 @@ mds_removed: []
 # Users to remove from the cluster, such as `mds.files-b`.
 mds_removed_users: []
 
-# Options to remove from the mons.
+# Options to remove from the configuration database.
 mds_removed_settings: []

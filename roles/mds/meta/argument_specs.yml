@@ -3,15 +3,15 @@ argument_specs:
   main:
     short_description: Run the MDS of a Ceph cluster
     description:
-      - Makes the users and keyrings of the daemons that serve filesystems (MDS), sets their options, and runs them.
+      - Creates the users and keyrings of the daemons that serve filesystems (MDS), sets their options, and runs them.
         Existing users get the right caps and keep their keys. Without a quorum the role fails before it changes
-        anything. The role C(filesystems) makes the filesystems.
+        anything. The role C(filesystems) creates the filesystems.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons: &ceph_mons
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -34,10 +34,10 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       mds_daemons:
         description: The MDS of this host.
@@ -50,7 +50,8 @@ argument_specs:
             type: str
             required: true
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
@@ -60,7 +61,7 @@ argument_specs:
               - In Kubernetes, the CephFilesystem that owns it, as documented for the module ceph_kubernetes_daemon.
             type: dict
       mds_settings:
-        description: Options in the mons for the MDS of all hosts.
+        description: Options in the configuration database for the MDS of all hosts.
         type: list
         elements: dict
         default: []
@@ -79,8 +80,8 @@ argument_specs:
             required: true
       mds_alone:
         description:
-          - Filesystems whose MDS change to another release, each as documented for the module
-            M(ceph_orchestrator.ceph.ceph_filesystem). They get these settings before an MDS restarts.
+          - Filesystems to reduce to a single active MDS for an upgrade, each as documented for the module
+            M(ceph_orchestrator.ceph.ceph_filesystem). These settings are applied before an MDS restarts.
         type: list
         elements: dict
         default: []
@@ -110,7 +111,7 @@ argument_specs:
         elements: str
         default: []
       mds_removed_settings:
-        description: Options to remove from the mons.
+        description: Options to remove from the configuration database.
         type: list
         elements: dict
         default: []

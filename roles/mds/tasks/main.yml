@@ -7,7 +7,7 @@
   when: ceph_mons is not defined
   tags: always
 
-- name: Make the MDS's keys
+- name: Create the MDS's keys
   ansible.builtin.import_tasks: prepare.yml
   tags: mds_prepare
 

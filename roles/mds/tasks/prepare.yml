@@ -1,5 +1,5 @@
 ---
-# This comes before the first start: an MDS reads here which filesystem it is for.
+# This comes before the first start, because an MDS reads from these options which filesystem it should serve.
 - name: Set the options of the MDS
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -8,11 +8,11 @@
   run_once: true
   when: mds_settings | length > 0
 
-- name: Make the keys
+- name: Create the keys
   when: mds_daemons | length > 0
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the users of the MDS
+    - name: Create the users of the MDS
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ mds_daemons | ceph_orchestrator.ceph.filled(_mds_user) }}"

@@ -1,6 +1,6 @@
 ---
-# Ceph wants it so for an upgrade. The role filesystems later makes the others active again.
-- name: Leave the work to a single MDS of each filesystem
+# Ceph requires this for an upgrade. The role `filesystems` later restores the number of active MDS daemons.
+- name: Reduce each filesystem to a single active MDS
   ceph_orchestrator.ceph.ceph_filesystem:
     fsid: "{{ ceph_fsid | default('') }}"
     filesystems: "{{ mds_alone }}"

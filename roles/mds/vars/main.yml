@@ -3,7 +3,7 @@
 _mds_user:
   entity: "mds.{id}"
   caps: {mon: allow profile mds, mds: allow, osd: allow *}
-  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
+  keep_caps: "{{ ceph_targets is defined }}"  # the orchestrator corrects caps in a separate step
 _mds_keyring: {entity: "mds.{id}", path: "/var/lib/ceph/mds/ceph-{id}/keyring", state: present}
 
 _mds_conf:

@@ -1,7 +1,7 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# Mgr modules. Modules that are not listed stay as they are.
+# Mgr modules. Modules that are not listed are not changed.
 mgr_modules:
   - {"name": "prometheus", "enabled": true}
 

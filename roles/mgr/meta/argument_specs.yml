@@ -3,18 +3,18 @@ argument_specs:
   main:
     short_description: Run the mgrs of a Ceph cluster with their modules
     description:
-      - Makes the users and keyrings of the mgrs, turns modules on and off, runs the mgrs, and waits until one is active
-        and the others are standbys. Modules are turned on before the first mgr starts, so that it needs no restart.
-        Existing users get the right caps and keep their keys. Without a quorum the role fails before it changes
-        anything.
-      - The dashboard gets an administrator, and a certificate if it has none. Without a given password the role makes a
-        random one on the host. To read it, run C(ceph config-key get ceph-orchestrator/dashboard).
+      - Creates the users and keyrings of the mgrs, turns modules on and off, runs the mgrs, and waits until one is
+        active and the others are standbys. Modules are turned on before the first mgr starts, so that it needs no
+        restart. Existing users get the right caps and keep their keys. Without a quorum the role fails before it
+        changes anything.
+      - The dashboard gets an administrator, and a certificate if it has none. Without a given password the role creates
+        a random one on the host. To read it, run C(ceph config-key get ceph-orchestrator/dashboard).
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons: &ceph_mons
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -37,14 +37,15 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       mgr_daemons:
         description:
-          - The mgrs of this host. By default it keeps those that it has, or gets one with a free name.
+          - The mgrs of this host. By default the host keeps its existing mgrs. If it has none, it gets one with an
+            unused name.
         type: list
         elements: dict
         options:
@@ -53,13 +54,14 @@ argument_specs:
             type: str
             required: true
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
             type: dict
       mgr_modules:
-        description: Mgr modules. Modules that are not listed stay as they are.
+        description: Mgr modules. Modules that are not listed are not changed.
         type: list
         elements: dict
         default:
@@ -75,10 +77,11 @@ argument_specs:
             default: true
           serves:
             description:
-              - The address that it must have (I(port), I(scheme), I(path)). A module with another address is restarted.
+              - The URL on which the module must listen (I(port), I(scheme), I(path)). If it listens elsewhere, it is
+                restarted.
             type: dict
           released:
-            description: Whether the mons forget its earlier state afterwards.
+            description: Whether to stop managing the module afterwards. Its saved original state is then deleted.
             type: bool
       mgr_ports:
         description:
@@ -134,7 +137,8 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
+            description: V(keep) leaves its data directory, V(aside) renames it within its parent folder, and V(delete)
+              deletes it.
             type: str
             choices: [keep, aside, delete]
             default: keep

@@ -2,7 +2,7 @@
 - name: Set up the dashboard
   block:
     # After the module is turned on, the mgr needs some seconds to know its commands.
-    - name: Make the certificate and the admin
+    - name: Create the certificate and the admin
       ceph_orchestrator.ceph.ceph_dashboard:
         fsid: "{{ _mgr_fsid }}"
         certificate: "{{ mgr_dashboard.certificate | default(true) }}"

@@ -1,9 +1,9 @@
 ---
-- name: Make the users and their keyrings
+- name: Create the users and their keyrings
   when: _mgr_daemons | length > 0
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the mgrs' users
+    - name: Create the mgrs' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _mgr_daemons | ceph_orchestrator.ceph.filled(_mgr_user) }}"

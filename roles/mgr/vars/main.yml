@@ -1,5 +1,5 @@
 ---
-# By default a host keeps its mgrs, or gets one with a free name. An orchestrator gives its own list.
+# By default a host keeps its existing mgrs, or gets one with an unused name. The orchestrator passes its own list.
 _mgr_group: "{{ (groups['mgrs'] | default([]) + ansible_play_hosts_all) | unique }}"
 _mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else daemon_mgrs[inventory_hostname]) }}"
 
@@ -7,7 +7,7 @@ _mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else daemo
 _mgr_user:
   entity: "mgr.{id}"
   caps: {mon: allow profile mgr, mds: allow *, osd: allow *}
-  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
+  keep_caps: "{{ ceph_targets is defined }}"  # the orchestrator corrects caps in a separate step
 _mgr_keyring: {entity: "mgr.{id}", path: "/var/lib/ceph/mgr/ceph-{id}/keyring", state: present}
 
 _mgr_fsid: "{{ ceph_fsid | default(_mgr_auth.fsid, true) }}"

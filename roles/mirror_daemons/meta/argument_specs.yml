@@ -7,10 +7,10 @@ argument_specs:
         clusters, with their users and keyrings. It does not turn mirroring on for a pool or a filesystem.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons:
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -33,10 +33,10 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       mirror_daemons_present:
         description: The daemons of this host.
@@ -55,7 +55,8 @@ argument_specs:
             type: str
             required: true
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.

@@ -1,8 +1,8 @@
 ---
-- name: Make the keys
+- name: Create the keys
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the users of the daemons
+    - name: Create the users of the daemons
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: >-

@@ -7,7 +7,7 @@ _mirror_daemons_users:
   rbd-mirror:
     entity: "client.rbd-mirror.{id}"
     caps: {mon: profile rbd-mirror, osd: profile rbd}
-    keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
+    keep_caps: "{{ ceph_targets is defined }}"  # the orchestrator corrects caps in a separate step
   fs-mirror:
     entity: "client.{id}"
     caps:

@@ -7,7 +7,7 @@ argument_specs:
         peers that an earlier run has named. The tokens of peers come from C(ceph_secrets) and are never shown.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.

@@ -8,7 +8,7 @@
   when: mirroring_modules | length > 0
   tags: mirroring_run
 
-- name: Keep the mirroring
+- name: Configure the mirroring
   tags: mirroring_run
   block:
     - name: Set mirroring, schedules and peers
@@ -25,7 +25,7 @@
       no_log: true
       when: mirroring_wanted | length > 0 or mirroring_peer_key_generation > 0
   rescue:
-    - name: Note the failures, which no_log has hidden
+    - name: Save the failures, which no_log has hidden
       ansible.builtin.set_fact:
         _mirroring_failures: "{{ ansible_failed_result.failures | default([]) }}"
       when: ansible_failed_result is defined

@@ -1,22 +1,23 @@
 ---
 argument_specs:
   main:
-    short_description: Make the identity of a Ceph cluster and run its mons
+    short_description: Create the fsid and keys of a Ceph cluster, and run its mons
     description:
-      - Finds out to which cluster the mon hosts belong, makes missing mons, and waits until they are in quorum.
-      - The role makes a new cluster only if all its mon hosts answer and none of them has data of an existing cluster.
-      - The new identity (fsid and keys) is written to all hosts before the first mon is made. An interrupted run
+      - Finds out to which cluster the mon hosts belong, creates missing mons, and waits until they are in quorum.
+      - The role creates a new cluster only if all its mon hosts answer and none of them has data of an existing
+        cluster.
+      - The new identity (fsid and keys) is written to all hosts before the first mon is created. An interrupted run
         therefore continues with the same identity.
       - All mons of a new cluster start with the complete monmap, and form their quorum at once.
-      - A mon that joins an existing cluster starts with its present monmap. This map does not list the new mon, so the
-        mon can never start a cluster of its own.
+      - A mon that joins an existing cluster starts with that cluster's current monmap. This map does not list the new
+        mon, so the mon can never start a cluster of its own.
       - If a host belongs to another cluster, the role fails, names both fsids and the path, and removes nothing.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons: &ceph_mons
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -36,26 +37,28 @@ argument_specs:
             description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
           heard:
-            description: Its present addresses, for ceph.conf, if it does not have all of addrs yet.
+            description: The addresses on which it listens now, for ceph.conf. Set this if it does not listen on all of
+              I(addrs) yet.
             type: str
       ceph_admin_host: &ceph_admin_host
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_mon_key:
         description:
-          - The mons' key for a new cluster. A key on a host replaces it. If there is neither, a new key is made.
+          - The mons' key for a new cluster. A key that already exists on a host takes precedence. If there is neither,
+            a key is generated.
         type: str
         no_log: true
       ceph_admin_key:
         description:
-          - The key of client.admin for a new cluster. A key on a host replaces it. If there is neither, a new key is
-            made.
+          - The key of client.admin for a new cluster. A key that already exists on a host takes precedence. If there is
+            neither, a key is generated.
         type: str
         no_log: true
       mon_daemons:
@@ -75,7 +78,8 @@ argument_specs:
             description: All its addresses in Ceph's own form.
             type: str
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
@@ -86,7 +90,7 @@ argument_specs:
       mon_new_cluster:
         description:
           - Whether the mons form a new cluster. This fails if one of them has been in a quorum.
-          - By default they do if none of them has been in a quorum.
+          - By default they form a new cluster if none of them has been in a quorum.
         type: bool
       mon_quorum_timeout:
         description: Seconds to wait for the quorum.
@@ -94,8 +98,8 @@ argument_specs:
         default: 120
       mon_readdressed:
         description:
-          - Mons in the monmap that get their addresses from ceph_mons. Each of them restarts by itself. All
-            others must be in quorum.
+          - Mons whose addresses in the monmap are changed to those in ceph_mons. Each then restarts by itself. All
+            other mons must be in quorum.
         type: list
         elements: str
         default: []
@@ -107,12 +111,12 @@ argument_specs:
         elements: str
         default: []
       mon_need_consent:
-        description: Mons that this run restarts. It first waits until the quorum can do without each.
+        description: Mons that this run restarts. The role first waits until each can stop without the loss of quorum.
         type: list
         elements: str
         default: []
       mon_initial_settings:
-        description: First settings of a new cluster, made before those of config_settings.
+        description: The initial settings of a new cluster. They are applied before those in config_settings.
         type: list
         elements: dict
         default:
@@ -134,16 +138,16 @@ argument_specs:
             required: true
       mon_new_cluster_despite:
         description:
-          - The fsids of other clusters on the hosts. A new cluster is made although they are there.
-          - Otherwise no cluster is made on hosts with another cluster's OSDs, or with daemons of cephadm, Rook or
+          - The fsids of other clusters on the hosts that must not prevent the creation of a new cluster.
+          - Otherwise no cluster is created on hosts with another cluster's OSDs, or with daemons of cephadm, Rook or
             ceph-ansible (in containers).
         type: list
         elements: str
         default: []
       mon_removed_users:
         description:
-          - Users that Ceph makes with a new cluster and that the role removes.
-          - In an existing cluster they stay as they are.
+          - Ceph users that a new cluster has by default, and that the role removes.
+          - They are not removed from an existing cluster.
         type: list
         elements: str
         default:
@@ -169,7 +173,7 @@ argument_specs:
     short_description: Remove mons
     description:
       - Removes mons from the monmap, then stops and disables them, and removes their files.
-      - Refuses a removal that would cost the quorum, or that would leave fewer than two mons.
+      - Refuses a removal that would break the quorum, or that would leave fewer than two mons.
     options:
       ceph_fsid:
         description: The cluster's fsid. A daemon of another cluster is refused.
@@ -187,7 +191,8 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
+            description: V(keep) leaves its data directory, V(aside) renames it within its parent folder, and V(delete)
+              deletes it.
             type: str
             choices: [keep, aside, delete]
             default: keep

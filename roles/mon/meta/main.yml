@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: mon
   author: The ceph-orchestrator authors
-  description: Makes the identity of a Ceph cluster and runs its mons
+  description: Creates the identity of a Ceph cluster and runs its mons
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

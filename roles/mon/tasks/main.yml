@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: mon_preflight
 
-- name: Wait until the quorum can do without the mons that restart
+- name: Wait until the mons can restart without the loss of quorum
   ceph_orchestrator.ceph.ceph_restart:
     fsid: "{{ ceph_fsid | default('') }}"
     daemon: "mon.{{ item }}"
@@ -43,6 +43,6 @@
   ansible.builtin.import_tasks: quorum.yml
   tags: mon_run
 
-- name: Make the first settings
+- name: Apply the initial settings
   ansible.builtin.import_tasks: settings.yml
   tags: mon_run

@@ -1,6 +1,6 @@
 ---
 # A command of `init` runs only if the file in `creates` is missing. In Kubernetes the mon's pod makes its store.
-- name: Make the store of each new mon with ceph-mon --mkfs, and start the mons
+- name: Create the store of each new mon with ceph-mon --mkfs, and start the mons
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     rolespec_validate: false
@@ -32,7 +32,7 @@
             - --monmap=/run/ceph-mon.{id}.monmap
             - --keyring=/etc/ceph/ceph.mon.keyring
             - --mon-data=/var/lib/ceph/mon/ceph-{id}/.mkfs
-            # This runs as root and would make a log file to which the mon itself cannot write.
+            # This command runs as root. It must not create a log file, because the mon could not write to that file.
             - --log-to-file=false
           creates: /var/lib/ceph/mon/ceph-{id}/store.db
           staging: /var/lib/ceph/mon/ceph-{id}/.mkfs

@@ -1,5 +1,5 @@
 ---
-- name: Read to which cluster the hosts belong
+- name: Read which cluster the hosts belong to
   block:
     - name: Read the identity on the hosts
       ansible.builtin.import_role:

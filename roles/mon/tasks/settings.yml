@@ -1,8 +1,8 @@
 ---
-- name: Make the first settings of a new cluster
+- name: Apply the initial settings of a new cluster
   when: _mon_settings | length > 0
   block:
-    - name: Make the first settings
+    - name: Apply the initial settings
       ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ _mon_identity.fsid }}"
         settings: "{{ _mon_settings }}"
@@ -35,10 +35,10 @@
   run_once: true
   when: config_full_ratios | default({}) | length > 0
 
-- name: Remove users of a new cluster that nobody needs
+- name: Remove the unneeded default users of a new cluster
   when: _mon_identity.new
   block:
-    - name: Remove the users for making daemons
+    - name: Remove the bootstrap users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _mon_identity.fsid }}"
         users: "{{ mon_removed_users | ceph_orchestrator.ceph.absent_users }}"

@@ -4,9 +4,9 @@ _mon_members: "{{ _cluster_mons | ceph_orchestrator.ceph.addressed(daemon_addres
 _mon_here: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | list }}"
 _mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_here) }}"
 
-# A host that fails later stays in this list, because the identity must be the same from the first task to the last.
+# This list includes hosts that fail later, because the identity must be the same from the first task to the last.
 _mon_reports: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='daemon_identity', default={}) }}"
-# The admin host has a report of its own only if it is not in the play.
+# The identity is read separately on the admin host only if that host is not in the play.
 _mon_identity: >-
   {{ (ansible_play_hosts_all + [_cluster_quorum_host]) | zip(_mon_reports + [daemon_admin_identity | default({})])
      | ceph_orchestrator.ceph.mon_identity(
@@ -36,7 +36,7 @@ _mon_conf:
 
 _mon_names: "{{ _mon_daemons | ceph_orchestrator.ceph.daemon_descriptions({'type': 'mon'}) }}"
 _mon_restarted: "{{ _mon_names | selectattr('id', 'in', mon_restarts) | list }}"
-# The mons of this run. A plan may have more mons on the same hosts for later.
+# The mons that this run handles. The plan may have further mons on the same hosts, for a later run.
 _mon_planned: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mon_daemons', default=[]) | flatten }}"
 _mon_handled: "{{ (_mon_planned if ceph_targets is defined else _cluster_mons) | map(attribute='id') | list }}"
 _mon_present: >-

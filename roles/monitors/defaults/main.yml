@@ -4,5 +4,5 @@
 # Whether the ServiceMonitors exist.
 monitors_state: "present"
 
-# A text that is stored with them. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored with the objects, so that later runs can detect changes.
 monitors_record: ""

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Tell the Prometheus operator in Kubernetes where a cluster's metrics are
+    short_description: Write the ServiceMonitors for a cluster's metrics in Kubernetes
     description:
       - Tells the Prometheus operator in Kubernetes where a cluster's metrics are. Like Rook, it writes the
         ServiceMonitors C(rook-ceph-mgr) and C(rook-ceph-exporter). The API server must have this kind
@@ -16,6 +16,7 @@ argument_specs:
         choices: [present, absent]
         default: present
       monitors_record:
-        description: A text that is stored with them. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored with the objects, so that later runs can detect
+          changes.
         type: str
         default: ""

@@ -1,9 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Moves data gently
+    short_description: Throttle the movement of data
     description:
-      - Holds data while disks come or go, and releases it at a set pace. Run it again until the move has ended.
+      - Pins placement groups to their current OSDs while disks are added or removed, and then moves them a few at a
+        time. Run it again until all data has moved.
     options:
       ceph_fsid:
         description: The fsid of the cluster. Another cluster is refused.
@@ -12,7 +13,8 @@ argument_specs:
         description: The inventory host that runs Ceph's commands. By default it is that of the first mon.
         type: str
       move_action:
-        description: One of hold, advance, pause, undo and resume.
+        description: V(hold) lets new OSDs start without data. V(advance) moves the next placement groups. V(pause),
+          V(undo) and V(resume) control what later runs with V(advance) do.
         type: str
         default: advance
       move_share:
@@ -20,11 +22,11 @@ argument_specs:
         type: float
         default: 0.05
       move_hours:
-        description: When data may be sent, such as 22:00-06:00.
+        description: The time of day during which data may be moved, such as 22:00-06:00.
         type: str
         default: ""
       move_replaced:
-        description: The destroyed OSDs whose ids new disks get.
+        description: Destroyed OSDs whose ids are reused by new disks.
         type: list
         elements: int
         default: []

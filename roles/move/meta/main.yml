@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: move
   author: The ceph-orchestrator authors
-  description: Moves data gently
+  description: Throttles the movement of data
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Hold or release placement groups
+- name: Pin placement groups, or move the next ones
   ceph_orchestrator.ceph.ceph_move:
     fsid: "{{ ceph_fsid | default('') }}"
     action: "{{ move_action }}"

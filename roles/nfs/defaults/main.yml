@@ -22,10 +22,10 @@ nfs_timeout: 120
 # The servers of this host to remove. Each has an `id`.
 nfs_removed: []
 
-# The ids of removed servers of all hosts. They lose their user and leave the grace database.
+# The ids of removed servers of all hosts. Their Ceph users and their entries in the grace database are deleted.
 nfs_former_servers: []
 
-# The names of deleted NFS clusters. Their records are removed.
+# The names of deleted NFS clusters. The config-key entries that track them are removed.
 nfs_former_clusters: []
 
 # The NFS clusters whose dead sessions the MDS evicts, as documented for the module ceph_nfs.

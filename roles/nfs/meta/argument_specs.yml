@@ -1,17 +1,17 @@
 ---
 argument_specs:
   main:
-    short_description: Run NFS servers and keep their exports
+    short_description: Run NFS servers and manage their exports
     description:
       - Prepares the pool C(.nfs), writes exports, and runs NFS servers (NFS-Ganesha). Each server gets its own unit and
-        configuration, so an existing C(nfs-ganesha.service) stays as it is. The role C(filesystems) makes the
-        filesystems before. It removes only the servers and exports that are named.
+        configuration, so an existing C(nfs-ganesha.service) is not changed. The role C(filesystems) creates the
+        filesystems first. It removes only the servers and exports that are named.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons:
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -34,10 +34,10 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       nfs_clusters:
         description: The NFS clusters to prepare, as documented for the module ceph_nfs.
@@ -80,18 +80,20 @@ argument_specs:
             type: str
             required: true
           principal:
-            description: Its name in Kerberos, or an empty text. A change restarts it.
+            description: Its name in Kerberos, or an empty string. A change restarts it.
             type: str
             required: true
           mode:
-            description: With C(failover), it stands by unless its host has the virtual address.
+            description: With C(failover), the server is a standby unless its host has the virtual IP address.
             type: str
             choices: [failover]
           remount:
-            description: Any text. A change restarts it, as it needs after a filesystem was made again.
+            description: Any string. Changing it restarts the server, which is necessary after a filesystem was
+              recreated.
             type: str
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
@@ -109,12 +111,13 @@ argument_specs:
         elements: dict
         default: []
       nfs_former_servers:
-        description: The ids of removed servers of all hosts. They lose their user and leave the grace database.
+        description: The ids of removed servers of all hosts. Their Ceph users and their entries in the grace database
+          are deleted.
         type: list
         elements: str
         default: []
       nfs_former_clusters:
-        description: The names of deleted NFS clusters. Their records are removed.
+        description: The names of deleted NFS clusters. The config-key entries that track them are removed.
         type: list
         elements: str
         default: []

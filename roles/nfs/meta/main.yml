@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: nfs
   author: The ceph-orchestrator authors
-  description: Runs NFS servers and keeps their exports
+  description: Runs NFS servers and manages their exports
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -9,7 +9,7 @@
     daemon_fsid: "{{ ceph_fsid | default('') }}"
     daemon_removed: "{{ nfs_removed | ceph_orchestrator.ceph.daemon_descriptions(_nfs_absent) }}"
 
-# A server that stops asks all others for a grace period. The period ends when its entry is removed.
+# A stopping server requests a grace period on all other servers. The period ends when its entry is removed.
 - name: Remove former servers from the grace database, and evict their sessions
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -34,8 +34,8 @@
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
-# The record goes last. Until then, an interrupted deletion can be repeated.
-- name: Remove the records of former NFS clusters
+# The config-key entry is removed last. As long as it exists, an interrupted deletion can be repeated.
+- name: Remove the config-key entries of former NFS clusters
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"
     former_clusters: "{{ nfs_former_clusters }}"

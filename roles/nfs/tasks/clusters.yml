@@ -27,7 +27,7 @@
       delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
   rescue:
-    - name: Note which exports are lacking, and go on with the servers
+    - name: Save the failed exports, and continue with the servers
       ansible.builtin.set_fact:
         _nfs_exports_lacking: "{{ ansible_failed_result.msg }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: clusters.yml
   tags: nfs_prepare
 
-- name: Make the keys of the NFS servers
+- name: Create the keys of the NFS servers
   ansible.builtin.import_tasks: prepare.yml
   when: nfs_servers | length > 0
   tags: nfs_prepare
@@ -25,7 +25,7 @@
   ansible.builtin.import_tasks: absent.yml
   tags: nfs_run
 
-- name: Report which exports are lacking
+- name: Report the exports that failed
   ansible.builtin.fail:
     msg: "{{ _nfs_exports_lacking }}"
   when: _nfs_exports_lacking is defined

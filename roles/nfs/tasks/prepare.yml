@@ -1,7 +1,7 @@
 ---
-- name: Make the keys
+- name: Create the keys
   block:
-    - name: Make the users of the NFS servers
+    - name: Create the users of the NFS servers
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ nfs_servers | ceph_orchestrator.ceph.filled(_nfs_user) }}"

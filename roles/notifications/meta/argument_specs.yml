@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the topics of object stores and the notifications of buckets
+    short_description: Manage the topics of object stores and the notifications of buckets
     description:
-      - Makes topics in object stores, and tells buckets which events go to them. Other notifications of a bucket stay.
-        Only entries with the state C(absent) are removed.
+      - Creates topics in object stores, and configures which events of a bucket are sent to them. Other notifications
+        of a bucket are not changed. Only entries with the state C(absent) are removed.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.

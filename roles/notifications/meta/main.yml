@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: notifications
   author: The ceph-orchestrator authors
-  description: Keeps the topics of object stores and the notifications of buckets
+  description: Manages the topics of object stores and the notifications of buckets
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

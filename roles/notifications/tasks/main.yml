@@ -1,6 +1,6 @@
 ---
 # The module hides URIs and passwords. With no_log, its errors would be lost too.
-- name: Keep the topics and the notifications
+- name: Create, update and remove topics and notifications
   ceph_orchestrator.ceph.ceph_bucket_notification:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ daemon_cluster.metadata.namespace | default('') }}"

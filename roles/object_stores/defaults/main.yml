@@ -5,13 +5,13 @@
 # `ceph_orchestrator.ceph.ceph_object_store`.
 object_stores_wanted: []
 
-# Options in the mons, each with `section`, `name`, and a `secret` of `name` and `key`.
+# Options in the configuration database, each with `section`, `name`, and a `secret` of `name` and `key`.
 object_stores_secret_settings: []
 
 # Stores whose gateways run elsewhere, as for `ceph_orchestrator.ceph.ceph_object_store`.
 object_stores_external: []
 
-# External stores whose addresses and keys the cluster forgets.
+# External stores whose addresses and keys are deleted from the config-key store.
 object_stores_forgotten: []
 
 # Object stores to remove, with their gateways.

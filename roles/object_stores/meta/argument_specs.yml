@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the object stores of a Ceph cluster
+    short_description: Manage the object stores of a Ceph cluster
     description:
-      - Makes the realm, the zone group and the zone of each object store. The role C(pools) makes their pools before,
-        and the role C(rgw) runs the gateways afterwards. It removes only the stores that C(object_stores_removed)
-        names, and refuses those that have buckets.
+      - Creates the realm, the zone group and the zone of each object store. The role C(pools) creates their pools
+        first, and the role C(rgw) runs the gateways afterwards. It removes only the stores that
+        C(object_stores_removed) names, and refuses those that have buckets.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -24,7 +24,8 @@ argument_specs:
         description: The values for O(object_stores_secret_settings), by name and key.
         type: dict
       object_stores_secret_settings:
-        description: Options in the mons, each with C(section), C(name), and a C(secret) of C(name) and C(key).
+        description: Options in the configuration database, each with C(section), C(name), and a C(secret) of C(name)
+          and C(key).
         type: list
         elements: dict
         default: []
@@ -34,7 +35,7 @@ argument_specs:
         elements: dict
         default: []
       object_stores_forgotten:
-        description: External stores whose addresses and keys the cluster forgets.
+        description: External stores whose addresses and keys are deleted from the config-key store.
         type: list
         elements: str
         default: []
@@ -53,10 +54,10 @@ argument_specs:
             type: list
             elements: str
           shared_pool:
-            description: The shared pool with its metadata, which stays.
+            description: The shared pool with the store's metadata. The pool is not deleted.
             type: str
           zone:
-            description: The zone that it serves, if it has none of its own. The zone stays.
+            description: The zone that the store serves, if it has no zone of its own. The zone is not deleted.
             type: str
           zonegroup:
             description: The zone group of that zone.
@@ -65,7 +66,7 @@ argument_specs:
             description: The realm of that zone.
             type: str
           gateways:
-            description: Its gateways, which are stopped before.
+            description: Its gateways, which are stopped first.
             type: list
             elements: dict
             options:
@@ -77,6 +78,6 @@ argument_specs:
                 description: The options that C(ceph.conf) has for it. They are removed too.
                 type: dict
           settings:
-            description: The options in the mons for its gateways, each with C(section) and C(name).
+            description: The options in the configuration database for its gateways, each with C(section) and C(name).
             type: list
             elements: dict

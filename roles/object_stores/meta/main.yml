@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: object_stores
   author: The ceph-orchestrator authors
-  description: Keeps the object stores of a Ceph cluster
+  description: Manages the object stores of a Ceph cluster
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,5 +1,5 @@
 ---
-# What keeps one store is noted, so that the others are still removed. In the end the role fails with all notes.
+# If a store cannot be removed, the reason is saved and the others are still removed. The role fails at its end.
 - name: Remove one object store
   vars:
     _object_stores_gone:
@@ -11,7 +11,8 @@
         zone: "{{ _object_stores_store.zone | default('') }}"
     _object_stores_gateways: "{{ _object_stores_store.gateways | default([]) }}"
   block:
-    # In check mode the module only looks. While the gateways run, users can still empty their buckets.
+    # Check mode makes the module only check for buckets. The gateways still run, so users can still empty their
+    # buckets.
     - name: Refuse to remove an object store that has buckets
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
@@ -20,7 +21,7 @@
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
 
-    # A running gateway would make missing pools again.
+    # A running gateway would recreate the deleted pools.
     - name: Stop its RGWs
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.daemon
@@ -40,7 +41,7 @@
       run_once: true
       when: _object_stores_store.zone is not defined
 
-    # This comes last: as long as a user is there, something of the store is left.
+    # This comes last. As long as a gateway's user exists, the next run sees that the removal is unfinished.
     - name: Remove the users of its RGWs, and their options
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.rgw
@@ -51,7 +52,7 @@
         rgw_removed: "{{ _object_stores_gateways }}"
         rgw_removed_settings: "{{ _object_stores_store.settings | default([]) }}"
 
-    - name: Forget that it served a zone
+    - name: Remove the config-key entry that links the store to its zone
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
         forgotten: ["{{ _object_stores_store.name }}"]
@@ -59,7 +60,7 @@
       run_once: true
       when: _object_stores_store.zone is defined
   rescue:
-    - name: Note what keeps the object store
+    - name: Save why the object store was not removed
       ansible.builtin.set_fact:
         _object_stores_kept: >-
           {{ _object_stores_kept | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}

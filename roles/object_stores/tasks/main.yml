@@ -1,5 +1,5 @@
 ---
-# A store that fails holds up no other. The last task reports it.
+# If one store fails, the others are still processed. The last task reports the failure.
 - name: Keep the realms and zones of the object stores
   ceph_orchestrator.ceph.ceph_object_store:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -30,7 +30,7 @@
       run_once: true
       no_log: true
   rescue:
-    - name: Note what could not be set
+    - name: Save the failure for the final report
       ansible.builtin.set_fact:
         _object_stores_kept: ["{{ ansible_failed_result.msg | default('a task failed on another host') }}"]
 
@@ -42,7 +42,7 @@
     label: "{{ _object_stores_store.name }}"
   tags: object_stores_run
 
-- name: Report what has failed, and what keeps object stores
+- name: Report the object stores that could not be created, updated or removed
   ansible.builtin.fail:
     msg: "{{ _object_stores_problems | select | unique | join('; ') }}"
   vars:

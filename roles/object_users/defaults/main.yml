@@ -11,7 +11,7 @@ object_users_removed: []
 # Accounts that object stores must have, with the options of the same module.
 object_users_accounts: []
 
-# Accounts that are deleted. One with buckets or users is refused.
+# Accounts to delete. An account that has buckets or users is not deleted, and the role fails.
 object_users_removed_accounts: []
 
 # In Kubernetes, Secrets from which applications read their keys. Their options are those of the module

@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the users of object stores
+    short_description: Manage the users of object stores
     description:
-      - Makes users that are missing, and changes what differs. Ceph makes their keys, which the role never shows. Only
-        users in C(object_users_removed) are deleted.
+      - Creates users that are missing, and updates settings that differ. Ceph creates their keys, which the role never
+        shows. Only users in C(object_users_removed) are deleted.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -33,7 +33,7 @@ argument_specs:
         elements: dict
         default: []
       object_users_removed_accounts:
-        description: Accounts that are deleted. One with buckets or users is refused.
+        description: Accounts to delete. An account that has buckets or users is not deleted, and the role fails.
         type: list
         elements: dict
         default: []

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: object_users
   author: The ceph-orchestrator authors
-  description: Keeps the users of object stores
+  description: Manages the users of object stores
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

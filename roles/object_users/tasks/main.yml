@@ -10,7 +10,7 @@
     accounts: "{{ object_users_accounts }}"
     removed_accounts: "{{ object_users_removed_accounts }}"
   register: _object_users_made
-  # A user that is refused does not hold up the Secrets of the others: it is told at the end.
+  # If one user is refused, the others still get their Secrets. The failure is reported at the end.
   ignore_errors: "{{ object_users_secrets | length > 0 }}"
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true

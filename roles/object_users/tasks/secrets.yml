@@ -2,7 +2,7 @@
 - name: Read the keys of the users
   ceph_orchestrator.ceph.ceph_credentials_info:
     fsid: "{{ ceph_fsid | default('') }}"
-    # A user of somebody else that was not taken over gets no Secret.
+    # A user that somebody else created gets no Secret, unless it was taken over.
     object_users: >-
       {{ object_users_shown
          | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}

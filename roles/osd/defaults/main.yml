@@ -4,43 +4,43 @@
 # Devices for OSDs. A device that is not blank is refused and never written.
 osd_devices: []
 
-# Whether to check the devices before the keys for making OSDs are created.
+# Whether to check for blank devices first, and create the bootstrap keys only if they are needed.
 # A planner that lists only blank devices does not need this.
 osd_look_first: true
 
-# A text that is stored with each OSD of the host. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored with each OSD of the host, so that later runs can detect changes.
 osd_record: ""
 
-# Other content that OSDs read only when they start. With a record, a change needs a restart.
+# Further content that OSDs read only when they start. If `osd_record` is set, a change of it requires a restart.
 osd_restart_on: ""
 
-# Resource limits and records of OSDs, by device class. The empty name stands for all other classes.
+# Resource limits and config hashes of OSDs, by device class. The empty name stands for all other classes.
 # Each has `record`, `resources` and `environment`, as documented for the module ceph_systemd_daemon.
 osd_resources: {}
 
-# Device classes in the cluster, by OSD number. They replace the class of the device.
+# The device classes that the OSDs have in the CRUSH map, by OSD number. They override the class of the device.
 osd_known_classes: {}
 
 # OSDs on the host that must not run, such as purged ones whose disk was not cleared yet.
 osd_ignored_uuids: []
 
-# The numbers of OSDs on this host that may be restarted if a changed description needs it. Other running OSDs are left
-# alone.
+# The numbers of OSDs on this host that may be restarted if a change of their configuration requires it. Other running
+# OSDs are left alone.
 osd_restarts: []
 
 # OSDs of this host whose key was changed in Ceph. They get the new key.
 osd_rekeyed: []
 
 # In Kubernetes, OSDs that exist on PersistentVolumeClaims. The role then does not look at the node's disks.
-# Each has the fields that the module `ceph_osd` returns for an OSD, a `record` and a `claim`. That has the
+# Each has the fields that the module `ceph_osd` returns for an OSD, a `record` and a `claim`. The `claim` has the
 # `device_set`, the `volumes` by role, the CRUSH `location`, and the `settings` of the pod.
 osd_claimed: []
 
-# OSDs of this host, by number, that are started again though their description is the same, because they read what
-# changed when they start, such as their key or a larger device.
+# OSDs of this host, by number, to restart although their configuration has not changed. This applies changes that an
+# OSD notices only when it starts, such as a new key or a larger device.
 osd_renewed: []
 
-# Whether restarts need Ceph's consent to stop all these OSDs of the play together.
+# Whether to restart OSDs only if `ceph osd ok-to-stop` allows stopping those of all hosts in the play together.
 osd_restarts_need_consent: true
 
 # Whether existing OSDs get the class of their device too, like new ones.

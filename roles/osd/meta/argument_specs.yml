@@ -1,24 +1,25 @@
 ---
 argument_specs:
   main:
-    short_description: Make OSDs on blank devices and run all OSDs of a host
+    short_description: Create OSDs on blank devices and run all OSDs of a host
     description:
-      - Makes OSDs on the wanted devices that are blank, runs all the cluster's OSDs on the host, and waits until they
+      - Creates OSDs on the wanted devices that are blank, runs all the cluster's OSDs on the host, and waits until they
         are up.
-      - A device that is not blank, or that cannot be read, is refused with the reason and never written. This may be a
-        filesystem, a partition table, a mount or another cluster's label.
+      - A device that is not blank, or that cannot be read, is refused with the reason and never written. For example,
+        it may have a filesystem, a partition table, a mount or another cluster's label.
       - Each start finds an OSD's device by the uuid in its label, even if the kernel has renamed the device.
-      - Each start gives an OSD the room by which its disk or volume has grown.
-      - The keys with which OSDs are made exist only while they are needed.
+      - If an OSD's disk or volume has grown, the OSD is expanded at its next start.
+      - The bootstrap keys for creating OSDs exist only while they are needed.
       - If an earlier run was interrupted, its work is completed or cleaned up first.
-      - Encrypted OSDs, several OSDs on a device, metadata devices and logical volumes need C(ceph-volume lvm). The room
-        for their volumes is checked before anything is written. All other OSDs are made with C(ceph-volume raw).
+      - Encrypted OSDs, several OSDs on a device, metadata devices and logical volumes need C(ceph-volume lvm). The free
+        space for their volumes is checked before anything is written. All other OSDs are created with C(ceph-volume
+        raw).
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons:
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -41,10 +42,10 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_allow_loop_devices:
         description: Whether loop devices may be used. Use this only for tests.
@@ -93,44 +94,47 @@ argument_specs:
             type: list
             elements: int
           initial_weight:
-            description: The first CRUSH weight of a new OSD. By default Ceph uses its size.
+            description: The initial CRUSH weight of a new OSD. By default Ceph uses its size.
             type: str
           primary_affinity:
             description: How often Ceph chooses the OSD as primary, from 0 to 1.
             type: str
       osd_look_first:
         description:
-          - Whether to check the devices before the keys for making OSDs are created.
+          - Whether to check for blank devices first, and create the bootstrap keys only if they are needed.
           - A planner that lists only blank devices does not need this.
         type: bool
         default: true
       osd_record:
-        description: A text that is stored with each OSD of the host. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored with each OSD of the host, so that later runs can
+          detect changes.
         type: str
         default: ""
       osd_restart_on:
-        description: Other content that OSDs read only when they start. With a record, a change needs a restart.
+        description: Further content that OSDs read only when they start. If C(osd_record) is set, a change of it
+          requires a restart.
         type: str
         default: ""
       osd_resources:
         description:
-          - Resource limits and records of OSDs, by device class. The empty name stands for all other classes.
+          - Resource limits and config hashes of OSDs, by device class. The empty name stands for all other classes.
           - Each has C(record), C(resources) and C(environment), as documented for the module ceph_systemd_daemon.
         type: dict
         default: {}
       osd_known_classes:
-        description: Device classes in the cluster, by OSD number. They replace the class of the device.
+        description: The device classes that the OSDs have in the CRUSH map, by OSD number. They override the class of
+          the device.
         type: dict
         default: {}
       osd_crush_location:
         description:
           - The place of the host's OSDs in the CRUSH map, as pairs of C(key=value). If it is empty, Ceph decides.
           - Any other text is refused, because OSDs would not start with it.
-          - By default ceph.conf stays as it is, and Ceph puts the OSDs into their host in the root C(default).
+          - By default ceph.conf is not changed, and Ceph puts the OSDs into their host in the root C(default).
         type: str
       osd_first_place:
         description:
-          - The place in the CRUSH map for new OSDs that have a first weight. They are added before they start.
+          - The CRUSH location of new OSDs that have an initial weight. They are added to the map before they start.
           - By default it is osd_crush_location.
         type: str
       osd_ignored_uuids:
@@ -140,8 +144,8 @@ argument_specs:
         default: []
       osd_restarts:
         description:
-          - The numbers of OSDs on this host that may be restarted if a changed description needs it. Other running
-            OSDs are left alone.
+          - The numbers of OSDs on this host that may be restarted if a change of their configuration requires it. Other
+            running OSDs are left alone.
         type: list
         elements: int
         default: []
@@ -156,26 +160,27 @@ argument_specs:
             type: int
             required: true
           restart:
-            description: Whether to restart it if it runs, because it cannot work with the old key.
+            description: Whether to restart the OSD if it is running, because it cannot work with the old key.
             type: bool
             default: false
       osd_claimed:
         description:
           - In Kubernetes, OSDs that exist on PersistentVolumeClaims. The role then does not look at the node's disks.
-          - Each has the fields that the module C(ceph_osd) returns for an OSD, a C(record) and a C(claim). That has the
-            C(device_set), the C(volumes) by role, the CRUSH C(location), and the C(settings) of the pod.
+          - Each has the fields that the module C(ceph_osd) returns for an OSD, a C(record) and a C(claim). The C(claim)
+            has the C(device_set), the C(volumes) by role, the CRUSH C(location), and the C(settings) of the pod.
         type: list
         elements: dict
         default: []
       osd_renewed:
         description:
-          - OSDs of this host, by number, that are started again though their description is the same,
-            because they read what changed when they start, such as their key or a larger device.
+          - OSDs of this host, by number, to restart although their configuration has not changed. This applies changes
+            that an OSD notices only when it starts, such as a new key or a larger device.
         type: list
         elements: int
         default: []
       osd_restarts_need_consent:
-        description: Whether restarts need Ceph's consent to stop all these OSDs of the play together.
+        description: Whether to restart OSDs only if C(ceph osd ok-to-stop) allows stopping those of all hosts in the
+          play together.
         type: bool
         default: true
       osd_class_update:
@@ -211,7 +216,8 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
+            description: V(keep) leaves its data directory, V(aside) renames it within its parent folder, and V(delete)
+              deletes it.
             type: str
             choices: [keep, aside, delete]
             default: keep

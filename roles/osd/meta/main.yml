@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: osd
   author: The ceph-orchestrator authors
-  description: Makes OSDs on blank devices and runs all OSDs of a host
+  description: Creates OSDs on blank devices and runs all OSDs of a host
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,5 +1,5 @@
 ---
-# The OSD's disk is not changed, and Ceph still knows the OSD, so it can be started again.
+# The OSD's disk is not changed, and the OSD remains in the OSD map, so it can be started again.
 - name: Remove the OSDs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

@@ -11,7 +11,7 @@
   when: _osd_work.stopped | length > 0
 
 # This comes before the start, because an OSD adds itself to the CRUSH map with its size as weight.
-- name: Set first weights and primary affinities
+- name: Set initial weights and primary affinities
   ceph_orchestrator.ceph.ceph_osd_weight:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_work.weighted | ceph_orchestrator.ceph.filled(_osd_weight) }}"

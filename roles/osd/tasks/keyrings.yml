@@ -1,5 +1,5 @@
 ---
-- name: Give OSDs the keys that Ceph has
+- name: Update the OSDs to the keys that the mons have
   block:
     - name: Read the OSDs' keys in Ceph
       ceph_orchestrator.ceph.ceph_auth:
@@ -9,8 +9,9 @@
       delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
-    # Otherwise they could not log in again when their mon restarts. If this fails, the old files show it next time.
-    - name: Tell OSDs that are up their keys
+    # Otherwise the OSDs could not authenticate again when their mon restarts. If this fails, the next run notices the
+    # outdated keyring files.
+    - name: Send the new keys to the running OSDs
       ceph_orchestrator.ceph.ceph_key_rotation:
         fsid: "{{ _osd_fsid }}"
         state: told
@@ -18,8 +19,8 @@
       delegate_to: "{{ _cluster_quorum_host }}"
       when: _osd_work.told | length > 0
 
-    # The first file is for now. Each start writes it again from the label, which has the old key. The second file then
-    # replaces it.
+    # Each OSD gets two files. `keyring` is used now, but each start rewrites it from the disk's label, which has the
+    # old key. The start then overwrites it with the second file, `keyring.UUID`.
     - name: Write the keyrings of OSDs
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon

@@ -1,5 +1,5 @@
 ---
-- name: Read to which cluster the admin host belongs
+- name: Read which cluster the admin host belongs to
   ceph_orchestrator.ceph.ceph_ready_info:
     wait: 0
   register: _osd_cluster

@@ -3,7 +3,7 @@
   when: _osd_any_blank
   block:
     # This fails without a quorum, before any device is written.
-    - name: Make the bootstrap-osd key
+    - name: Create the bootstrap-osd key
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: ["{{ _osd_bootstrap }}", "{{ _osd_cleaner }}"]
@@ -28,7 +28,7 @@
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
   always:
-    # A user that existed before stays, and gets its former caps back.
+    # If the user existed before, it is not removed, and gets its former caps back.
     - name: Remove the bootstrap-osd key
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"

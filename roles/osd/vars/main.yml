@@ -14,7 +14,8 @@ _osd_conf:
     cluster_network: "{{ ceph_cluster_network | default('') }}"
   osd:
     crush_location: "{{ osd_crush_location | default('') | ceph_orchestrator.ceph.crush_location }}"
-# Ceph's default place. It is not written into ceph.conf: there it would replace settings of the mons, and a hook.
+# Ceph's default CRUSH location. It is not written into ceph.conf, where it would override a location from the
+# configuration database or from a location hook.
 _osd_default_location: "root=default host={{ inventory_hostname_short }}"
 
 # Whether any host of the play may have a device to prepare.
@@ -56,7 +57,8 @@ _osd_bootstrap:
   temporary: true
   caps: {mon: 'allow r, allow command "osd new"'}
 
-# Only the module uses this one. It removes new OSDs by their uuid. Ceph refuses that for any OSD that has ever run.
+# This user is for the module ceph_osd only, not for ceph-volume. It removes failed new OSDs by their uuid. Ceph refuses
+# that for any OSD that has ever run.
 _osd_cleaner:
   entity: client.ceph-orchestrator-osd
   caps: {mon: 'allow r, allow command "osd purge-new"'}

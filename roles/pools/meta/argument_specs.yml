@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the pools of a Ceph cluster
+    short_description: Manage the pools of a Ceph cluster
     description:
-      - Makes pools that are missing, with their CRUSH rule or erasure code profile, and changes what differs. It
-        deletes a pool only if C(pools_removed) names it and it has no images.
+      - Creates pools that are missing, with their CRUSH rule or erasure code profile, and updates settings that differ.
+        It deletes a pool only if C(pools_removed) names it and it has no images.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -18,12 +18,14 @@ argument_specs:
         elements: dict
         default: []
       pools_removed:
-        description: Names of pools that are deleted with all their data. One with images of block devices is refused.
+        description: Names of pools to delete with all their data. A pool with RBD images is not deleted, and the role
+          fails.
         type: list
         elements: str
         default: []
       pools_rule_roots:
-        description: Existing CRUSH rules, each with the root that it must take. Their pools move there.
+        description: Maps existing CRUSH rules to the CRUSH root that each must use. The data of their pools moves to
+          that root.
         type: dict
         default: {}
       pools_emptied:

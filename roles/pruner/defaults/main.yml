@@ -4,5 +4,5 @@
 # Whether the CronJob exists.
 pruner_state: "present"
 
-# A text that is stored with it. Later runs compare it to notice changes.
+# A hash of the desired configuration. It is stored on deployment, so that later runs can detect changes.
 pruner_record: ""

@@ -16,6 +16,7 @@ argument_specs:
         choices: [present, absent]
         default: present
       pruner_record:
-        description: A text that is stored with it. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+          changes.
         type: str
         default: ""

@@ -4,5 +4,5 @@
 # Namespaces that pools must have. Each has a `name` and a `pool`.
 rados_namespaces_wanted: []
 
-# Namespaces that are deleted, each with `name` and `pool`. One with images is refused.
+# Namespaces to delete, each with `name` and `pool`. A namespace with images is not deleted, and the role fails.
 rados_namespaces_removed: []

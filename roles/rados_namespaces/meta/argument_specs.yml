@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the namespaces in pools for images of block devices
+    short_description: Manage the RADOS namespaces of RBD pools
     description:
-      - Makes namespaces in pools. Each separates the images of one tenant from those of others. Only namespaces in
+      - Creates namespaces in pools. Each separates the images of one tenant from those of others. Only namespaces in
         C(rados_namespaces_removed) are deleted, and only if they have no images.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -18,7 +18,8 @@ argument_specs:
         elements: dict
         default: []
       rados_namespaces_removed:
-        description: Namespaces that are deleted, each with I(name) and I(pool). One with images is refused.
+        description: Namespaces to delete, each with I(name) and I(pool). A namespace with images is not deleted, and
+          the role fails.
         type: list
         elements: dict
         default: []

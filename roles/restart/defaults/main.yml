@@ -4,5 +4,5 @@
 # The name of the daemon, such as osd.3.
 restart_daemon: ""
 
-# Whether an OSD waits until its placement groups can do without it.
+# Whether an OSD restarts only when its placement groups would stay active without it.
 restart_asks: true

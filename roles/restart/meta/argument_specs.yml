@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Restart one daemon safely
     description:
-      - Restarts a daemon of this host when Ceph can do without it, and waits until it is back.
+      - Waits until a daemon of this host can stop safely, restarts it, and waits until it is back.
     options:
       ceph_fsid:
         description: The fsid of the cluster. Another cluster is refused.
@@ -16,6 +16,6 @@ argument_specs:
         type: str
         default: ""
       restart_asks:
-        description: Whether an OSD waits until its placement groups can do without it.
+        description: Whether an OSD restarts only when its placement groups would stay active without it.
         type: bool
         default: true

@@ -1,7 +1,8 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# Orders with the action check. If Ceph objects to one of them, the role changes nothing.
+# Commands with the action `check`, which ask whether an OSD is safe to destroy. If any OSD is not, the role changes
+# nothing.
 retirement_checked: []
 
 # OSDs of this host to stop and remove, each with id and data. Their disks are not changed.
@@ -10,7 +11,7 @@ retirement_units: []
 # Deployments of OSDs that are replaced, each with id and stage.
 retirement_deployments: []
 
-# Orders for the module ceph_retirement. They are carried out last.
+# Commands for the option `orders` of the module ceph_retirement. They run last.
 retirement_orders: []
 
 # Destroyed OSDs of this host to wipe, each with key, uuid and data.

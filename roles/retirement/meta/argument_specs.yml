@@ -4,17 +4,19 @@ argument_specs:
     short_description: Take OSDs and hosts out of service
     description:
       - >-
-        Carries out the requests of C(orchestrator osd) and C(orchestrator host): asks Ceph, stops OSDs, and changes
-        Ceph's maps. Its tasks C(wipe) clear the devices of destroyed OSDs. The orchestrator decides when each is due.
+        Carries out the requests of C(orchestrator osd) and C(orchestrator host): runs Ceph's safety checks, stops OSDs,
+        and changes Ceph's maps. The entry point C(wipe) wipes the devices of destroyed OSDs. The orchestrator decides
+        when to run each step.
     options:
       ceph_fsid: &ceph_fsid
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host: &ceph_admin_host
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       retirement_checked:
-        description: Orders with the action check. If Ceph objects to one of them, the role changes nothing.
+        description: Commands with the action C(check), which ask whether an OSD is safe to destroy. If any OSD is not,
+          the role changes nothing.
         type: list
         elements: dict
         default: []
@@ -29,7 +31,7 @@ argument_specs:
         elements: dict
         default: []
       retirement_orders:
-        description: Orders for the module ceph_retirement. They are carried out last.
+        description: Commands for the option I(orders) of the module ceph_retirement. They run last.
         type: list
         elements: dict
         default: []

@@ -9,8 +9,8 @@
   run_once: true
   when: retirement_checked | length > 0
 
-# An objection is no failure: the next plan names it, and waits.
-- name: Go on unless Ceph objects
+# A failed safety check does not fail the run. The next plan reports it as a blocker, and waits.
+- name: Continue only if the OSDs are safe to destroy
   when: _retirement_check.objections | default([]) | length == 0
   block:
     - name: Stop and remove OSDs

@@ -6,7 +6,7 @@
     data: "{{ item.data }}"
   loop: "{{ retirement_wiped }}"
 
-- name: Note that they are wiped
+- name: Mark the OSDs as wiped in their stored requests
   ceph_orchestrator.ceph.ceph_retirement:
     fsid: "{{ ceph_fsid }}"
     orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped_template) }}"

@@ -4,7 +4,7 @@
 # The gateways of this host.
 rgw_daemons: []
 
-# Options in the mons for gateways. On hosts, ceph.conf has the options instead.
+# Options in the configuration database for gateways. On hosts, ceph.conf has the options instead.
 rgw_settings: []
 
 # Seconds to wait until the gateways serve. With 0 the role does not wait.
@@ -13,5 +13,5 @@ rgw_timeout: 120
 # The gateways of this host to remove, with their users.
 rgw_removed: []
 
-# Options in the mons to remove together with these gateways.
+# Options in the configuration database to remove together with these gateways.
 rgw_removed_settings: []

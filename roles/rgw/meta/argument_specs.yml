@@ -3,15 +3,15 @@ argument_specs:
   main:
     short_description: Run the gateways of object stores
     description:
-      - Makes the users and keyrings of the gateways that serve object stores (RGW), runs them, and waits until they
-        serve. Existing users get the right caps and keep their keys. The role C(object_stores) makes the stores before.
-        It removes the gateways that C(rgw_removed) names.
+      - Creates the users and keyrings of the gateways that serve object stores (RGW), runs them, and waits until they
+        serve. Existing users get the right caps and keep their keys. The role C(object_stores) creates the stores
+        first. It removes the gateways that C(rgw_removed) names.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_mons:
-        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        description: All existing and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -34,10 +34,10 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        description: The network of mons and clients, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        description: The network between OSDs, for ceph.conf. By default the existing line is not changed.
         type: str
       ceph_secrets:
         description: The contents of I(given_files), by name and key.
@@ -64,7 +64,8 @@ argument_specs:
             type: list
             elements: int
           record:
-            description: A text that is stored with it. Later runs compare it to notice changes.
+            description: A hash of the desired configuration. It is stored on deployment, so that later runs can detect
+              changes.
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
@@ -76,14 +77,15 @@ argument_specs:
             description: Its files from O(ceph_secrets), as documented for the module ceph_systemd_daemon.
             type: dict
           mounts:
-            description: Paths of the host that it sees elsewhere, as documented for the module ceph_systemd_daemon.
+            description: Host paths that the gateway sees under another path, as documented for the module
+              ceph_systemd_daemon.
             type: dict
           object:
             description:
               - In Kubernetes, the CephObjectStore that owns it, as documented for the module ceph_kubernetes_daemon.
             type: dict
       rgw_settings:
-        description: Options in the mons for gateways. On hosts, ceph.conf has the options instead.
+        description: Options in the configuration database for gateways. On hosts, ceph.conf has the options instead.
         type: list
         elements: dict
         default: []
@@ -118,7 +120,7 @@ argument_specs:
             description: Its options in ceph.conf, which are removed.
             type: dict
       rgw_removed_settings:
-        description: Options in the mons to remove together with these gateways.
+        description: Options in the configuration database to remove together with these gateways.
         type: list
         elements: dict
         default: []

@@ -7,7 +7,7 @@
   when: ceph_mons is not defined
   tags: always
 
-- name: Make the RGWs' keys
+- name: Create the RGWs' keys
   ansible.builtin.import_tasks: prepare.yml
   when: _rgw_daemons | length > 0
   tags: rgw_prepare
@@ -17,7 +17,7 @@
   when: _rgw_daemons | length > 0
   tags: rgw_run
 
-- name: Remove RGWs that are too many
+- name: Remove surplus RGWs
   ansible.builtin.import_tasks: absent.yml
   when: rgw_removed | length > 0
   tags: rgw_run

@@ -7,10 +7,10 @@
   run_once: true
   when: rgw_settings | length > 0
 
-- name: Make the keys
+- name: Create the keys
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the RGWs' users
+    - name: Create the RGWs' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"

@@ -9,7 +9,7 @@ _rgw_daemons: "{{ rgw_daemons | reject('in', _rgw_without_zone) | list }}"
 _rgw_user:
   entity: "client.rgw.{id}"
   caps: {mon: allow rw, osd: allow rwx}
-  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
+  keep_caps: "{{ ceph_targets is defined }}"  # the orchestrator corrects caps in a separate step
 _rgw_keyring: {entity: "client.rgw.{id}", path: "/var/lib/ceph/radosgw/ceph-rgw.{id}/keyring", state: present}
 
 _rgw_conf:

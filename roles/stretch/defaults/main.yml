@@ -1,7 +1,7 @@
 ---
 # Made from meta/argument_specs.yml by `make reference`.
 
-# The name of the CRUSH rule for all pools. It is made if it is missing.
+# The name of the CRUSH rule for all pools. It is created if it is missing.
 stretch_rule: "default_stretch_cluster_rule"
 
 # The root of a new rule.

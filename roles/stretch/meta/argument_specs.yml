@@ -22,7 +22,7 @@ argument_specs:
         type: str
         required: true
       stretch_rule:
-        description: The name of the CRUSH rule for all pools. It is made if it is missing.
+        description: The name of the CRUSH rule for all pools. It is created if it is missing.
         type: str
         default: default_stretch_cluster_rule
       stretch_root:

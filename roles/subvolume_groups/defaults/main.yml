@@ -5,5 +5,5 @@
 # `ceph_orchestrator.ceph.ceph_subvolume_group`.
 subvolume_groups_wanted: []
 
-# Groups that are deleted. Each has a `name` and a `filesystem`. One with subvolumes is refused.
+# Groups to delete. Each has a `name` and a `filesystem`. A group with subvolumes is not deleted, and the role fails.
 subvolume_groups_removed: []

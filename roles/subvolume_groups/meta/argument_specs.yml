@@ -1,13 +1,13 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the groups for subvolumes of Ceph's filesystems
+    short_description: Manage CephFS subvolume groups
     description:
-      - Makes groups for subvolumes in filesystems that are there, and sets their quota and how they are spread over the
-        MDS. Only groups in C(subvolume_groups_removed) are deleted.
+      - Creates subvolume groups in existing filesystems, and sets their quota and their MDS pinning. Only groups in
+        C(subvolume_groups_removed) are deleted.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
@@ -20,7 +20,8 @@ argument_specs:
         elements: dict
         default: []
       subvolume_groups_removed:
-        description: Groups that are deleted. Each has a I(name) and a I(filesystem). One with subvolumes is refused.
+        description: Groups to delete. Each has a I(name) and a I(filesystem). A group with subvolumes is not deleted,
+          and the role fails.
         type: list
         elements: dict
         default: []

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: subvolume_groups
   author: The ceph-orchestrator authors
-  description: Keeps the groups for subvolumes of Ceph's filesystems
+  description: Manages the groups for subvolumes of Ceph's filesystems
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the PersistentVolumeClaims of OSDs and mons
+    short_description: Manage the PersistentVolumeClaims of OSDs and mons
     description:
-      - Creates the PersistentVolumeClaims of device sets, and the Jobs that make OSDs on them. It also enlarges and
-        deletes claims. It works only in Kubernetes.
+      - Creates the PersistentVolumeClaims (PVCs) of device sets, and the Jobs that prepare OSDs on them. It also
+        enlarges and deletes PVCs. It works only in Kubernetes.
     options:
       ceph_fsid:
         description: The cluster's fsid.

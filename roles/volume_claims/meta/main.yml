@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: volume_claims
   author: The ceph-orchestrator authors
-  description: Keeps the PersistentVolumeClaims of OSDs and mons
+  description: Manages the PersistentVolumeClaims of OSDs and mons
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

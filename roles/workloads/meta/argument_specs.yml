@@ -7,7 +7,8 @@ argument_specs:
         equivalent. The variable C(daemon_cluster) has the CephCluster.
     options:
       ceph_descriptions:
-        description: The settings behind each C(record). They are stored with it, for later plans.
+        description: The settings from which each config hash (C(record)) was computed. They are stored with the hash,
+          so that later plans can show what has changed.
         type: dict
       ceph_admin_host:
         description: The inventory host that connects to the API server. By default it is that of the first mon.

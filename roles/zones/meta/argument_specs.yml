@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the realms, zone groups and zones of object stores at several sites
+    short_description: Manage the realms, zone groups and zones of multisite object stores
     description:
-      - Makes realms or pulls them from another cluster, and makes their zone groups and zones. The pools must be there.
-        It never changes which zone is the master, and it never shows a key. Only what is in C(zones_removed) is
+      - Creates realms or pulls them from another cluster, and creates their zone groups and zones. The pools must
+        exist. It never changes which zone is the master, and it never shows a key. Only what is in C(zones_removed) is
         deleted. The entries of the lists have the options of the module M(ceph_orchestrator.ceph.ceph_object_zone).
     options:
       ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or generated for a new cluster.
         type: str
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: zones
   author: The ceph-orchestrator authors
-  description: Keeps the realms, zone groups and zones of object stores at several sites
+  description: Manages the realms, zone groups and zones of object stores at several sites
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Keep the realms, zone groups and zones
+- name: Create, update and remove realms, zone groups and zones
   ceph_orchestrator.ceph.ceph_object_zone:
     fsid: "{{ ceph_fsid | default('') }}"
     realms: "{{ zones_realms }}"
@@ -8,7 +8,7 @@
     removed: "{{ zones_removed }}"
     secrets: "{{ _zones_secrets }}"
   register: _zones_made
-  # What is refused does not hold up the Secrets of the others: it is told at the end.
+  # If one entry is refused, the others still get their Secrets. The failure is reported at the end.
   ignore_errors: true
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
@@ -25,7 +25,7 @@
   when: _zones_made is failed
   tags: zones_run
   block:
-    - name: Note the zones in which no RGW can start
+    - name: Save the zones in which no RGW can start
       ansible.builtin.set_fact:
         _zones_missing: "{{ _zones_made.missing | default(zones_wanted | map(attribute='name') | list) }}"
         _zones_failures: "{{ _zones_made.failures | default([]) }}"
