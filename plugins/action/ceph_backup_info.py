@@ -10,7 +10,7 @@ from ..plugin_utils import in_process
 
 
 class ActionModule(in_process.action("ceph_backup_info")):  # type: ignore[misc]
-    """When the task has succeeded, the file is on the disk."""
+    """Writes the file before the task returns, so a successful task means a saved backup."""
 
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)

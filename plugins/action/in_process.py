@@ -1,4 +1,7 @@
-"""The action of the modules that `meta/runtime.yml` lists."""
+"""Runs the modules listed in `meta/runtime.yml` inside Ansible's worker process.
+
+That file routes these modules to this action plugin. See `plugin_utils/in_process.py`.
+"""
 
 from __future__ import annotations
 
@@ -6,4 +9,4 @@ from ..plugin_utils.in_process import InProcess
 
 
 class ActionModule(InProcess):
-    """Ansible loads a routed action only after the fork, so the launcher calls `load` before."""
+    """Ansible loads a routed action only after it forks, so our launcher calls `load` earlier."""

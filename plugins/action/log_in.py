@@ -1,6 +1,7 @@
-"""Logs in to a host, and tells the orchestrator how Ansible would become root there.
+"""Logs in to a host, and reports to the orchestrator how Ansible would become root there.
 
-The answer may have a password. So it goes to the socket that the task names, not into the result.
+The report may contain a password. So it is sent to the socket that the task names, and is not put
+into the task's result.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]  # Ansible has no types
             receiver.connect(self._task.args["socket"])
             message = {"name": str(self._task.args["name"]), "login": login}
             receiver.sendall(f"{json.dumps(message)}\n".encode())
-            receiver.recv(1)  # now it is stored
+            receiver.recv(1)  # wait until the orchestrator has stored the report
         return {"changed": False}
 
     def _become(self, user: str) -> dict[str, str] | None:

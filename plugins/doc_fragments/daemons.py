@@ -23,7 +23,7 @@ options:
 
 _DESCRIBED = """\
       record:
-        description: A text that is stored with the daemon. Later runs compare it to notice changes.
+        description: A hash of the desired configuration, stored so that later runs detect changes.
         type: str
         default: ""
       program:
@@ -39,7 +39,7 @@ _DESCRIBED = """\
         type: str
         default: ceph
       init:
-        description: Commands that make the data, in order.
+        description: Commands that create the data directory, in order.
         type: list
         elements: dict
         default: []
@@ -50,7 +50,7 @@ _DESCRIBED = """\
             elements: str
             required: true
           creates:
-            description: The path that the command makes. The command runs only if it is missing.
+            description: The path that the command creates. The command runs only if it is missing.
             type: path
             required: true
           staging:
@@ -120,7 +120,7 @@ _DESCRIBED = """\
         type: dict
         default: {}
       mounts:
-        description: Under systemd, what the daemon sees at each of these paths below C(/var/rgw).
+        description: Under systemd, the host path to mount at each of these paths below C(/var/rgw).
         type: dict
         default: {}
       about:

@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: certificates
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.2.0
-  short_description: Judge the certificates in secrets
+  short_description: Check the certificates in secrets
   description: Looks at each secret that has C(tls.crt) and C(tls.key), or both in C(cert).
   options:
     _input:

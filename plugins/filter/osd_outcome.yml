@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: osd_outcome
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.2.0
-  short_description: Say what a host's OSDs lack after their start
+  short_description: Report the problems of a host's OSDs after their start
   description: Compares the work of the role C(osd) with what Ceph reports.
   options:
     _input: {type: dict, required: true, description: The result of the filter C(osd_work).}

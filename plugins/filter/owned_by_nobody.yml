@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Mark settings that a new cluster starts with
-  description: Adds C(owned) with the value false. The settings are then not recorded as ours and never taken back.
+  description: Adds C(owned) with the value false. The orchestrator then never removes these settings.
   options:
     _input:
       description: The settings.

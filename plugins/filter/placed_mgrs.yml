@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: placed_mgrs
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.2.0
-  short_description: List the present mgrs, and name new ones
+  short_description: List the existing mgrs, and name new ones
   description: A host keeps its mgrs. A host without one gets a name that no host and no user has.
   positional: group
   options:

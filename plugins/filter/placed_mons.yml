@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: placed_mons
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.2.0
-  short_description: List the present mons, and name new ones
+  short_description: List the existing mons, and name new ones
   description: >-
     Mons of the monmap keep their names and addresses. Each other host that has answered gets a mon
     with a free name.

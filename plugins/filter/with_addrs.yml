@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: with_addrs
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Add to mons all their addresses
+  short_description: Add the address vector to each mon
   description: Adds C(addrs) to each mon. If only an IP is given, the ports of both messengers are added.
   options:
     _input:

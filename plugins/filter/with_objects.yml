@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: with_objects
   author: The ceph-orchestrator authors (@ceph-orchestrator)
-  short_description: Keyrings with the objects that own them
+  short_description: Add to keyrings the Kubernetes objects that own them
   version_added: 0.1.0
   description:
     - Adds to each entry the C(object) of the daemon at the same place, if it has one. In Kubernetes, this is the

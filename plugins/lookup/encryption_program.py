@@ -7,7 +7,8 @@ name: encryption_program
 short_description: The program that the pods of encrypted OSDs run
 version_added: 0.2.0
 description:
-  - The pods use Ceph's image, which has none of our files. So the program is a part of the pod.
+  - The pods use Ceph's image, which has none of our files. So the program's source is embedded in
+    the pod spec.
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

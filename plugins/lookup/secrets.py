@@ -1,4 +1,7 @@
-"""Reads `ceph_secrets` value by value. Ansible would fail on all of it for one value's sake."""
+"""Evaluates the variable `ceph_secrets` one value at a time.
+
+Ansible would evaluate the whole variable, and fail if a single value could not be read.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +12,8 @@ name: secrets
 short_description: The Secrets of the variable ceph_secrets that can be read
 version_added: 0.2.0
 description:
-  - Evaluates each value by itself. A Secret is left out if one of its values fails, takes more than
-    30 seconds, is no text, or is still encrypted.
+  - Evaluates each value separately. A Secret is left out if one of its values fails, takes more
+    than 30 seconds, is not a string, or is still encrypted.
 options:
   named_in:
     description: Read only the Secrets whose names are in this value, at any depth.
@@ -21,8 +24,8 @@ options:
     default: false
   facts:
     description:
-      - Whether to return no values, but their digests, what is known of certificates, and why
-        Secrets cannot be read. That is the option C(secret_facts) of
+      - If true, return no values. Return their digests, details of certificates, and the reasons
+        why Secrets cannot be read. The result is for the option C(secret_facts) of
         M(ceph_orchestrator.ceph.ceph_host_info).
     type: bool
     default: false
@@ -88,7 +91,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
             with time_limit.limited(SECONDS):
                 value = self._templar.template(given)
                 if not isinstance(value, (Mapping, list)):
-                    str(value)  # only this opens a value of the vault, or raises a deferred error
+                    str(value)  # this decrypts a vault value, or raises a deferred error
                 return value
         except time_limit.TooLate:
             cause = f"has a lookup that takes more than {SECONDS} seconds"

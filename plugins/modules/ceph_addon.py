@@ -31,15 +31,17 @@ options:
         elements: str
         default: []
       unit:
-        description: The text of its unit. Without one, it has only files.
+        description: The text of its systemd unit. Without a unit, the add-on consists only of
+          files.
         type: str
         default: ""
       files:
-        description: The text of each file, by path. One that begins with C(#!) can be run.
+        description: The text of each file, by path. A file that begins with C(#!) is executable.
         type: dict
         default: {}
       given_files:
-        description: For each secret file, the I(name) and I(key) of its parts in O(secrets).
+        description: Maps each secret file to the values in O(secrets) that form its content, each
+          as I(name) and I(key).
         type: dict
         default: {}
       owner:
@@ -47,12 +49,12 @@ options:
         type: str
         default: root
       check:
-        description: A command that must accept the files.
+        description: A command that validates the add-on's files. It must succeed.
         type: list
         elements: str
         default: []
       probe:
-        description: A URL at which it must answer.
+        description: A URL at which the add-on must respond.
         type: str
         default: ""
       ports:
@@ -65,11 +67,12 @@ options:
         type: str
         default: ""
       peers:
-        description: The addresses of the hosts that its files name. They may send the protocol.
+        description: The addresses of the other hosts in the add-on's configuration. The firewall
+          allows I(protocol) from them.
         type: dict
         default: {}
       free_address:
-        description: An address that no machine may have yet.
+        description: An IP address that must not be in use by any machine yet.
         type: str
         default: ""
   removed:
@@ -82,7 +85,8 @@ options:
     type: dict
     default: {}
   descriptions:
-    description: The settings behind each I(record).
+    description: The settings from which each config hash (C(record)) was computed. They are stored
+      with the hash, so that later plans can show what has changed.
     type: dict
     default: {}
   install:

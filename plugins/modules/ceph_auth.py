@@ -1,17 +1,21 @@
-"""Manages the users of a Ceph cluster and their caps. A key is changed only on request."""
+"""Manages the users of a Ceph cluster and their caps. A key is changed only on request.
+
+The "ownership record" is an entry in the mons' config-key store. It lists the users that we
+created, and the original caps of users that we changed temporarily.
+"""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_auth
-short_description: Keep users and their caps in a Ceph cluster
+short_description: Manage users and their caps in a Ceph cluster
 version_added: 0.1.0
 description:
   - Creates missing users, and removes users that must be absent.
   - An existing user gets exactly the wanted caps and keeps its key, unless it is rotated.
-  - If the cluster refuses one user, the others are still made. The module then fails, names each
-    that was refused, and still returns the keys.
-  - The result holds keys. Use it with C(no_log).
+  - If the cluster refuses one user, the others are still processed. The module then fails, names
+    each refused user, and still returns the keys.
+  - The result contains keys. Use it with C(no_log).
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
   users:
@@ -30,7 +34,7 @@ options:
         default: {}
       state:
         description:
-          - Whether the user must be there.
+          - Whether the user must exist.
           - With V(absent) a user whose caps were replaced by O(users[].temporary) is not removed.
             It gets its former caps back.
         type: str
@@ -55,38 +59,44 @@ options:
         default: ""
       noted:
         description:
-          - Whether the cluster's record names this user once this module has made it. The record
-            tells such users from those of somebody else.
+          - Whether to mark the user as created by us, if this module creates it. The mark is stored
+            in the config-key store, and distinguishes our users from those that somebody else
+            created.
         type: bool
         default: false
       taken_over:
-        description: Whether to record in the cluster that an existing user was taken over.
+        description: Whether to store in the cluster that this user existed before and was adopted.
         type: bool
         default: false
       generations:
         description:
-          - Whether newer users may replace this one. Rook names them C(client.x.1), C(client.x.2)
-            and so on. The options then apply to the newest of them.
+          - Whether the user has generations, which are numbered users that replace it. Rook names
+            them C(client.x.1), C(client.x.2) and so on. The other options then apply to the newest
+            generation.
         type: bool
         default: false
       renewed:
         description:
-          - Whether to create a newer user with a key of O(users[].key_type) if the present key has
-            another type. The present user stays, so that its connected clients keep working.
+          - Whether to create the next generation of the user if the current key is not of the type
+            O(users[].key_type). The current user is not deleted, so that its connected clients keep
+            working.
         type: bool
         default: false
       least_generation:
-        description: With O(users[].generations), make the user with this suffix if all are older.
+        description: The minimum generation, with O(users[].generations). The user with this suffix
+          is created if all existing generations are lower.
         type: int
         default: 0
       key_generation:
-        description: The generation of the key, to record in the cluster. With 0 none is recorded.
+        description: A counter of key rotations, which is stored in the cluster for this user. With
+          0 none is stored.
         type: int
         default: 0
       rotated:
         description:
-          - Whether the user gets a new key if the record is below O(users[].key_generation). The
-            old key ends at once.
+          - Whether to rotate the user's key if its stored counter is below
+            O(users[].key_generation). The user keeps its name, and the old key becomes invalid at
+            once.
         type: bool
         default: false
   ciphers:
@@ -137,7 +147,7 @@ fsid:
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
 keys:
-  description: The keys of the users, by the users' present names.
+  description: The keys of the users, by each user's current name, which includes its generation.
   returned: always
   type: dict
   sample: {mgr.a: "********"}
@@ -181,11 +191,11 @@ class Change(NamedTuple):
 
 
 class Errors(dict[str, Exception]):
-    """The first error of each user that has failed. Nothing more is done for such a user."""
+    """The first error of each user that has failed. Later steps skip such a user."""
 
     @contextmanager
     def alone(self, entity: str) -> Iterator[None]:
-        """Keep an error of the block as that of this user, and go on."""
+        """Catch an error in the `with` block, and save it as this user's error."""
         try:
             yield
         except ANY_ERROR as error:
@@ -368,7 +378,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
         current = observe(client, [user["entity"] for user in users], errors)
         rotated = _due_for_rotation(client, errors.others(users), errors)
-        users = errors.others(users)  # a user that cannot be read is not known to be absent
+        users = errors.others(users)  # a user that cannot be read must not be treated as absent
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
         shown = diff(current, changes)
@@ -395,7 +405,7 @@ def _change_users(
     current: dict[str, User],
     errors: Errors,
 ) -> dict[str, User]:
-    """Apply the changes and keep the ownership record. Return the users as they are then."""
+    """Apply the changes and update the ownership record. Return the users' resulting state."""
     changes = difference(current, users, record.users)
     noted = record_original_caps(record, current, users)
     # Record new users before creating them. After an interruption, we then still know that
@@ -428,7 +438,7 @@ def _rotate_keys(
     current: Mapping[str, User],
     errors: Errors,
 ) -> dict[str, User]:
-    """Rotate the keys that are `due`, and store each key's generation. Return all users."""
+    """Rotate the keys of the users in `due`, and store their generations. Return all users."""
     for user in errors.others(users):
         entity, generation = user["entity"], user["key_generation"]
         with errors.alone(entity):

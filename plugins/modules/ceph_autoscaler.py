@@ -1,16 +1,16 @@
-"""Holds the autoscaler of placement groups during an upgrade, and lets it go on afterwards."""
+"""Pauses the PG autoscaler during an upgrade, and resumes it afterwards."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_autoscaler
-short_description: Hold the autoscaler of a Ceph cluster during an upgrade
+short_description: Pause the PG autoscaler of a Ceph cluster during an upgrade
 version_added: 0.3.0
 description:
   - Sets the flag C(noautoscale), so that no pool splits or merges placement groups while daemons
-    restart. The modes of the pools, and the mode of new pools, stay as they are.
-  - The mons store a note that this module has set the flag. A flag without that note is never
-    unset.
+    restart. The modes of the pools, and the mode of new pools, are not changed.
+  - A note in the config-key store says that this module has set the flag. If somebody else set the
+    flag, there is no note, and the module never unsets it.
   - The mons need Ceph 17.2.7, 18.2.1 or later.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
@@ -75,7 +75,8 @@ def wanted(current: Hold, state: str) -> Hold:
 def apply(client: CephClient, hold: Hold) -> None:
     """Pause or resume the autoscaler, and store or remove our note about that.
 
-    The note exists whenever our flag does, so the next run finishes one that was killed.
+    The note is written before the flag is set and removed after it is unset. So the next run can
+    finish the work of an interrupted run.
 
     `osd pool set noautoscale` is not used. It overwrites `osd_pool_default_pg_autoscale_mode`.
     """

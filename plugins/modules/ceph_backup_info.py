@@ -1,4 +1,4 @@
-"""Reads what only the mons know, and encrypts it before it leaves the host."""
+"""Reads the data that only the mons store, and encrypts it before it leaves the host."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrat
 requirements: [age]
 options:
   recipients:
-    description: Public keys of age or SSH. Each of their private keys opens the backup.
+    description: Public keys of age or SSH. Any of their private keys can decrypt the backup.
     type: list
     elements: str
     required: true
   dest:
     description:
-      - A new file on the machine that runs Ansible. It gets the backup, except in check mode.
-      - With a C(/) at its end, it is a folder. That gets a file only if its newest backup differs,
-        and its old backups are thinned out.
+      - A new file on the Ansible controller, to which the backup is written, except in check mode.
+      - With a C(/) at its end, it is a folder. A file is added only if the folder's newest backup
+        has other content, and old backups in the folder are pruned.
     type: str
     default: ""
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -41,17 +41,18 @@ archive:
   type: str
   sample: "-----BEGIN AGE ENCRYPTED FILE-----"
 file:
-  description: The new file. Empty if the folder has needed none.
+  description: The new file. It is empty if the folder already had a backup with this content.
   returned: with O(dest), except in check mode
   type: str
   sample: /srv/backups/ceph.age
 recorded:
-  description: Whether the last backup that the mons know of has the same content.
+  description: Whether the last backup that is noted in the cluster has the same content.
   returned: success
   type: bool
   sample: false
 summary:
-  description: Its format, cluster and time, and the uuids of the OSDs whose passphrases it has.
+  description: The backup's format, cluster and time, and the uuids of the OSDs whose passphrases it
+    contains.
   returned: success
   type: dict
   sample: {format: 1, fsid: "…", made: "2026-01-01T12:00:00Z", encryptedOsds: [], digest: "…"}

@@ -1,16 +1,17 @@
-"""Creates and removes the buckets and users of bucket claims."""
+"""Creates and removes the buckets and users of ObjectBucketClaims (called claims here)."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_bucket_claim
-short_description: Keep the buckets and users of bucket claims
+short_description: Manage the buckets and users of bucket claims
 version_added: 0.2.0
 description:
-  - Creates a user and a bucket for each claim, or lets the user into an existing bucket.
+  - Creates a user and a bucket for each ObjectBucketClaim, or grants the user access to an existing
+    bucket.
   - A bucket that belongs to another user is never taken or deleted.
   - A bucket with object lock is deleted only if it is empty.
-  - If one claim fails, the others are still served. The module then fails and names that claim.
+  - If one claim fails, the others are still processed. The module then fails and names that claim.
   - The result for O(claims) has keys, so use C(no_log).
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.cluster
@@ -29,7 +30,7 @@ options:
         required: true
       binding: &binding
         description:
-          - The record of the claim, which is stored in the mons.
+          - Which bucket and user belong to the claim. This is stored in the config-key store.
           - C(store), C(bucket) and C(user) are required. With C(granted) the bucket must exist,
             and the user gets only access to it. Without C(own_user) the user must exist, and is
             never changed. Without C(retain) the bucket is deleted with the claim.
@@ -40,11 +41,12 @@ options:
         type: dict
         default: {}
       known:
-        description: Whether an earlier run has chosen this bucket for a claim.
+        description: Whether an earlier run has already assigned this bucket to a claim.
         type: bool
         default: false
       grant_again:
-        description: Whether to let the user into the bucket, although I(binding) says it is done.
+        description: Whether to grant the user access to the bucket again, although I(binding) says
+          that this was done.
         type: bool
         default: false
       config:
@@ -59,12 +61,12 @@ options:
         default: {}
       digests:
         description:
-          - A short text for each value of I(config). A value is applied if its text differs from
-            that in C(config) of I(binding). It is cleared if only I(binding) has it.
+          - A hash of each value in I(config). A value is applied if its hash differs from the hash
+            in the field C(config) of I(binding). A setting that only I(binding) has is cleared.
         type: dict
         default: {}
   removed:
-    description: The claims that lose their bucket or their access.
+    description: The claims whose bucket is deleted or whose access is revoked.
     type: list
     elements: dict
     default: []
@@ -73,7 +75,8 @@ options:
       binding: *binding
       location: *location
       unlocked:
-        description: Whether the bucket was just seen without object lock. Otherwise Ceph is asked.
+        description: Whether the caller has just seen that the bucket has no object lock. Otherwise
+          the module checks this.
         type: bool
         default: false
 attributes:
@@ -107,12 +110,12 @@ commands:
   elements: str
   sample: ["objects: create bucket photos"]
 secrets:
-  description: The two keys of each claim that was served.
+  description: The S3 access key and secret key of each provisioned claim.
   returned: always
   type: dict
   sample: {shop/photos: {AWS_ACCESS_KEY_ID: "********", AWS_SECRET_ACCESS_KEY: "********"}}
 variables:
-  description: The five other variables of each claim that was served.
+  description: The five non-secret environment variables of each provisioned claim.
   returned: always
   type: dict
   sample: {shop/photos: {BUCKET_NAME: photos, BUCKET_HOST: 192.0.2.1, BUCKET_PORT: "80"}}
@@ -229,7 +232,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
     with external.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
-        # A guest comes after the claim that makes its bucket.
+        # A claim for access to an existing bucket comes after the claim that creates the bucket.
         for entry in sorted(module.params["claims"], key=_is_guest):
             claims.attempt(claims.serve, entry)
         for entry in module.params["removed"]:

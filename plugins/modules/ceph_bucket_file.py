@@ -4,7 +4,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_bucket_file
-short_description: Keep the files from which applications read how to reach their buckets
+short_description: Write the files from which applications read how to reach their buckets
 version_added: 0.2.0
 description:
   - The file of a claim is C(/etc/ceph/buckets/NAMESPACE/NAME.env). Only root can read it.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_bucket_notification
-short_description: Keep topics, and the notifications that send the events of buckets to them
+short_description: Manage topics, and the notifications that send the events of buckets to them
 version_added: 0.2.0
 description:
   - Sends S3 and SNS requests to a gateway of the store. A bucket's other notifications stay.
@@ -12,7 +12,7 @@ description:
   - The topic of another user is changed or removed only after it was taken over. In Kubernetes,
     only an entry of the cluster's own namespace can do that, or use O(topics[].take_over).
   - The result has no keys and no URI of an endpoint.
-  - If one entry fails, the others are still done. The module then fails and names that entry.
+  - If one entry fails, the others are still processed. The module then fails and names that entry.
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.cluster
   - ceph_orchestrator.ceph.changing
@@ -50,7 +50,8 @@ options:
         description: The zone, if it is not named after the store.
         type: str
       record: &record
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over: &take_over
@@ -76,7 +77,7 @@ options:
         type: bool
         default: false
       opaque_data:
-        description: A text that each event has.
+        description: A string that is included in each event.
         type: str
         default: ""
       attributes:
@@ -110,7 +111,8 @@ options:
         description: The user who must own the bucket. A removal does not need it.
         type: str
       events:
-        description: The types of events. Without any, all created and all removed objects count.
+        description: The types of events. An empty list means all events for created and removed
+          objects.
         type: list
         elements: str
         default: []
@@ -212,7 +214,9 @@ _NOTIFICATION = {
 class NotificationWriter:
     """Writes and removes topics and bucket notifications.
 
-    Each `write_*` and `remove_*` method returns whether it changed something.
+    Each `write_*` and `remove_*` method returns whether it changed something. A "record" is the
+    config-key entry that marks a topic or notification as ours. A "tenant" is a Kubernetes
+    namespace other than the cluster's.
     """
 
     def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
@@ -233,7 +237,7 @@ class NotificationWriter:
                 if action(entry):
                     verb = "write" if state == "present" else "remove"
                     self.done.append(f"{verb} {_subject(entry)}")
-            except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+            except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 self.failures.append(Failure(_subject(entry), error))
                 if "bucket" not in entry:
                     self._failed_topics.add((entry["store"], entry["name"]))
@@ -272,7 +276,7 @@ class NotificationWriter:
         return recorded and not self._is_anothers(topic, existing)
 
     def _is_anothers(self, topic: Entry, existing: Entry) -> bool:
-        """Return whether the topic is somebody else's, who may have made it after our entry."""
+        """Return whether another user owns the topic, even if we have a record for its name."""
         owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
         if not owner:
             return record.startswith(f"{NEW_MARK}-")
@@ -280,7 +284,7 @@ class NotificationWriter:
         return owner != RGW_ADMIN_USER and (self._is_of_tenant(topic) or not taken)
 
     def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
-        """Drop a record that is not about this topic. Refuse what only an admin may allow."""
+        """Delete our stale record. Raise HostError if a tenant may not take over this topic."""
         if not self._check:
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
         if not self._is_of_tenant(topic):
@@ -301,7 +305,7 @@ class NotificationWriter:
         store, place = self._store(entry), (entry["user"], entry["bucket"])
         wanted = notifications.configuration(entry, store.arn(entry["topic"]))
         present = store.notifications_named(*place, entry["name"])
-        # What we made for its earlier topic is ours, and needs no takeover.
+        # A notification that we created for an earlier topic is ours, and needs no takeover.
         others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
         differing = [name for old in others for name in notifications.differences(wanted, old)]
         record = self._claim(NOTIFICATION, entry, exists=bool(others), differing=differing)
@@ -311,7 +315,7 @@ class NotificationWriter:
         changed = not present or moves or bool(differing) or not self._is_recorded(entry)
         if changed and not self._check:
             store.write_notification(*place, wanted)
-            if moves:  # Ceph has accepted the new one, but removes only by the id that all share
+            if moves:  # Ceph removes only by the shared id, so remove all and write again
                 for __ in store.notifications_named(*place, entry["name"]):
                     store.remove_notification(*place, entry["name"])
                 store.write_notification(*place, wanted)
@@ -415,7 +419,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         work.apply(given["topics"], "absent", work.remove_topic)
         work.apply(given["topics"], "present", work.write_topic)
         work.apply(entries, "present", work.write_notification)
-        # A notification leaves its earlier topic only when the new one has taken it.
+        # Remove a notification from its earlier topic only after it was written for the new topic.
         moved = [entry for entry in entries if _place(entry) in work.written]
         work.apply(moved, "absent", work.remove_notification)
     return commands.result_or_fail(module, work.done, work.failures)

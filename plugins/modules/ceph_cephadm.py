@@ -1,4 +1,4 @@
-"""Turns cephadm's module off for a take-over, or gives it the cluster."""
+"""Disables cephadm's mgr module for a takeover, or hands the cluster over to cephadm."""
 
 from __future__ import annotations
 
@@ -7,34 +7,37 @@ module: ceph_cephadm
 short_description: Take a cluster from cephadm, or give it back
 version_added: 0.2.0
 description:
-  - These are the steps in the cluster. The role C(cephadm) takes turns with
+  - Runs the cluster-wide steps. The role C(cephadm) alternates them with the per-host steps of
     M(ceph_orchestrator.ceph.ceph_cephadm_host). In check mode nothing is done.
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing, ceph_orchestrator.ceph.cluster]
 options:
   state:
     description:
-      - V(paused) saves cephadm's state, and fails while it has unfinished work. V(disabled)
-        follows.
-      - V(configured) stores O(settings) and the image.
-      - V(enabled) leaves it paused. V(resumed) first gives it hosts and specs.
+      - For a takeover, V(paused) saves cephadm's state and pauses it, and fails while cephadm has
+        unfinished work. Then V(disabled) disables the mgr module.
+      - For the way back, V(configured) stores O(settings) and the image in the configuration
+        database.
+      - Then V(enabled) enables the mgr module in a paused state. V(resumed) gives cephadm its hosts
+        and specs, and resumes it.
     type: str
     choices: [paused, disabled, configured, enabled, resumed]
     required: true
   hosts:
-    description: The C(address) and C(labels) of all hosts, by their names. cephadm forgets others.
+    description: The C(address) and C(labels) of all hosts, by their names. Other hosts are removed
+      from cephadm.
     type: dict
     default: {}
   daemons:
-    description: For each host, the service of each container.
+    description: For each host, the cephadm service to which each container belongs.
     type: dict
     default: {}
   changed_services:
-    description: The services whose specs do not fit any more, each with the settings for a new
+    description: The cephadm services whose specs are outdated, each with the settings for a new
       spec.
     type: dict
     default: {}
   settings:
-    description: Options for the mons to store, by daemon.
+    description: Options to set in the configuration database, by daemon.
     type: dict
     default: {}
   wait:
@@ -67,7 +70,7 @@ user:
   type: str
   sample: root
 public_key:
-  description: The key with which it logs in.
+  description: The SSH key with which cephadm logs in.
   returned: success
   type: str
   sample: ssh-ed25519 AAAA ceph

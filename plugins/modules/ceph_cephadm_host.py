@@ -7,9 +7,8 @@ module: ceph_cephadm_host
 short_description: Take a host from cephadm, or give it back
 version_added: 0.2.0
 description:
-  - These are the steps on a host, between those of M(ceph_orchestrator.ceph.ceph_cephadm). No
-    daemon
-    stops. In check mode nothing is done.
+  - Runs the per-host steps, between the cluster-wide steps of
+    M(ceph_orchestrator.ceph.ceph_cephadm). No daemon stops. In check mode nothing is done.
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 options:
   fsid:
@@ -18,9 +17,10 @@ options:
     required: true
   state:
     description:
-      - V(pinned) saves the targets of Prometheus. With V(joined), containers read the host's
-        ceph.conf.
-      - V(parted) gives each its own file again, and its service. V(open) lets cephadm log in.
+      - For a takeover, V(pinned) saves the targets of Prometheus, and V(joined) makes the
+        containers read the host's ceph.conf.
+      - For the way back, V(parted) gives each container its own ceph.conf and its cephadm service
+        again, and V(open) authorizes cephadm's SSH key.
     type: str
     choices: [pinned, joined, parted, open]
     required: true
@@ -34,7 +34,7 @@ options:
     type: str
     default: ""
   services:
-    description: The service of each container.
+    description: The cephadm service to which each container belongs.
     type: dict
     default: {}
   user:
@@ -42,7 +42,7 @@ options:
     type: str
     default: root
   public_key:
-    description: The key with which it logs in.
+    description: The SSH key with which cephadm logs in.
     type: str
     default: ""
 attributes:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_cluster_release
-short_description: Remove the orchestrator's records from a cluster
+short_description: Remove the orchestrator's config-key entries and pool tags from a cluster
 version_added: 0.2.0
 description:
-  - Removes the owner tags of pools, and the records below C(ceph-orchestrator/) in the mons'
-    config-key store. Pools, options and data stay.
-  - The lock stays. So does the dashboard's password, because it may be the only copy.
+  - Removes the owner tags of pools, and the entries below C(ceph-orchestrator/) in the mons'
+    config-key store. Pools, options and data are not changed.
+  - The lock is not removed. Neither is the dashboard's password, because it may be the only copy.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:

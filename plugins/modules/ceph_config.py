@@ -4,16 +4,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_config
-short_description: Keep settings in a Ceph cluster's configuration database
+short_description: Manage settings in a Ceph cluster's configuration database
 version_added: 0.1.0
 description:
-  - Sets and removes settings that differ. Settings that are not listed stay as they are.
+  - Sets and removes settings that differ. Settings that are not listed are not changed.
   - If a setting is listed twice, the last one counts.
-  - With O(record) the cluster stores which settings this module made. Later runs can then tell them
-    from settings of others.
-  - The record is written before a setting is made and after one is removed. Even after an
-    interruption it has all settings that this module made. Refused settings are removed from it.
-  - If the cluster refuses a setting, the others are still made.
+  - With O(record), a config-key entry lists the settings that this module manages. Later runs can
+    then distinguish them from other people's settings.
+  - A setting is added to that list before it is set, and dropped from the list after it is removed.
+    So the list is complete even after an interruption. Settings that Ceph refuses are dropped.
+  - If the cluster refuses a setting, the others are still applied.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   settings:
@@ -38,24 +38,24 @@ options:
       state:
         description:
           - Whether the setting must exist.
-          - V(released) keeps the setting and removes it from the record.
+          - V(released) stops managing the setting, and leaves its value.
         type: str
         choices: [present, absent, released]
         default: present
       owned:
         description:
-          - Whether the record lists the setting, with its former value.
-          - If this is V(false), the setting is removed from the record.
+          - Whether to add the setting, with its former value, to the list of managed settings.
+          - If this is V(false), the setting is dropped from that list.
         type: bool
         default: true
       secret:
         description:
-          - Whether the value is a secret. Then results and messages don't show it, and the record
-            has only its digest. Use it with C(no_log).
+          - Whether the value is a secret. Then results and messages don't show it, and the list of
+            managed settings has only its digest. Use it with C(no_log).
         type: bool
         default: false
   record:
-    description: Whether to keep the record in the cluster's key-value store.
+    description: Whether to maintain the list of managed settings in the config-key store.
     type: bool
     default: false
 attributes:
@@ -81,7 +81,7 @@ failures:
   elements: dict
   sample: [{object: config osd/osd_max_scrubs, code: Failed, message: not a number}]
 set:
-  description: Settings that were made. A secret is shown as "(new secret)".
+  description: Settings that were set. A secret is shown as "(new secret)".
   returned: always
   type: list
   elements: dict
@@ -211,7 +211,7 @@ def _try_apply_setting(client: CephClient, setting: Setting, desired: Wanted) ->
         _apply_setting(client, setting, desired)
     except CephError as error:
         return error
-    except ANY_ERROR as error:  # only its name, because its text may quote a secret value
+    except ANY_ERROR as error:  # report only the error's name: its text may quote a secret
         return CephError(errno.EIO, f"{setting.name} of {setting.section}: {type(error).__name__}")
     return None
 

@@ -8,7 +8,8 @@ short_description: Read the keys of users for applications
 version_added: 0.2.0
 description:
   - Reads the keys of existing users. It changes nothing.
-  - The result holds keys. Use it with C(no_log), or with O(pipe), which takes them out of it.
+  - The result contains keys. Use it with C(no_log), or with O(pipe), which removes the keys from
+    the result.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
   users:
@@ -67,11 +68,11 @@ options:
         type: str
         default: ""
   by_store:
-    description: Whether the result also names each of O(object_users) as C(STORE/NAME).
+    description: Whether the result also lists each of O(object_users) under the name C(STORE/NAME).
     type: bool
     default: false
   lenient:
-    description: If true, a user of an object store without a key is left out, and is no error.
+    description: If true, an object store user without a key is skipped instead of causing an error.
     type: bool
     default: false
   pipe:

@@ -7,8 +7,8 @@ module: ceph_dashboard
 short_description: Set up the dashboard of a Ceph cluster
 version_added: 0.1.0
 description:
-  - Makes a self-signed certificate if there is none. An existing one is never replaced.
-  - Creates the user with the role administrator. Without O(password) the module makes a random
+  - Creates a self-signed certificate if there is none. An existing one is never replaced.
+  - Creates the user with the role administrator. Without O(password) the module creates a random
     password on the host. An existing user keeps the password unless another one is given.
   - The password is stored in the cluster's key-value store under the key
     C(ceph-orchestrator/dashboard). Results and messages never show it. Still use C(no_log), because
@@ -23,12 +23,13 @@ options:
     default: true
   chain:
     description:
-      - A certificate in PEM, instead of a self-signed one.
-      - If it replaces another, each mgr gets a request to restart, for the orchestrator's next run.
+      - A certificate in PEM format, to use instead of a self-signed certificate.
+      - If it replaces another certificate, a restart request is stored for each mgr. The
+        orchestrator's next run restarts them.
     type: str
     default: ""
   private_key:
-    description: The key of O(chain).
+    description: The private key of the certificate in O(chain).
     type: str
     default: ""
   username:
@@ -65,7 +66,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changes:
-  description: What was made or changed.
+  description: What was created or changed.
   returned: always
   type: list
   elements: str
@@ -248,7 +249,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
-    """Set the key and then the certificate. Once that is set, the work counts as done."""
+    """Set the private key first, because later runs take the certificate as proof of both."""
     with cluster.connect(module.params) as client:
         dump = client.command("mgr dump")
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_filesystem
-short_description: Keep the filesystems of a Ceph cluster
+short_description: Manage the filesystems of a Ceph cluster
 version_added: 0.2.0
 description:
-  - Creates filesystems on pools that are there, and changes what differs.
+  - Creates filesystems on pools that exist, and updates settings that differ.
   - Then it waits until their MDS serve them, and creates the group C(csi) for subvolumes.
-  - Filesystems that are not named stay as they are, and no pool leaves one.
+  - Filesystems that are not listed are not changed, and no pool is ever removed from a filesystem.
   - Deletes those in O(removed), if they have no subvolumes.
-  - If one filesystem fails, the others are still made. The module then fails and names each that is
-    not.
+  - If one filesystem fails, the others are still processed. The module then fails and names each
+    one that failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -27,13 +27,13 @@ options:
         type: str
         required: true
       metadata_pool:
-        description: The pool for metadata. That of an existing filesystem never changes.
+        description: The pool for metadata. It is never changed for an existing filesystem.
         type: str
         default: ""
       data_pools:
         description:
-          - The pools for data. The first is the default one, and must have whole copies.
-          - Without any, the filesystem must be there already.
+          - The pools for data. The first is the default data pool, and must be replicated.
+          - With an empty list, the filesystem must already exist.
         type: list
         elements: str
         default: []
@@ -56,11 +56,13 @@ options:
         type: int
         default: 1
       taken_over:
-        description: Whether to record in the cluster that an existing filesystem was taken over.
+        description: Whether to store in the cluster that this filesystem existed before and was
+          adopted.
         type: bool
         default: false
   removed:
-    description: Filesystems to delete with all their files. One with subvolumes is refused.
+    description: Filesystems to delete with all their files. A filesystem with subvolumes is not
+      deleted, and the module fails.
     type: list
     elements: dict
     default: []
@@ -189,7 +191,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _serving(client: CephClient) -> list[str]:
-    with suppress(CephError):  # it is only for the progress of a run
+    with suppress(CephError):  # the list is only used to display progress
         states = filesystems.mds_states(client.command("fs dump"))
         return [f"mds.{name}" for name, state in states.items() if state.startswith(_SERVING)]
     return []
@@ -303,14 +305,15 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
     if "volumes" in failed_modules.in_map(client.command("mgr dump")):
         return  # only CSI needs the group
     groups = _list_groups(client, name) or ()
-    if not any(group["name"] == "csi" for group in groups):  # or it would lose owner and mode
+    if not any(group["name"] == "csi" for group in groups):  # create resets owner and mode
         client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
 
 
 def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
     """List the subvolume groups of a filesystem.
 
-    A filesystem that goes down evicts the mgr, which keeps its dead session while it is asked.
+    When a filesystem goes down, it evicts the mgr's client session. The mgr keeps using that dead
+    session as long as it gets requests, so on ESHUTDOWN we fail the mgr over and retry.
     """
     ask = partial(client.command, "fs subvolumegroup ls", target="mgr", vol_name=name)
     try:

@@ -9,8 +9,8 @@ version_added: 0.1.0
 description:
   - Mutes and unmutes health checks by their codes. Mutes that are not listed stay.
   - A mute is sticky. It stays after the warning has ended, and it can be set before a warning.
-  - The cluster stores which mutes this module set. Later runs can then tell them from mutes of
-    others.
+  - A config-key entry lists the mutes that this module set. Later runs can then distinguish them
+    from other people's mutes.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   muted:
@@ -119,7 +119,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             owned.write(client, record, claimed)
             errors = apply(client, on, off)
-            # After a lost answer a code may still be muted later, so it stays in our record.
+            # If Ceph's answer was lost, the mute may still take effect. So keep the code in our
+            # list.
             refused = {code for code in on if code in errors and errors[code].refused}
             forgotten = (ended - errors.keys()) | (refused - record.mutes)
             owned.write(client, claimed, updated_record(claimed, (), forgotten))

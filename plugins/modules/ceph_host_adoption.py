@@ -4,14 +4,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_host_adoption
-short_description: Record a host of an adopted cluster, or put it back as it was found
+short_description: Save the original state of an adopted host, or restore it
 version_added: 0.2.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - With O(state=adopted), keeps a copy of C(ceph.conf) and a list of daemons, keyrings and enabled
+  - With O(state=adopted), saves a copy of C(ceph.conf) and a list of daemons, keyrings and enabled
     units in C(/var/lib/ceph-orchestrator/as-found). The first copy is never replaced.
-  - With O(state=released), removes the drop-ins, keyrings and records that the roles added, and
-    restores C(ceph.conf). Whatever newer daemons need stays.
+  - With O(state=released), removes the drop-ins, keyrings and state files that the roles added, and
+    restores C(ceph.conf). Anything that daemons created since the adoption need is left in place.
   - No daemon stops or restarts.
 options:
   fsid:
@@ -19,22 +19,25 @@ options:
     type: str
     required: true
   state:
-    description: Whether the host is recorded or restored.
+    description: V(adopted) takes the host over. V(released) hands it back, as C(orchestrator
+      release) does.
     type: str
     choices: [adopted, released]
     default: adopted
   options:
     description:
-      - Values by section and name. They leave the C(ceph.conf) of an adopted host, and return to
-        that of a released host.
+      - Options by section and name. V(adopted) removes them from C(ceph.conf), and V(released)
+        writes them back.
     type: dict
     default: {}
   running:
-    description: Values by daemon and name. Running daemons use them until they restart.
+    description: Options to set in running daemons, by daemon and name. They apply until a daemon
+      restarts.
     type: dict
     default: {}
   mons_changed:
-    description: Whether a released host must keep the present addresses of the mons.
+    description: With V(released), whether the restored C(ceph.conf) must list the mons' current
+      addresses instead of the original ones.
     type: bool
     default: true
 attributes:

@@ -122,7 +122,7 @@ class Changes:
     records: tuple[prepare_records.PrepareRecord, ...] = ()
     tools: tuple[str, ...] = ()
     conf: ManagedFile | None = None
-    note: str = ""  # the record of our lines in ceph.conf
+    note: str = ""  # the file that lists our lines in ceph.conf
 
     def removed(self) -> list[str]:
         records = [str(record.path) for record in self.records]
@@ -169,7 +169,7 @@ def _keyrings() -> list[str]:
 
 
 def _local_fsids() -> Iterator[str]:
-    """Yield the fsid of each container, mon store and OSD on this host. An unknown one is ""."""
+    """Yield the fsid of each container, mon store and OSD on this host, or "" if it is unknown."""
     yield from (path.parents[1].name for path in layout.DATA.glob("*-*/*.*/unit.run"))
     yield from (store.fsid for store in mon_store.observe())
     for path in layout.DATA.glob("osd/*/ceph_fsid"):

@@ -12,10 +12,10 @@ version_added: 0.1.0
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 description:
   - Gathers all facts about a host in one call. It changes nothing.
-  - Finds Ceph's daemons by their data, their records and their systemd units.
+  - Finds Ceph's daemons by their data directories, their state files and their systemd units.
   - Lists every block device with its stable name and its BlueStore label.
-  - Also describes the cluster if the host's mon leads a quorum. With O(speaks) a mon that follows
-    the leader is enough.
+  - Also describes the cluster if the host's mon is the leader of a quorum. With O(speaks), a peon
+    mon is enough.
   - Devices, the resolver and the cluster may hang, so each has a time limit. If it is exceeded, the
     result has an error.
   - The result never has keys. Secret values of options are shown as digests.
@@ -33,13 +33,14 @@ options:
     default: 5.0
   cluster_timeout:
     description:
-      - Seconds for connecting to the cluster. All questions together get the same time again.
+      - Seconds for connecting to the cluster. The same limit applies again to all queries together.
     type: float
     default: 10.0
   digests:
     description:
-      - Digests of secrets by name and key, as the filter P(ceph_orchestrator.ceph.digests#filter)
-        makes them. They are returned unchanged. A setting with such a value shows its digest.
+      - Digests of secrets by name and key, from the filter
+        P(ceph_orchestrator.ceph.digests#filter). They are returned unchanged. If an option's value
+        is one of these secrets, only its digest is shown.
     type: dict
     default: {}
   certificates:
@@ -55,8 +56,8 @@ options:
     version_added: 0.2.0
   restarting_osds:
     description:
-      - OSDs that need a restart. They are checked in this order until one may stop. Others of its
-        failure domain join it, as long as all placement groups stay active.
+      - OSDs that need a restart. They are checked in this order until one may stop. Other OSDs of
+        the same failure domain are added, as long as all placement groups would stay active.
     type: list
     elements: int
     default: []
@@ -69,18 +70,19 @@ options:
     type: bool
     default: false
   thorough:
-    description: Whether to read all that is otherwise read in turns.
+    description: Whether to read all objects. By default, each run reads only a sample of long
+      lists, such as S3 users.
     type: bool
     default: false
   question:
     description:
-      - A question about the places of data, with one of three keys.
-      - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names types, such as
-        C(host), of which any one fails. Beside it, C(healings) limits for how many of each type the
-        recovery is worked out.
-      - C(edits) lists changes of the maps. Those with the same C(key) are judged together. If they
-        are C(forced), the figures include them even if they do harm. Beside it, C(ratios) may
-        replace C(backfillfull_ratio) and C(full_ratio).
+      - A what-if query about data placement. It has one of the keys C(lose), C(each) and C(edits).
+      - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names bucket types, such as
+        C(host), and simulates the failure of each single bucket. With C(each), the key C(healings)
+        limits for how many buckets of each type the recovery is simulated.
+      - C(edits) lists changes of the maps. Edits with the same C(key) are evaluated together. If
+        they are C(forced), the results include them even if they are harmful. With C(edits), the
+        key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).
       - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
         has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
         a C(pool) has C(copies) or C(rule), and C(steps) if the rule is new.
@@ -88,25 +90,24 @@ options:
     default: {}
   runtime:
     description:
-      - Whose programs and version are reported, those of the packages or of the image. By default
-        it is
-        what the host uses.
+      - Whether to report the programs and the version of the packages or of the image. By default,
+        the host's current runtime decides.
       - With V(podman) or V(docker), the containers of cephadm and ceph-ansible count as daemons,
         not as another cluster.
     type: str
     choices: [packages, podman, docker]
   speaks:
     description:
-      - Whether to describe the cluster also if the host's mon follows a leader. This helps if the
-        leader's host does not answer or is not in the inventory.
+      - Whether to describe the cluster even if the host's mon is a peon. This helps if the leader's
+        host is unreachable or is not in the inventory.
     type: bool
     default: false
   package_query:
     description:
       - With the keys C(names) and C(release), the repositories are asked for the versions of these
         packages. That takes seconds, and writes a cache. The key C(others) names packages that are
-        not a part of Ceph. With C(resolve), such as V(20), the installation of each version that
-        begins so is tried in a dry run.
+        not a part of Ceph. With C(resolve), such as V(20), the installation of each version with
+        that prefix is tried in a dry run.
     type: dict
     default: {}
   package_repository:
@@ -164,7 +165,7 @@ host:
       type: str
       sample: "12"
     wants_reboot:
-      description: Whether C(/run/reboot-required) exists, or a kernel came after the boot.
+      description: Whether C(/run/reboot-required) exists, or a kernel was installed since the boot.
       type: bool
       sample: false
     boot_id:
@@ -172,7 +173,7 @@ host:
       type: str
       sample: 7f1c2b1e-5f0e-4a53-9c3b-0d8f2f5f6a11
     ceph_version:
-      description: The installed release, or an empty text if Ceph is not fully installed.
+      description: The installed release, or an empty string if Ceph is not fully installed.
       type: str
       sample: 20.2.4
     containers:
@@ -180,12 +181,14 @@ host:
         - Empty, unless O(runtime) names an engine or the host has had an image from
           M(ceph_orchestrator.ceph.ceph_image).
         - C(engine) runs the containers that exist. C(has_podman) says whether podman is installed.
-        - C(image) is the host's image, C(in_use) says whether new daemons get it, C(pulled) is the
-          next one, and C(unused) are former ones. C(has_commands) is about Ceph's commands.
+        - C(image) is the host's image, and C(in_use) says whether new daemons run from it.
+          C(pulled) is an image that was pulled but is not used yet, and C(unused) lists former
+          images. C(has_commands) says whether Ceph's commands are set up on the host.
         - C(services) has cephadm's service of each container. C(made_here) are those with our
           script, and C(others) has the units and states of those that are left alone.
-        - For a take-over, C(own_confs) says whether containers have their own ceph.conf,
-          C(obstacles) what prevents it, and C(scraped_mgrs) which mgrs cephadm's Prometheus asks.
+        - For a takeover from cephadm, C(own_confs) says whether containers have their own
+          ceph.conf, C(obstacles) lists the blockers, and C(scraped_mgrs) lists the mgrs that
+          cephadm's Prometheus scrapes.
       type: dict
       sample: {}
     packages:
@@ -226,7 +229,8 @@ host:
         sections: {osd: {crush_location: root=default host=ceph-1}}
     conf_mark:
       description:
-        - Hosts with the same mark have one and the same /etc/ceph/ceph.conf, as over NFS.
+        - Identifies a shared /etc/ceph/ceph.conf. Hosts with the same value share one file, as over
+          NFS.
         - It is V(proxmox) if the file is in /etc/pve, and empty on the host's own root file system.
       type: str
       sample: nfs4:131075
@@ -239,7 +243,7 @@ host:
     adoption:
       description:
         - C(recorded) says whether the host has a copy of ceph.conf from before an adoption.
-          C(moved) has the options that have left the file since.
+          C(moved) has the options that were removed from the file since then.
         - C(dependent_osds) cannot start without the roles' drop-in. C(start_commands) lists other
           drop-ins of OSDs with an ExecStartPre, and C(other_units) services such as NFS.
       type: dict
@@ -295,14 +299,14 @@ host:
       sample: true
     put_aside:
       description:
-        - Removed daemons whose data was put aside. C(fsid) is their cluster. It is empty if the
-          folder's name does not have it.
+        - Removed daemons whose data directory was renamed instead of deleted. C(fsid) is their
+          cluster. It is empty if the folder's name does not contain it.
       type: list
       elements: dict
       sample:
         - {type: mon, id: d, fsid: 0a1b2c3d-1111-4222-8333-444455556666}
     recovering:
-      description: Whether a recovery has made its first mon here, and has not ended.
+      description: Whether an unfinished recovery has created its first mon on this host.
       type: bool
       sample: false
     crash_dumps:
@@ -319,7 +323,7 @@ host:
       sample: 16
     daemons:
       description:
-        - Every mon, mgr and OSD that has data, a record or a systemd unit.
+        - Every mon, mgr and OSD that has a data directory, a state file or a systemd unit.
         - C(active) is systemd's state, or C(unknown) if systemd does not answer.
         - C(record) is the hash of the description with which the daemon was last set up. C(drifted)
           lists files that are missing or have changed since then.
@@ -333,9 +337,9 @@ host:
         - C(unreached) lists members to which a running mon without a quorum cannot connect.
         - OSDs also have C(key_digest), the digest of their key. It shows whether the key has
           changed. C(grown) says that a device has grown since the OSD started, and C(growth_error)
-          why the OSD did not take new room at that start.
+          why the OSD could not be expanded at that start.
         - MDS, gateways, NFS servers and mirror daemons have C(running_seconds) too. C(not_serving)
-          says why one that runs does not answer as what it is, and C(stuck) that it never will.
+          says why a running daemon does not serve, and C(stuck) says that waiting will not help.
         - C(problem) says why neither a mon nor its store could be read. C(store) is then C(refused)
           if the store can be repaired, C(broken) if it cannot, and otherwise empty.
       type: list
@@ -492,8 +496,8 @@ host:
         - Services that the host runs beside its daemons. C(crash) is Ceph's service that sends
           crash reports to the cluster, for which it needs its C(keyring). C(logrotate) rotates
           Ceph's logs.
-        - C(stays) names what others had before the service was set up. It stays when the service is
-          removed.
+        - C(stays) lists what existed before the service was set up. This is left in place when the
+          service is removed.
       type: list
       elements: dict
       sample:
@@ -558,16 +562,16 @@ cluster:
       objects in each pool of the users that has any.
     - C(auth) has users without their keys. OSDs and clients have the digest of their key as
       C(key_digest).
-    - C(owned) is the record of the settings, mutes and users that the roles changed.
+    - C(owned) lists the settings, mutes and users that the roles manage.
     - C(dashboard) describes the dashboard, and is null while that is off. C(password) is the digest
       of the password that the roles set.
     - C(safe_to_destroy) lists OSDs that are down and out and that Ceph no longer needs. It is null
       if no mgr answers.
-    - C(request_states) says for each OSD that leaves why it must not be destroyed yet, and for each
-      host in maintenance whether it lacks noout and whether its OSDs have restarted.
+    - C(request_states) says for each OSD that is being removed why it must not be destroyed yet,
+      and for each host in maintenance whether it lacks noout and whether its OSDs have restarted.
     - C(osd_usage) has the size and the used bytes of each OSD. It is null while all pools are
       nearly empty, and empty if no mgr answers.
-    - C(object_stores) has the settings of the users, accounts, buckets and topics that were made
+    - C(object_stores) has the settings of the users, accounts, buckets and topics that were created
       here, or null for each that Ceph has lost. Keys and passwords appear only as digests.
     - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
       O(grown_osds), and is null if no mgr answers.
@@ -840,7 +844,7 @@ def _cluster(
 ) -> dict[str, Any] | None:
     if not views:
         return None
-    from ..module_utils.views import cluster_view  # noqa: PLC0415 - only one host pays for it
+    from ..module_utils.views import cluster_view  # noqa: PLC0415 - imported only where needed
 
     mon_id, view = next(iter(views.items()))
     secrets = {digest for keys in secret_digests.values() for digest in keys.values()}

@@ -10,9 +10,9 @@ description:
   - Reads the fsid and the keys of C(mon.) and C(client.admin) on a mon host, from C(ceph.conf), the
     data of its mons and its keyrings.
   - Fails if the host belongs to another cluster than the wanted one, or to two clusters.
-  - Offers a new identity. It has no effect until the module
-    M(ceph_orchestrator.ceph.ceph_identity) writes it.
-  - The result holds keys. Use it with C(no_log).
+  - Generates a new fsid and keys as RV(offer). They have no effect until the module
+    M(ceph_orchestrator.ceph.ceph_identity) writes them.
+  - The result contains keys. Use it with C(no_log).
 extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
 options:
   fsid:
@@ -84,7 +84,7 @@ other_clusters:
   elements: str
   sample: [9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff]
 offer:
-  description: A new fsid, and a new key for each one that the host does not have.
+  description: A newly generated fsid, and a newly generated value for each key that the host lacks.
   returned: always
   type: dict
   sample: {fsid: 9c0d3c54-6d3c-4b0a-8a1e-0a8f0a3c2b11, mon_key: "********", admin_key: "********"}

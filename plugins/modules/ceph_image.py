@@ -1,4 +1,4 @@
-"""Gives a host Ceph's image, or lets it use packages again."""
+"""Pulls Ceph's container image on a host, or switches the host back to packages."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ module: ceph_image
 short_description: Take Ceph from an image
 version_added: 0.2.0
 description:
-  - Installs the engine and LVM if they are missing, pulls the image, and checks its processor,
-    release and Python. No daemon restarts.
-  - The other modules follow C(/var/lib/ceph-orchestrator/containers.json). There C(image) is the
-    host's image, C(aliases) are its other names, C(pulled) is the next one, C(known) are those to
-    remove once nothing uses them, and C(packages) says that new daemons are no containers.
-    C(engine) is there with Docker.
+  - Installs the container engine and LVM if they are missing, pulls the image, and checks the
+    image's CPU architecture, Ceph release and Python. No daemon restarts.
+  - The other modules read the result from C(/var/lib/ceph-orchestrator/containers.json). There
+    C(image) is the host's image, and C(aliases) are its other names. C(pulled) is an image that is
+    not used yet, and C(known) lists images to remove once nothing uses them. C(packages) says that
+    new daemons run from packages. C(engine) is set only for Docker.
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 options:
   name:
@@ -20,18 +20,21 @@ options:
     type: str
     default: ""
   digest:
-    description: What the name means on other hosts, as C(REPOSITORY@sha256:DIGEST).
+    description: The digest to which the name resolved on other hosts, as
+      C(REPOSITORY@sha256:DIGEST).
     type: str
     default: ""
   state:
     description:
-      - V(pulled) changes nothing else. With V(used), Ceph's programs and new daemons come from it.
-      - With V(packages), they come from the packages again. V(pruned) removes former images.
+      - V(pulled) only pulls the image. With V(used), Ceph's commands and new daemons also run from
+        it.
+      - With V(packages), they run from the packages again. V(pruned) removes former images.
     type: str
     choices: [pulled, used, packages, pruned]
     default: used
   runtime:
-    description: The engine for a host without containers. By default the last one, or podman.
+    description: The container engine for a host that has no containers. The default is the engine
+      that was used last, or podman.
     type: str
     choices: [packages, podman, docker]
   username:

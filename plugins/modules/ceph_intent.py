@@ -4,27 +4,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_intent
-short_description: Record work that takes longer than one run
+short_description: Store notes about work that takes longer than one run
 version_added: 0.2.0
 description:
-  - Stores records in the mons' config-key store, so that the next run can continue the work.
-  - Records that are not named stay as they are. A record must not contain a secret.
+  - Writes entries to the mons' config-key store, so that the next run can continue the work.
+  - Entries that are not listed are not changed. An entry must not contain a secret.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   intents:
-    description: Maps the name of each record to its content, which is a dictionary.
+    description: Maps the name of each entry to its content, which is a dictionary.
     type: dict
     default: {}
   removed:
-    description: The names of records to remove.
+    description: The names of entries to remove.
     type: list
     elements: str
     default: []
   days:
     description:
-      - After so many days, the records in O(intents) no longer count. With 0 they count for ever.
-      - The time begins again with each call. Such a call also removes records whose time is over.
+      - The number of days after which the entries in O(intents) expire. With 0 they never expire.
+      - Each call restarts this period. A call with O(days) also removes expired entries.
     type: int
     default: 0
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -67,7 +67,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         }
         written = [name for name in wanted if stored[name] != wanted[name]]
         removed = [name for name in module.params["removed"] if stored[name] is not None]
-        if days and wanted:  # this parses them all, so it fails beside a broken one
+        if days and wanted:  # this parses all entries, so it fails if any entry is invalid
             removed += [name for name in intents.expired(client) if name not in stored]
         if not module.check_mode:
             for name in written:

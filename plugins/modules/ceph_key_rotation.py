@@ -11,15 +11,15 @@ short_description: Begin or finish the rotation of cephx keys
 version_added: 0.2.0
 description:
   - V(begun) gives each user a pending key, which Ceph accepts beside the old one.
-  - V(finished) ends the old keys. Store the new keys before that.
-  - V(told) only gives the daemons in O(live) the keys that Ceph has for them.
-  - All can be repeated after an interruption. They need Ceph 18 or later.
-  - The result of V(begun) holds keys. Use it with C(no_log).
+  - V(finished) invalidates the old keys. Store the new keys before that.
+  - V(told) rotates nothing. It only sends the daemons in O(live) their current keys from the mons.
+  - Each step can be repeated after an interruption. All steps need Ceph 18 or later.
+  - The result of V(begun) contains keys. Use it with C(no_log).
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.keys]
 options:
   state:
-    description: How far the rotation must get.
+    description: The step of the rotation to run.
     type: str
     choices: [begun, told, finished]
     required: true
@@ -27,7 +27,7 @@ options:
     description: The generation of the new keys. Only V(told) does not need it.
     type: int
   group:
-    description: The group under which the users are recorded, such as C(osd).
+    description: The group of users whose rotation is tracked together, such as C(osd).
     type: str
     default: ""
   users:
@@ -36,7 +36,8 @@ options:
     elements: str
     default: []
   live:
-    description: The OSDs and MDS among them that are told their new key while they run.
+    description: The OSDs and MDS daemons in O(users) that receive their new key at runtime, without
+      a restart.
     type: list
     elements: str
     default: []
@@ -46,12 +47,13 @@ options:
     choices: [aes, aes256k, ""]
     default: ""
   commit_first:
-    description: Whether V(begun) ends the old keys, for daemons that fetch their key from Ceph.
+    description: Whether V(begun) already invalidates the old keys, for daemons that fetch their key
+      from Ceph.
     type: bool
     default: false
   restarted:
     description:
-      - The mon, mgr, OSD or gateway that restarts between the two states.
+      - The mon, mgr, OSD or gateway that restarts between V(begun) and V(finished).
       - V(begun) waits until it may stop, and V(finished) until it is back.
     type: str
     default: ""
@@ -65,12 +67,14 @@ options:
     elements: str
     default: []
   only_hosts:
-    description: The hosts that got the key, if others still lack it. The rotation stays open.
+    description: The hosts that got the key, if other hosts still lack it. The rotation then remains
+      unfinished.
     type: list
     elements: str
     default: []
   groups:
-    description: All members of each group. A group gets the generation when all of them have it.
+    description: All users of each group. A group reaches the new generation when all its users have
+      reached it.
     type: dict
     default: {}
   wait:
@@ -98,7 +102,8 @@ new_keys:
   type: dict
   sample: {osd.3: "********"}
 instances:
-  description: Marks of the present processes of O(restarted).
+  description: Identifiers of the current processes of O(restarted), by which V(finished) detects
+    the restart.
   returned: if O(state) is V(begun)
   type: list
   elements: str
@@ -146,7 +151,7 @@ def tell(given: Mapping[str, Any]) -> dict[str, Any]:
         for user in given["live"]:
             try:
                 key_rotation.send_active_key(client, user)
-            except CephError as error:  # noqa: PERF203 - one must not hold up the others
+            except CephError as error:  # noqa: PERF203 - continue with the other daemons
                 errors.append(error.message)
     if errors:
         raise CephError(errno.EIO, "; ".join(errors))

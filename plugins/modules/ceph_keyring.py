@@ -8,10 +8,11 @@ short_description: Write Ceph keyring files
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - Writes keyring files with mode 0600, and makes their folders if they are missing.
-  - An existing file with the right key stays as it is.
-  - If an entry has a O(keyrings[].service), the module stores in C(/var/lib/ceph-orchestrator) what
-    the file was before. When the service is removed, a file that others wrote stays or comes back.
+  - Writes keyring files with mode 0600, and creates their folders if they are missing.
+  - An existing file with the right key is not changed.
+  - If an entry has a O(keyrings[].service), the module saves the file's original content in
+    C(/var/lib/ceph-orchestrator). When the service is removed, a file that somebody else wrote is
+    left in place or restored.
 options:
   keyrings:
     description: The files. Diffs and results don't show their keys.
@@ -41,7 +42,8 @@ options:
         choices: [present, absent]
         default: present
       service:
-        description: The service that reads it, if no daemon does.
+        description: The service that reads the file, such as the crash collector. Omit it for a
+          daemon's keyring.
         type: str
         default: ""
   programs:
@@ -51,7 +53,7 @@ options:
     default: []
   noted:
     description:
-      - Whether the host's record names the files, as those of applications. Then
+      - Whether these are keyrings of applications, which are added to an index on the host. Then
         M(ceph_orchestrator.ceph.ceph_host_info) reports them, and they are removed with the keys of
         the cluster.
       - Such a file keeps the keys of other users. It also keeps its owner and mode, unless
@@ -230,7 +232,8 @@ def _keep(entries: list[dict[str, Any]], *, noted: bool, check: bool) -> dict[st
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     """Write and remove the keyrings.
 
-    Each file for applications is handled alone. The keyrings of daemons share their backups.
+    Each keyring of an application is processed separately, so that its failure affects no other.
+    The keyrings of daemons are processed together, because they share their backup files.
     """
     entries, check = module.params["keyrings"], module.check_mode
     program.require(module.params["programs"])

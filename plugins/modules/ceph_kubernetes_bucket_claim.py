@@ -4,12 +4,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_bucket_claim
-short_description: Keep the Secret, ConfigMap and ObjectBucket of ObjectBucketClaims
+short_description: Write the Secret, ConfigMap and ObjectBucket of ObjectBucketClaims
 version_added: 0.2.0
 description:
   - The Secret and the ConfigMap have the name and the namespace of their claim. An object of that
     name is never changed if the claim does not own it.
-  - If one claim fails, the others are still served. The module then fails and names that claim.
+  - If one claim fails, the others are still processed. The module then fails and names that claim.
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.changing
   - ceph_orchestrator.ceph.served_claims
@@ -33,7 +33,7 @@ options:
         type: str
         required: true
       outdated:
-        description: C(Secret) and C(ConfigMap) are written only if they are in this list.
+        description: The kinds of objects to write, out of C(Secret) and C(ConfigMap).
         type: list
         elements: str
         default: [Secret, ConfigMap]
@@ -137,7 +137,7 @@ def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     for claim, entry in work.items():
         try:
             done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
-        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
             failures.append(Failure(f"bucket claim {claim}", error))
     if failures:
         raise kubernetes_api.ObjectsError(failures)

@@ -15,7 +15,8 @@ description:
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
 options:
   descriptions:
-    description: The settings behind each C(record). They are stored with it, for later plans.
+    description: The settings from which each config hash (C(record)) was computed. They are stored
+      with the hash, so that later plans can show what has changed.
     type: dict
     default: {}
   node:
@@ -32,10 +33,10 @@ options:
     default: {}
   daemons:
     description:
-      - The daemons, as the module M(ceph_orchestrator.ceph.ceph_systemd_daemon) documents them.
-        The C(about) of an OSD tells its C(uuid), C(path) and C(device_class), and as
-        M(ceph_orchestrator.ceph.ceph_osd) gives them its C(mode), C(metadata_device),
-        C(wal_device), C(encrypted) and C(device_type), by which Rook can go on with it.
+      - The daemons, as the module M(ceph_orchestrator.ceph.ceph_systemd_daemon) documents them. The
+        field C(about) of an OSD has its C(uuid), C(path) and C(device_class). It also has C(mode),
+        C(metadata_device), C(wal_device), C(encrypted) and C(device_type) from
+        M(ceph_orchestrator.ceph.ceph_osd), which Rook needs to take the OSD over.
       - An OSD on PersistentVolumeClaims has a C(claim), as the role C(osd) documents it. A new mon
         gets a claim if the CephCluster has a C(volumeClaimTemplate) for it.
       - A daemon of an object such as a CephFilesystem has an C(object), with its C(kind), C(name)
@@ -47,15 +48,15 @@ options:
     required: true
   files:
     description:
-      - Files that all these daemons need, as that module documents them. A file that is a program
-        is run by the steps that name it.
+      - Files that all these daemons need, as that module documents them. If a file is a program,
+        the pre-start commands that name it run it.
     type: list
     elements: dict
     default: []
   wait:
     description:
       - Seconds to wait until changed daemons run in their new pods, and until the pods of absent
-        daemons are gone. For new mons it only waits until the steps before their start are done. It
+        daemons are gone. For new mons it only waits until their init containers have finished. It
         does not wait for other new daemons.
     type: float
     default: 60.0
@@ -231,7 +232,7 @@ class Keeper:
                     )
 
     def _await_volume(self, claim: str) -> None:
-        """Fail early if a mon gets no volume. The wait for its quorum is long and tells less."""
+        """Fail early if a mon's PVC gets no volume. A quorum timeout is slower and less clear."""
         obstacle = partial(kubernetes_mon_claims.why_no_volume, self._api, claim)
         kubernetes_api.wait_until(lambda: not obstacle(), min(self._wait, _VOLUME_SECONDS))
         if self._wait and (why := obstacle()):

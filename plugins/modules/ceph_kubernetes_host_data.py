@@ -12,8 +12,8 @@ description:
     from the node's C(dataDirHostPath).
   - Removes a mon's store only if its keyring has the cluster's key, and an OSD's folder only if its
     name begins with the cluster's fsid. Everything else stays.
-  - Logs, crash reports and records don't name their cluster. They stay if another cluster has a mon
-    or an OSD below the same root.
+  - Logs, crash reports and state files do not show which cluster they belong to. They are not
+    removed if another cluster has a mon or an OSD below the same root.
   - Fails if files of a mon's store or of an OSD's folder cannot be removed.
 options:
   root:

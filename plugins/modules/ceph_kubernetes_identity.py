@@ -14,13 +14,13 @@ description:
   - Writes Rook's Secrets C(rook-ceph-mon), C(rook-ceph-mons-keyring), C(rook-ceph-admin-keyring)
     and C(rook-ceph-config), the ConfigMap C(rook-ceph-mon-endpoints), and C(rook-config-override)
     if it is missing.
-  - Makes a Service for each mon that has no address yet. Its ClusterIP is the mon's permanent
-    address. A lost Service is made again with the same ClusterIP.
+  - Creates a Service for each mon that has no address yet. Its ClusterIP is the mon's permanent
+    address. A lost Service is created again with the same ClusterIP.
   - If a mon's address has changed, the CephConnection for CSI drivers gets it too.
   - Fails if the namespace already has another fsid or another key.
 options:
   mons:
-    description: All present and new mons of the cluster.
+    description: All existing and new mons of the cluster.
     type: list
     elements: dict
     required: true

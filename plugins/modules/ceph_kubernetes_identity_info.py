@@ -11,9 +11,9 @@ description:
   - Reads the fsid and the keys of C(mon.) and C(client.admin) from the Secret C(rook-ceph-mon), and
     the mons of a node from the ConfigMap C(rook-ceph-mon-endpoints).
   - Fails if the namespace belongs to another cluster than the wanted one.
-  - Offers a new identity. It has no effect until the module
-    M(ceph_orchestrator.ceph.ceph_kubernetes_identity) writes it.
-  - The result holds keys. Use it with C(no_log).
+  - Generates a new fsid and keys as RV(offer). They have no effect until the module
+    M(ceph_orchestrator.ceph.ceph_kubernetes_identity) writes them.
+  - The result contains keys. Use it with C(no_log).
 options:
   node:
     description: The node whose mons are listed.
@@ -69,7 +69,8 @@ osd_fsids:
   elements: str
   sample: []
 offer:
-  description: A new fsid, and a new key for each one that the namespace does not have.
+  description: A newly generated fsid, and a newly generated value for each key that the namespace
+    lacks.
   returned: always
   type: dict
   sample: {fsid: 9c0d3c54-6d3c-4b0a-8a1e-0a8f0a3c2b11, mon_key: "********", admin_key: "********"}

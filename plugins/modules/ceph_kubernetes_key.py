@@ -10,7 +10,7 @@ extends_documentation_fragment:
   [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing.keys]
 description:
   - Replaces the keys of daemons, services, C(mon.) and C(client.admin) in Rook's Secrets.
-  - Replaces the pods of a Deployment one after the other. The Deployment stays as it is.
+  - Replaces the pods of a Deployment one after the other. The Deployment is not changed.
 options:
   new_keys:
     description: The new key of each user.

@@ -11,7 +11,7 @@ extends_documentation_fragment:
 description:
   - Writes a Secret with Rook's name for each entity's keyring. The Secret of a CSI driver's user
     has the user's name and key instead of a keyring.
-  - A Secret with the right key stays as it is.
+  - A Secret with the right key is not changed.
   - Never removes the keys of C(mon.) and C(client.admin), keys that all nodes share, or a Secret
     that the CephCluster does not own.
 options:
@@ -26,7 +26,7 @@ options:
         type: path
         default: ""
       service:
-        description: Who reads it on a host. It says nothing here.
+        description: The service that reads the file on a host. It has no effect in Kubernetes.
         type: str
         default: ""
       entity:

@@ -18,7 +18,7 @@ options:
     type: dict
     required: true
   osds:
-    description: The OSDs. One that has no Deployment is skipped.
+    description: The OSDs. An OSD without a Deployment is skipped.
     type: list
     elements: dict
     required: true

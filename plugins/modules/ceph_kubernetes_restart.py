@@ -8,7 +8,7 @@ short_description: Restart Ceph daemons in new pods
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
-  - Deletes the pods of the daemons and waits until new ones run. The Deployments stay as they are.
+  - Deletes the pods of the daemons and waits until new ones run. The Deployments are not changed.
   - Does not check whether the daemons may be stopped. Check that before.
 options:
   daemons:

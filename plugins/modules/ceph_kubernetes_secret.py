@@ -11,8 +11,8 @@ extends_documentation_fragment:
 description:
   - Writes a Secret for each user of an application. It belongs to the object that describes the
     user, such as a CephClient, and Kubernetes deletes it with that object.
-  - A Secret that does not belong to this object is never changed or removed. The others are still
-    written. The module then fails and names each that is not.
+  - A Secret that does not belong to this object is never changed or removed. The other Secrets are
+    still written. The module then fails and names each Secret that it skipped.
 options:
   secrets:
     description: The Secrets. Results don't show their values.
@@ -33,11 +33,12 @@ options:
         type: str
         default: ""
       texts:
-        description: Values that everybody may see, such as the user's name.
+        description: Values that are not secret, such as the user's name.
         type: dict
         default: {}
       keys:
-        description: Values that nobody may see. The Secret gets no others than these and the texts.
+        description: Secret values. The Secret contains only these and the values in
+          O(secrets[].texts).
         type: dict
         default: {}
       labels:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_volume_claim
-short_description: Keep the PersistentVolumeClaims of OSDs and mons
+short_description: Manage the PersistentVolumeClaims of OSDs and mons
 version_added: 0.2.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
   - Claims and Jobs get Rook's names and labels. The module does not wait for a Job.
-  - If Kubernetes refuses one order, the others are still carried out. Then the module fails.
+  - If Kubernetes refuses one operation, the others are still carried out. Then the module fails.
 options:
   fsid:
     description: The cluster's fsid.
@@ -17,7 +17,7 @@ options:
     required: true
   orders:
     description:
-      - What to do. Each order has an C(action), and most have the C(name) of an object.
+      - The operations to run. Each has an C(action), and most have the C(name) of an object.
       - V(prepare) creates the missing claims of one OSD and its Job. It has the OSD's C(index) in
         its device set, C(templates) by role, and the settings of the C(job).
       - V(note) writes the fsid and a description of the C(osd) into annotations of a claim.
@@ -144,7 +144,7 @@ class Keeper:
         if not self._check:
             metadata = live["metadata"]
             self._api.delete(_KIND, name, metadata["uid"], metadata["resourceVersion"])
-            # The next claim of a mon has the same name.
+            # A replacement PVC for a mon has the same name, so the old PVC must be gone first.
             kubernetes_api.wait_until(lambda: not self._api.get(_KIND, name), _DISCARD_SECONDS)
         self.actions.append(f"delete {_KIND} {name}")
         if (secret := self._key_secret(name)) and not any((secret.get("data") or {}).values()):

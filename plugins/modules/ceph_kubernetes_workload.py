@@ -14,7 +14,8 @@ description:
   - If one workload fails, the others are still written. The module then fails and names it.
 options:
   descriptions:
-    description: The settings behind each C(record). They are stored with it, for later plans.
+    description: The settings from which each config hash (C(record)) was computed. They are stored
+      with the hash, so that later plans can show what has changed.
     type: dict
     default: {}
   workloads:
@@ -42,7 +43,8 @@ options:
         type: dict
         default: {}
       record:
-        description: A text that is stored with the Deployment. Later runs compare it.
+        description: A hash of the desired configuration. It is stored with the Deployment, so that
+          later runs can detect changes.
         type: str
         default: ""
       state:

@@ -15,15 +15,15 @@ description:
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
   owner:
-    description: The owner's name, for people.
+    description: The owner's name, for display.
     type: str
     required: true
   id:
-    description: A text that no other owner has.
+    description: A unique id of the owner.
     type: str
     required: true
   seconds:
-    description: Seconds after which the lock ends, unless it is taken again.
+    description: Seconds after which the lock expires, unless it is renewed.
     type: float
     default: 300.0
   renew:

@@ -7,7 +7,7 @@ module: ceph_members_info
 short_description: Read which mons and mgrs a host has
 version_added: 0.2.0
 description:
-  - Reads the names of the host's mons and mgrs, its addresses, and what it knows of the others.
+  - Reads the names of the host's mons and mgrs, the host's addresses, and its copy of the monmap.
   - It needs no quorum, and also works on a host without Ceph.
   - The filters P(ceph_orchestrator.ceph.placed_mons#filter) and
     P(ceph_orchestrator.ceph.placed_mgrs#filter) take its results.

@@ -7,7 +7,7 @@ module: ceph_mgr_module
 short_description: Turn modules of the Ceph mgr on and off
 version_added: 0.1.0
 description:
-  - Turns mgr modules on or off as listed. Modules that are not listed stay as they are.
+  - Turns mgr modules on or off as listed. Modules that are not listed are not changed.
   - Modules can be turned on before the cluster has a mgr. The first mgr then starts with them and
     needs no restart.
   - A mgr that has just become active may not know its modules yet. The module then tries again for
@@ -40,15 +40,17 @@ options:
         type: bool
         default: false
       released:
-        description: Whether the mons forget its earlier state afterwards.
+        description: Whether to stop managing the module afterwards. Its saved original state is
+          then deleted.
         type: bool
         default: false
   record:
-    description: Whether the mons store earlier states, so that the orchestrator can undo a change.
+    description: Whether to save each module's original state in the config-key store, so that the
+      orchestrator can undo a change.
     type: bool
     default: false
   patience:
-    description: Seconds to wait for a mgr that does not know a module yet.
+    description: Timeout in seconds for a mgr that does not know a module yet.
     type: float
     default: 20.0
 attributes:
@@ -214,7 +216,7 @@ def restart(
     off, until = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
     while time.monotonic() < until and _is_disable_pending(now(), off, before):
         time.sleep(_PAUSE / 4)
-    for name in names:  # a module may be off although the answer to that was lost
+    for name in names:  # even a failed command may have disabled the module
         with collect_failure(_subject(name), failures if name in off else []):
             _force_enable(client, name)
     on, until = _without_failed(names, failures), time.monotonic() + patience
@@ -299,7 +301,7 @@ def _recording(
 def _change_modules(
     client: CephClient, current: Modules, changes: Mapping[str, bool], given: Mapping[str, Any]
 ) -> list[Failure]:
-    """Turn each mgr module on or off, and keep its record. Return the failures."""
+    """Turn each mgr module on or off, and save its original state. Return the failures."""
     failures: list[Failure] = []
     for name, entry in {entry["name"]: entry for entry in given["modules"]}.items():
         change = {name: changes[name]} if name in changes else {}

@@ -7,12 +7,13 @@ module: ceph_mirroring
 short_description: Mirror pools, their namespaces and filesystems to other clusters
 version_added: 0.2.0
 description:
-  - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
-  - It keeps a record in the mons. It removes only schedules, directories and peers that an
-    earlier call has named.
+  - Turns mirroring on and off, imports the tokens of peers, and manages snapshot schedules.
+  - The applied settings are saved in the config-key store. The module removes only schedules,
+    directories and peers that an earlier call has set up.
   - It never turns mirroring off while images are mirrored. The peer would delete its copies.
   - Filesystems need the mgr module C(mirroring), and their schedules need C(snap_schedule).
-  - If one entry fails, the others go on. The module then fails and names each that has failed.
+  - If one entry fails, the others are still processed. The module then fails and names each failed
+    entry.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   mirrored:
@@ -27,11 +28,12 @@ options:
         required: true
       state:
         description:
-          - V(absent) turns mirroring off, if an earlier call has named it.
-          - V(released) leaves it as it is, and only removes the record.
+          - V(absent) turns mirroring off, if an earlier call has managed it.
+          - V(released) stops managing the mirroring. It only deletes the saved settings.
           - V(deleting) is V(absent) for a filesystem that is deleted next. It is refused if the
             filesystem has subvolumes.
-          - V(deleted) removes the record and the peers' keys if the pool or namespace is gone.
+          - V(deleted) deletes the saved settings and the peers' keys if the pool or namespace no
+            longer exists.
         type: str
         choices: [present, absent, released, deleting, deleted]
         default: present
@@ -57,12 +59,12 @@ options:
         elements: str
         default: []
       schedules:
-        description: When snapshots are made. Each has C(interval), C(start) and C(path).
+        description: When snapshots are created. Each has C(interval), C(start) and C(path).
         type: list
         elements: dict
         default: []
       retention:
-        description: How many snapshots stay. Each has C(path), C(period) and C(count).
+        description: How many snapshots are retained. Each has C(path), C(period) and C(count).
         type: list
         elements: dict
         default: []
@@ -73,15 +75,15 @@ options:
         default: []
         suboptions:
           secret:
-            description: Its entry in O(tokens). Without that entry the peer stays as it is.
+            description: Its entry in O(tokens). Without that entry the peer is not changed.
             type: str
             required: true
           digest:
-            description: Any text that changes with the token. The token is then imported again.
+            description: A hash of the token. If it changes, the token is imported again.
             type: str
             default: ""
           kept:
-            description: Whether the peer stays when a later call does not name it.
+            description: Whether to leave the peer in place when a later call no longer lists it.
             type: bool
             default: false
   tokens:
@@ -103,7 +105,7 @@ options:
         type: str
         default: ""
   peer_key_generation:
-    description: The generation of the key in the pools' token. A higher one replaces the key.
+    description: The generation of the key in the pools' peer token. Raising it rotates the key.
     type: int
     default: 0
   peer_key_type:

@@ -12,9 +12,9 @@ description:
   - Changes the addresses of mons. A mon with new addresses restarts by itself.
   - Refuses a removal if fewer than two mons would stay, or if the remaining ones would have no
     majority in quorum.
-  - Waits until the other mons are in quorum again, and for a shorter time until a mon with new
-    addresses is. Its peers may keep their connection to the old address. The mon then returns only
-    after they are restarted, and no other address is changed before that.
+  - Waits until the other mons are in quorum again. For a mon with new addresses it waits a shorter
+    time, because the other mons may keep their connections to its old address. Such a mon rejoins
+    only after the others are restarted, and no further address is changed until then.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
   mons:
@@ -35,7 +35,8 @@ options:
         choices: [absent, present]
         default: absent
       addrs:
-        description: All addresses of a present mon in Ceph's own form. If it is empty, they stay.
+        description: All addresses of the mon, in Ceph's own form. If it is empty, they are not
+          changed.
         type: str
         default: ""
   wait:

@@ -1,23 +1,25 @@
-"""Moves data to new OSDs, and away from those that leave, at a set pace."""
+"""Moves data to new OSDs, and away from OSDs that are being removed, at a throttled rate."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_move
-short_description: Move data gently while disks come or go
+short_description: Throttle the movement of data while disks are added or removed
 version_added: 0.2.0
 description:
-  - New OSDs get their weights at once, and upmaps hold the placement groups until their turn.
-    An OSD that leaves stays in until upmaps have sent its placement groups away.
-  - One call sends what the pace allows, and does not wait. The mons store how far the move is.
+  - New OSDs get their weights at once, but upmaps pin the placement groups to their old OSDs until
+    the module moves them. An OSD that is being removed remains C(in) until upmaps have moved its
+    placement groups away.
+  - Each call moves as many placement groups as O(share) allows, and does not wait. The progress is
+    saved in the config-key store.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   action:
     description:
-      - V(hold) lets the OSDs that are made from now on start without data.
-      - V(advance) sends the next placement groups, or ends the move.
-      - V(pause), V(undo) and V(resume) say what later calls with V(advance) do.
+      - V(hold) lets the OSDs that are created from now on start without data.
+      - V(advance) moves the next placement groups, or finishes the move.
+      - V(pause), V(undo) and V(resume) control what later calls with V(advance) do.
     type: str
     required: true
     choices: [hold, advance, pause, undo, resume]
@@ -26,11 +28,13 @@ options:
     type: float
     default: 0.05
   hours:
-    description: When to send, such as V(22:00-06:00) in UTC or V(22:00-06:00 Europe/Berlin).
+    description: When data may be moved, such as V(22:00-06:00) in UTC or V(22:00-06:00
+      Europe/Berlin).
     type: str
     default: ""
   replaced:
-    description: For V(hold), destroyed OSDs whose ids new ones get, and drained OSDs that return.
+    description: For V(hold), destroyed OSDs whose ids are reused, and drained OSDs that are put
+      back into service.
     type: list
     elements: int
     default: []
@@ -102,7 +106,7 @@ def _move(module: AnsibleModule) -> dict[str, Any]:
                 move.hold(given["replaced"])
             else:
                 move.advance()
-        except (HostError, KeyError) as error:  # the latter for a time zone that this host lacks
+        except (HostError, KeyError) as error:  # KeyError: this host lacks the time zone
             module.fail_json(msg=str(error))
     return commands.result(move.done)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_nfs
-short_description: Keep the RADOS objects that NFS servers share
+short_description: Manage the RADOS objects that NFS servers share
 version_added: 0.2.0
 description:
   - Creates the list of exports and the grace database of each NFS cluster in the pool C(.nfs).
@@ -36,7 +36,8 @@ options:
         type: str
         default: ""
       record:
-        description: A text that the cluster stores. Later runs compare it.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
   former_servers:
@@ -45,7 +46,8 @@ options:
     elements: str
     default: []
   former_clusters:
-    description: The names of NFS clusters whose record is removed. Their objects stay.
+    description: The names of NFS clusters whose config-key entry is removed. Their RADOS objects
+      are not deleted.
     type: list
     elements: str
     default: []
@@ -136,7 +138,7 @@ def _note_new_pool(client: CephClient, name: str, pool_id: int) -> None:
 
 
 class _Task:
-    """Prepares and removes NFS clusters. One that fails holds up no other."""
+    """Prepares and removes NFS clusters. If one cluster fails, the others are still processed."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check = client, check
@@ -185,7 +187,7 @@ class _Task:
             yield
         except ANY_ERROR as error:
             if isinstance(error, CephError) and error.errno == errno.ETIMEDOUT:
-                raise  # all share the pool, and each would wait as long
+                raise  # all clusters share the pool, so each would hit the same timeout
             self.failures.append(Failure(name, error))
 
 
@@ -193,7 +195,7 @@ def _evict(client: CephClient, module: AnsibleModule) -> list[str]:
     names = module.params["evict_dead_sessions"]
     try:
         return dead_sessions.evict(client, names, check=module.check_mode) if names else []
-    except CephError as error:  # no failure, because the MDS does it by itself in the end
+    except CephError as error:  # no failure: the MDS eventually evicts the sessions by itself
         module.warn(f"files of a former NFS server can hang for five minutes: {error.message}")
         return []
 

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_nfs_export
-short_description: Keep the exports of NFS clusters
+short_description: Manage the exports of NFS clusters
 version_added: 0.2.0
 description:
   - Uses the commands C(ceph nfs export), so it needs the mgr module C(nfs). Running servers get
     the changes without a restart.
-  - Exports that are not named stay as they are. An export that somebody else created is never
+  - Exports that are not listed are not changed. An export that somebody else created is never
     removed.
-  - If one export fails, the others are still made. The module then fails and names that export.
-    An export whose change fails stays as it was. If a new one fails, none is removed.
+  - If one export fails, the others are still processed. The module then fails and names that
+    export. If an update fails, the export remains as it was. If a new export cannot be created, no
+    export is removed.
   - For an export below another one, it creates the directory in which the export appears.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
@@ -59,7 +60,8 @@ options:
         elements: str
         default: []
       record:
-        description: A text that the cluster stores for the export. Later runs compare it.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over:
@@ -74,8 +76,8 @@ options:
         default: 0
       new_filesystem:
         description:
-          - Whether its filesystem was deleted and made again. The cluster then stores that the
-            servers need a restart.
+          - Whether the export's filesystem was deleted and recreated. A restart request is then
+            stored for the servers.
         type: bool
         default: false
       state:
@@ -147,7 +149,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 keeper = export_changes.Exports(client, name, check=module.check_mode)
                 failures += keeper.keep([export for export in wanted if export["cluster"] == name])
                 done += keeper.done
-            except ANY_ERROR as error:  # noqa: PERF203 - the other clusters go on
+            except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(Failure(f"NFS cluster {name}", error))
     return commands.result_or_fail(module, done, failures)
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_object_store
-short_description: Keep the realms and zones of object stores
+short_description: Manage the realms and zones of object stores
 version_added: 0.2.0
 description:
   - Creates the realm, the zone group and the zone of each object store. All three have its name.
-  - The store's pools must be there.
+  - The store's pools must exist.
   - With O(removed), it removes stores that have no buckets. In check mode it looks for buckets.
-  - If one store fails, the others are still made. The module then fails and names each that is not.
+  - If one store fails, the others are still processed. The module then fails and names each one
+    that failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -25,26 +26,30 @@ options:
         type: str
         required: true
       pools:
-        description: Pools that must be there before anything is made.
+        description: Pools that must exist before anything is created.
         type: list
         elements: str
         default: []
       default:
-        description: Whether commands without the name of a realm mean this one.
+        description: Whether this is the default realm, which commands use if they name no realm.
         type: bool
         default: false
       layout:
-        description: Where the store keeps what, as for M(ceph_orchestrator.ceph.ceph_object_zone).
+        description: The pools and RADOS namespaces of the store's data, as for
+          M(ceph_orchestrator.ceph.ceph_object_zone).
         type: dict
         default: {}
       record:
-        description: A text that is stored with I(layout). Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored with I(layout), so that later
+          runs can detect changes.
         type: str
         default: ""
       gateway_options:
         description:
-          - The options that the caller sets in the mons for the gateways, each as C(SECTION/NAME).
-          - The module records them, and unsets those that only an earlier call has named.
+          - The options that the caller sets in the configuration database for the gateways, each as
+            C(SECTION/NAME).
+          - The module saves this list, and unsets the options that an earlier call listed and this
+            call does not.
         type: list
         elements: str
       hidden_options:
@@ -52,7 +57,8 @@ options:
         type: list
         elements: str
       zone:
-        description: An existing zone that the store serves. The module then only records this.
+        description: An existing zone that the store serves. The module then only saves this link in
+          the config-key store.
         type: str
         default: ""
       realm:
@@ -101,8 +107,9 @@ options:
   external:
     description:
       - Stores whose gateways run elsewhere. Each has C(name), C(urls), a C(record) and a C(login).
-      - The login has C(access), C(secret) and perhaps the certificates C(trusted), each as C(name)
-        and C(key) of O(secrets). The module tries it, and stores it for users and claims.
+      - The login has C(access), C(secret) and optionally the certificates C(trusted), each as
+        C(name) and C(key) of O(secrets). The module tests the login, and stores it for managing
+        users and bucket claims.
     type: list
     elements: dict
     default: []
@@ -111,7 +118,8 @@ options:
     type: dict
     default: {}
   forgotten:
-    description: External stores, or those that no longer serve a zone. Their records are removed.
+    description: Stores whose config-key entries are deleted. Use it for external stores, and for
+      stores that no longer serve a zone.
     type: list
     elements: str
     default: []

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_object_user
-short_description: Keep the users of object stores
+short_description: Manage the users of object stores
 version_added: 0.2.0
 description:
-  - Creates users and changes what differs. Without I(keys_from), Ceph makes their keys.
+  - Creates users and updates settings that differ. Without I(keys_from), Ceph creates their keys.
   - In a zone that is not the master of its realm, the master zone makes the changes.
   - The result has no keys. Only users in O(removed) are deleted.
-  - If one user fails, the others are still made. The module then fails and names that user.
+  - If one user fails, the others are still processed. The module then fails and names that user.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -42,7 +42,7 @@ options:
         description: The zone, if the store serves a zone of a realm with several sites.
         type: str
       display_name:
-        description: The user's name for people. By default it is the id.
+        description: The user's display name. By default it is the id.
         type: str
         default: ""
       account_id:
@@ -80,7 +80,8 @@ options:
         type: int
         default: -1
       record: &record
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over:
@@ -105,7 +106,8 @@ options:
         type: str
         default: ""
       proof:
-        description: A Secret of I(tenant). A user is taken over only if this has its keys.
+        description: The name of a Secret in the namespace I(tenant). An existing user is taken over
+          only if this Secret has the user's keys.
         type: str
         default: ""
   secrets:
@@ -152,7 +154,7 @@ options:
         type: str
         default: ""
       root_display_name:
-        description: The root user's name for people. Without it, the account has no root user.
+        description: The root user's display name. Without it, the account has no root user.
         type: str
         default: ""
       record: *record
@@ -269,7 +271,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
-        pools[""] = 0  # for the records of an external store
+        pools[""] = 0  # external stores have no pool, so their markers use the id 0
         for account in module.params["accounts"]:
             if problems := list(_keep_account(module, client, account, pools, done)):
                 failures += problems
@@ -278,7 +280,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             try:
                 keyed = {**user, "keys": given_keys.read(user, module.params["secrets"])}
                 failures += _ensure_user(client, keyed, pools, done, check=module.check_mode)
-            except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+            except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(
                     Failure(f"user {user['name']} of object store {user['store']}", error)
                 )
@@ -353,9 +355,9 @@ def _ensure_user(
     pending = list(object_users.commands(user, existing))
     if user["record"] and existing:
         pending += () if record.taken or user["keys"] else object_users.key_commands(name, existing)
-        if pending:  # if one of them fails, the earlier manifest must not look applied
+        if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
-    elif user["proof"]:  # only now is it sure that nobody else has made this user
+    elif user["proof"]:  # mark the user as ours only after we have created it
         _run(user, [pending.pop(0)], command_log, check=check)
         record.write(UNFINISHED)
     _run(user, pending, command_log, check=check)
@@ -380,10 +382,10 @@ def _claim(
     *,
     check: bool,
 ) -> None:
-    """Raise ForeignError if the user is somebody else's."""
+    """Check and mark the user's ownership. Raise ForeignError if it is somebody else's."""
     if present and user["proof"] and record.read().rpartition("-")[0] in ("", NEW_MARK):
         tenant_users.check(user, present)
-    if not check:  # it counts only beside the user's own record
+    if not check:  # the tenant's entry is valid only together with the owner marker
         tenant_users.note(client, user)
     differing = []
     if present and not user["take_over"]:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_object_zone
-short_description: Keep realms, zone groups and zones for several sites
+short_description: Manage the realms, zone groups and zones of multisite object stores
 version_added: 0.2.0
 description:
   - Creates realms or pulls them from another cluster, then creates zone groups, then zones.
-  - The pool C(.rgw.root) and the pools of the zones must be there.
+  - The pool C(.rgw.root) and the pools of the zones must exist.
   - The first zone group of a realm and the first zone of a zone group become masters. The module
     never changes which one is the master.
   - No key is in the result, or in the arguments of a program.
-  - If one thing fails, the others are still made. The module then fails and names each that is not.
+  - If one thing fails, the others are still processed. The module then fails and names each one
+    that failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -31,7 +32,7 @@ options:
         type: str
         default: ""
       default:
-        description: Whether commands without the name of a realm mean this one.
+        description: Whether this is the default realm, which commands use if they name no realm.
         type: bool
         default: false
       keys_from:
@@ -40,7 +41,8 @@ options:
         type: str
         default: ""
       record:
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over:
@@ -62,7 +64,8 @@ options:
         type: str
         required: true
       record:
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
   zones:
@@ -84,13 +87,13 @@ options:
         type: str
         required: true
       pools:
-        description: Pools that must be there before the zone is made.
+        description: Pools that must exist before the zone is created.
         type: list
         elements: str
         default: []
       layout:
         description:
-          - Where a zone without pools of its own keeps each thing, as C(POOL:NAMESPACE).
+          - For a zone in shared pools, where each kind of data is stored, as C(POOL:NAMESPACE).
           - C(pools) has fields of the zone, such as C(domain_root). C(placements) has
             C(index_pool), C(data_extra_pool) and C(classes) for each placement.
           - C(default) names the default placement.
@@ -103,8 +106,8 @@ options:
         default: []
       try_endpoints:
         description:
-          - Whether to fail if other zones would lose all endpoints that answer, and get none that
-            does.
+          - Whether to test the endpoints, and fail if the change would leave other zones without a
+            working endpoint.
         type: bool
         default: false
       pull:
@@ -116,7 +119,8 @@ options:
         type: str
         default: ""
       record:
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over:
@@ -125,10 +129,11 @@ options:
         default: false
   removed:
     description:
-      - Zones, zone groups and realms to remove from this cluster. An entry means the smallest thing
-        that it names.
-      - A master zone with peers stays. So does a zone whose pools would be removed, unless other
-        zones answer and list each of its objects. The module then fails.
+      - Zones, zone groups and realms to remove from this cluster. Each entry removes only the most
+        specific of the three that it names.
+      - A master zone with peers is not removed. Neither is a zone whose pools would be removed,
+        unless other zones are reachable and list each of its objects. In both cases the module
+        fails.
     type: list
     elements: dict
     default: []
@@ -151,7 +156,8 @@ options:
         elements: str
         default: []
       lose_buckets:
-        description: Buckets that may go with I(pools) even if no other zone has their objects.
+        description: Buckets that may be deleted with I(pools) even if no other zone has their
+          objects.
         type: list
         elements: str
         default: []

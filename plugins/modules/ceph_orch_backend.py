@@ -1,10 +1,10 @@
-"""Turns the mgr module behind `ceph orch` on or off, and gives it what a run has seen."""
+"""Turns the mgr module behind `ceph orch` on or off, and stores the state that it displays."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_orch_backend
-short_description: Let ceph orch answer from the last run
+short_description: Let ceph orch show the state that the last run observed
 version_added: 0.2.0
 description:
   - The hosts of the mgrs must have the files of the mgr module C(ceph_orchestrator).
@@ -12,10 +12,10 @@ extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   enabled:
-    description: Whether C(ceph orch) uses the module. Without a value, that stays as it is.
+    description: Whether C(ceph orch) uses the module. Without a value, that is not changed.
     type: bool
   snapshot:
-    description: The records that the module answers from, by name.
+    description: The observed state that the mgr module displays, as config-key entries by name.
     type: dict
     default: {}
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -81,7 +81,7 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
     """
     try:
         client.command("mgr module enable", module=ORCH_MODULE, force=True)
-    except CephError:  # until Ceph 16, the flag is a word
+    except CephError:  # up to Ceph 16, `force` is a string, not a boolean
         client.command("mgr module enable", module=ORCH_MODULE, force="--force")
     client.command("config set", who="mgr", name=_OPTION, value=ORCH_MODULE, force=True)
 

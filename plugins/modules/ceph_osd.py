@@ -4,15 +4,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd
-short_description: Make OSDs on blank devices
+short_description: Create OSDs on blank devices
 version_added: 0.1.0
 description:
-  - Makes an OSD on each wanted device that is blank. A device that already holds an OSD of this
-    cluster stays as it is.
+  - Creates an OSD on each wanted device that is blank. A device that already holds an OSD of this
+    cluster is not changed.
   - Refuses any other device and names the reason, such as a filesystem, a partition table, a mount,
     another cluster's label or a read error. A refused device is never written.
-  - First completes or cleans up earlier attempts that failed or were interrupted. Only devices with
-    a record of such an attempt are cleared.
+  - First completes or cleans up earlier attempts that failed or were interrupted. A device is wiped
+    only if a state file on the host shows such an attempt for it.
   - Uses C(ceph-volume raw) like Rook, unless an OSD is encrypted, shares its device, has a metadata
     or WAL device, or uses a logical volume. Then it creates the logical volumes, and gives them to
     C(ceph-volume lvm prepare).
@@ -53,7 +53,7 @@ options:
         choices: [raw, lvm, ""]
         default: ""
       osds_per_device:
-        description: How many OSDs the device should hold in total. Missing ones are made.
+        description: How many OSDs the device should hold in total. Missing ones are created.
         type: int
         default: 1
       encrypted:
@@ -87,7 +87,7 @@ options:
         default: []
         version_added: 0.2.0
       initial_weight:
-        description: The first CRUSH weight. The module only copies it to the result.
+        description: The initial CRUSH weight. The module only copies it to the result.
         type: str
         default: ""
       primary_affinity:
@@ -176,7 +176,7 @@ unfinished:
       mode: raw
       uuids: [0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11]
 settled:
-  description: What was found of earlier attempts, and what was done about it.
+  description: The earlier attempts that were found, and how each was completed or cleaned up.
   returned: always
   type: list
   elements: str

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd_disk
-short_description: Clear the disks of a Ceph cluster's OSDs
+short_description: Wipe the disks of a Ceph cluster's OSDs
 version_added: 0.1.0
 description:
   - Overwrites devices whose label says that they hold an OSD of the given cluster. The label is
     read again right before the write, while no other program can use the device.
   - A blank device is left alone. A device that is in use, is mounted or belongs to another cluster
     is refused, and the others are still cleared.
-  - The label is cleared last. If the module is interrupted, the next run continues.
+  - The label is wiped last. If the module is interrupted, the next run continues.
 options:
   fsid:
     description: The cluster's fsid.
@@ -45,7 +45,7 @@ options:
     default: 1
 attributes:
   check_mode:
-    description: Shows what would be cleared.
+    description: Shows what would be wiped.
     support: full
   diff_mode:
     description: The content of devices is not shown.
@@ -63,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 cleared:
-  description: Devices and OSDs that were cleared.
+  description: Devices and OSDs that were wiped.
   returned: always
   type: list
   elements: str

@@ -7,7 +7,7 @@ module: ceph_osd_full_ratio
 short_description: Set the ratios at which OSDs count as full
 version_added: 0.1.0
 description:
-  - Sets the given ratios if they differ. Others stay as they are.
+  - Sets the given ratios if they differ. Others are not changed.
   - Ceph reports an error if a ratio is above the next higher one. The ratios are therefore changed
     in an order that avoids this.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
@@ -22,11 +22,12 @@ options:
     description: Clients can no longer write when an OSD has used this part of its capacity.
     type: float
   record:
-    description: Whether the mons store earlier values, so that the orchestrator can undo a change.
+    description: Whether to save the original values in the config-key store, so that the
+      orchestrator can undo a change.
     type: bool
     default: false
   released:
-    description: Ratios whose earlier values the mons forget afterwards.
+    description: Ratios to stop managing afterwards. Their saved original values are deleted.
     type: list
     elements: str
     default: []

@@ -7,8 +7,8 @@ module: ceph_osd_ok_to_stop_info
 short_description: Check whether OSDs may be stopped together
 version_added: 0.1.0
 description:
-  - Works out from the copies of their placement groups that each stays active without these OSDs,
-    also in stretch mode. Then it asks C(ceph osd ok-to-stop) about them. Both must say yes.
+  - First computes from the placement groups' replicas whether each would stay active without these
+    OSDs, also in stretch mode. Then it runs C(ceph osd ok-to-stop). Both checks must pass.
   - OSDs of a host in maintenance count as stopped.
   - It changes nothing.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]

@@ -112,7 +112,8 @@ def encrypted_partitions(
 ) -> dict[str, list[str]]:
     """Map each encrypted partition with the OSD's DB or WAL to its open dm-crypt devices.
 
-    A closed one must also be among `links`: its header does not tell a database from data.
+    A closed partition counts only if it is also in `links`, because its LUKS header does not show
+    whether it is a DB or a data device.
     """
     return {
         device.path: [child.path for child in osd_partitions.opened(device, disks)]

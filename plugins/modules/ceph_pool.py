@@ -4,12 +4,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_pool
-short_description: Keep the pools of a Ceph cluster
+short_description: Manage the pools of a Ceph cluster
 version_added: 0.2.0
 description:
-  - Creates pools with their CRUSH rule or erasure code profile, and changes what differs.
-  - Pools that are not named stay as they are. Only those in I(removed) are deleted.
-  - If one pool fails, the others are still made. The module then fails and names each that is not.
+  - Creates pools with their CRUSH rule or erasure code profile, and updates settings that differ.
+  - Pools that are not listed are not changed. Only those in I(removed) are deleted.
+  - If one pool fails, the others are still processed. The module then fails and names each one that
+    failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -22,11 +23,13 @@ options:
     elements: str
     default: []
   record:
-    description: Whether the mons store earlier values, so that the orchestrator can undo a change.
+    description: Whether to save the original values in the config-key store, so that the
+      orchestrator can undo a change.
     type: bool
     default: false
   rule_roots:
-    description: Existing CRUSH rules, each with the root that it must take. Their pools move there.
+    description: Maps existing CRUSH rules to the CRUSH root that each must use. The data of their
+      pools moves to that root.
     type: dict
     default: {}
   emptied:
@@ -47,17 +50,17 @@ options:
         type: str
         required: true
       size:
-        description: How many copies there are. An erasure coded pool needs none.
+        description: The number of replicas. An erasure coded pool does not need it.
         type: int
         default: 3
       data_chunks:
         description:
-          - Into how many chunks data is cut. 0 makes a pool with whole copies.
+          - The number of data chunks (k). 0 creates a replicated pool.
           - The chunks of an existing pool never change.
         type: int
         default: 0
       coding_chunks:
-        description: How many chunks may be lost.
+        description: The number of coding chunks (m), which is how many chunks may be lost.
         type: int
         default: 0
       algorithm:
@@ -104,14 +107,15 @@ options:
         type: str
         default: ""
       application:
-        description: Who uses the pool, such as C(rbd). Others that are there stay.
+        description: The application to enable on the pool, such as C(rbd). Other enabled
+          applications are not disabled.
         type: str
         default: ""
       owner:
         description:
-          - The object for which the pool is made, such as C(CephBlockPool=replicapool). It is noted
-            in the pool's I(application).
-          - A pool that somebody else has made gets the note only if it ends with C(=taken).
+          - The resource that owns the pool, such as C(CephBlockPool=replicapool). It is stored as a
+            tag in the metadata of the pool's I(application).
+          - A pool that somebody else created gets the tag only if the value ends with C(=taken).
         type: str
         default: ""
       parameters:
@@ -119,7 +123,8 @@ options:
         type: dict
         default: {}
       released:
-        description: Parameters and quotas whose earlier values the mons forget afterwards.
+        description: Parameters and quotas to stop managing afterwards. Their saved original values
+          are deleted.
         type: list
         elements: str
         default: []
@@ -127,10 +132,10 @@ options:
         description: Whether Prometheus gets statistics of each image. No value leaves it as it is.
         type: bool
       max_bytes:
-        description: The most bytes that it may hold. 0 takes the limit away, no value leaves it.
+        description: The quota in bytes. 0 removes the quota. Without a value it is not changed.
         type: int
       max_objects:
-        description: The most objects that it may hold. 0 takes the limit away, no value leaves it.
+        description: The quota in objects. 0 removes the quota. Without a value it is not changed.
         type: int
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -302,7 +307,7 @@ def _record_earlier_values(
 
 
 def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[Failure]:
-    """Record which pools there are now. Yield a message if that fails."""
+    """Save the list of existing pools in the cluster. Yield a message if that fails."""
     try:
         stored, (existing_pools, __) = earlier_values.read(client), observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
@@ -363,7 +368,7 @@ def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[
     for name in names:
         try:
             pool_emptying.start_for_pool(client, name)
-        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
             yield Failure(f"pool {name}", error)
 
 

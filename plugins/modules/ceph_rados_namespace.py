@@ -4,13 +4,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_rados_namespace
-short_description: Keep the namespaces in pools for images of block devices
+short_description: Manage the RADOS namespaces of RBD pools
 version_added: 0.2.0
 description:
-  - Creates namespaces in pools that are there. Each separates the images of one tenant from others.
-  - Namespaces that are not named stay as they are. Only those in O(removed) are deleted.
-  - If one namespace fails, the others are still made. The module then fails and names each that is
-    not.
+  - Creates namespaces in pools that exist. Each separates the images of one tenant from others.
+  - Namespaces that are not listed are not changed. Only those in O(removed) are deleted.
+  - If one namespace fails, the others are still processed. The module then fails and names each one
+    that failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -29,7 +29,8 @@ options:
         type: str
         required: true
   removed:
-    description: Namespaces that are deleted. One with images or trash stays, and the module fails.
+    description: Namespaces to delete. A namespace with images, also in the trash, is not deleted,
+      and the module fails.
     type: list
     elements: dict
     default: []
@@ -186,7 +187,7 @@ def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Fa
     for namespace in namespaces:
         try:
             action(namespace["pool"], namespace["name"])
-        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
             yield Failure(f"namespace {namespace['name']} of pool {namespace['pool']}", error)
 
 

@@ -20,7 +20,7 @@ options:
     elements: str
     default: []
   mgrs:
-    description: Mgrs that the cluster must know. One mgr must be active.
+    description: Mgrs that must be in the mgr map. One mgr must be active.
     type: list
     elements: str
     default: []
@@ -39,7 +39,7 @@ options:
         type: str
         default: ""
       path:
-        description: The OSD's device. It is only handed back, in RV(ready).
+        description: The OSD's device. It is only copied to RV(ready).
         version_added: 0.3.0
         type: str
         default: ""

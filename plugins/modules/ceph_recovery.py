@@ -4,7 +4,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_recovery
-short_description: Do one step on the way back to a quorum
+short_description: Run one step of recovering the mons' quorum
 version_added: 0.2.0
 description:
   - C(orchestrator recover) decides which steps are safe. This module does not check that.
@@ -23,7 +23,7 @@ options:
       - V(networks) - Correct the networks among the options in the mons' store.
       - V(start) - Start the enabled daemons.
       - V(serve) - Wait for active placement groups.
-      - V(end) - Forget that a recovery was begun, and return its notes.
+      - V(end) - Mark the recovery as finished, and return its notes.
     type: str
     required: true
     choices: [aside, stop, export, reduce, rebuild, networks, start, serve, end]
@@ -47,8 +47,10 @@ options:
     default: []
   networks:
     description:
-      - After a move, the new C(public_network) and C(cluster_network), for where they are set.
-      - Without a new C(public_network), one that lacks the mon is removed.
+      - If the mons have moved to other addresses, the new C(public_network) and C(cluster_network).
+        They replace existing values.
+      - Without a new C(public_network), an existing value that does not contain the mon's address
+        is removed.
     type: dict
   osd:
     description: The uuid of the OSD with the newest map.
@@ -59,7 +61,7 @@ options:
     type: int
     default: 0
   passphrases:
-    description: Those of encrypted OSDs, by uuid.
+    description: The passphrases of encrypted OSDs, by uuid.
     type: dict
     default: {}
   backup:
@@ -67,7 +69,8 @@ options:
     type: str
     default: ""
   known_osds:
-    description: OSDs that were read or are lost. If that map has another one up, V(rebuild) fails.
+    description: OSDs that were read or are known to be lost. V(rebuild) fails if the OSD map shows
+      any other OSD as up.
     type: list
     elements: str
   from_store:
@@ -75,7 +78,8 @@ options:
     type: bool
     default: false
   keys:
-    description: From each host, the C(held) of M(ceph_orchestrator.ceph.ceph_recovery_info).
+    description: The keys found on each host, from the result C(held) of
+      M(ceph_orchestrator.ceph.ceph_recovery_info).
     type: list
     elements: str
     default: []
@@ -108,7 +112,7 @@ RETURN = r"""
 recovery:
   description:
     - Its C(notes) name the copies of stores, and what a backup lacked.
-    - C(unserved) is true if V(serve) has waited in vain.
+    - C(unserved) is true if V(serve) timed out.
   returned: success
   type: dict
   sample: {notes: ["pool images is newer than the backup, and is kept"]}

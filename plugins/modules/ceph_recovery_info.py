@@ -1,4 +1,4 @@
-"""Says what a host still has of a cluster whose mons do not answer."""
+"""Reports the mon stores, OSDs and keys that remain on a host after the loss of quorum."""
 
 from __future__ import annotations
 
@@ -16,12 +16,13 @@ options:
     type: str
     required: true
   read:
-    description: V(stores) and disks, the V(keys) in keyrings, or whether a recovery was V(begun).
+    description: V(stores) reads the mon stores and the disks. V(keys) reads the keyrings. V(begun)
+      only checks whether a recovery is in progress.
     type: str
     choices: [stores, keys, begun]
     default: stores
   passphrases:
-    description: Those of encrypted OSDs, by uuid.
+    description: The passphrases of encrypted OSDs, by uuid.
     type: dict
     default: {}
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -36,8 +37,8 @@ EXAMPLES = r"""
 RETURN = r"""
 recovery:
   description:
-    - C(epoch) is that of the newest OSD map, and C(version) that of Paxos.
-      In their place, there may be a C(problem).
+    - C(epoch) is the epoch of the newest OSD map, and C(version) is the Paxos version. If they
+      cannot be read, C(problem) says why.
     - An OSD is C(locked) if it is encrypted and none of O(passphrases) opens it.
   returned: unless O(read=keys)
   type: dict

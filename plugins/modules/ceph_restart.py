@@ -1,4 +1,4 @@
-"""Does Ceph's part before and after the restart of one daemon."""
+"""Waits before a daemon's restart until it may stop, and afterwards until it is back."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ short_description: Wait until a daemon may restart, or is back
 version_added: 0.2.0
 description:
   - A mon may restart if the others are in quorum, an OSD if its placement groups stay active.
-  - When a mon, mgr or OSD is back, its request of C(orchestrator restart) is removed. That of
-    another daemon is removed at once, because only its host can tell whether it serves.
+  - When a mon, mgr or OSD is back, its stored request from C(orchestrator restart) is removed. For
+    other daemons the request is removed at once, because only their host can check whether they
+    serve.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -23,7 +24,7 @@ options:
     choices: [begun, finished]
     required: true
   instances:
-    description: What the call before the restart has returned.
+    description: For V(finished), the result RV(instances) of V(begun).
     type: list
     elements: str
     default: []
@@ -32,7 +33,7 @@ options:
     type: bool
     default: true
   wait:
-    description: The most seconds to wait.
+    description: The timeout in seconds.
     type: float
     default: 300.0
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -47,7 +48,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 instances:
-  description: The numbers by which Ceph knows the present process.
+  description: Identifiers of the daemon's current process, by which V(finished) detects the
+    restart.
   returned: always
   type: list
   elements: str

@@ -17,7 +17,7 @@ extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   orders:
-    description: What to do, in this order.
+    description: The operations to run, in this order.
     type: list
     elements: dict
     required: true
@@ -28,8 +28,8 @@ options:
         required: true
       action:
         description:
-          - V(store) and V(forget) write and remove the request. A maintenance is stored only if
-            Ceph says that the daemons may stop.
+          - V(store) and V(forget) write and remove the request. A maintenance request is stored
+            only if Ceph says that the daemons may stop.
           - V(out) marks the OSD out, and V(restore) undoes that.
           - V(check) asks whether the OSD may be destroyed. If RV(objections) is empty, stop the
             OSD and use V(destroy), which does not ask again.
@@ -63,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 failures:
-  description: The order that was refused, with C(object), C(code) and C(message).
+  description: The operation that was refused, with C(object), C(code) and C(message).
   returned: if an order was refused
   type: list
   elements: dict

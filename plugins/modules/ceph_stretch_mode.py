@@ -20,7 +20,7 @@ options:
     type: str
     required: true
   rule:
-    description: The name of the CRUSH rule for all pools. It is made if it is missing.
+    description: The name of the CRUSH rule for all pools. It is created if it is missing.
     type: str
     default: default_stretch_cluster_rule
   root:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_subvolume_group
-short_description: Keep the groups for subvolumes of Ceph's filesystems
+short_description: Manage CephFS subvolume groups
 version_added: 0.2.0
 description:
-  - Creates groups in filesystems that are there, and sets their quota and how they are spread.
-  - Groups that are not named stay as they are. Only those in O(removed) are deleted.
-  - If one group fails, the others are still made. The module then fails and names each that is not.
+  - Creates subvolume groups in existing filesystems, and sets their quota and their MDS pinning.
+  - Groups that are not listed are not changed. Only those in O(removed) are deleted.
+  - If one group fails, the others are still processed. The module then fails and names each one
+    that failed.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
@@ -28,7 +29,7 @@ options:
         type: str
         required: true
       size:
-        description: The most bytes that it may hold. With 0 the present limit stays.
+        description: The quota in bytes. With 0 the current quota is not changed.
         type: int
         default: 0
       pool:
@@ -45,7 +46,8 @@ options:
         type: str
         default: "1"
       record:
-        description: A text that the cluster stores for the group. Later runs compare it.
+        description: A hash of the desired configuration. It is stored in the cluster, so that later
+          runs can detect changes.
         type: str
         default: ""
       take_over:
@@ -55,15 +57,17 @@ options:
         type: bool
         default: false
       exact:
-        description: Whether other ways of pinning end, and a O(groups[].size) of 0 ends the limit.
+        description: Whether to also remove other kinds of pinning, and to remove the quota if
+          O(groups[].size) is 0.
         type: bool
         default: false
       ours:
-        description: Whether the group counts as created here even if it exists, as C(csi) does.
+        description: Whether to treat the group as ours even if it already exists, as the group
+          C(csi) does.
         type: bool
         default: false
   removed:
-    description: Groups that are deleted. One that has subvolumes stays, and the module fails.
+    description: Groups to delete. A group with subvolumes is not deleted, and the module fails.
     type: list
     elements: dict
     default: []

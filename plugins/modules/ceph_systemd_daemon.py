@@ -8,25 +8,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_systemd_daemon
-short_description: Keep Ceph daemons running under systemd
+short_description: Run Ceph daemons under systemd
 version_added: 0.1.0
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.changing
   - ceph_orchestrator.ceph.daemons.described
 description:
-  - Writes C(ceph.conf), makes the daemons' data, writes a drop-in for Ceph's packaged units,
+  - Writes C(ceph.conf), creates the daemons' data, writes a drop-in for Ceph's packaged units,
     enables and starts them, and waits until they run. One task covers all daemons of a host.
   - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, or for
     O(upgraded). It never restarts because of C(ceph.conf).
   - A gateway or NFS server that runs and has failed to open its port is restarted too.
-  - If a gateway, MDS or NFS server fails, those of other stores, filesystems and NFS clusters go
-    on. The part of the id before the first dot, or else before the last dash, tells them apart.
-  - Stores a record of each daemon in C(/var/lib/ceph-orchestrator).
+  - If a gateway, MDS or NFS server fails, the daemons of other stores, filesystems and NFS clusters
+    are still processed. Daemons are grouped by the part of their id before the first dot, or else
+    before the last dash.
+  - Writes a state file for each daemon in C(/var/lib/ceph-orchestrator).
   - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
-    record are removed. O(daemons[].data) says what happens to its data.
+    state file are removed. O(daemons[].data) says what happens to its data.
 options:
   descriptions:
-    description: The settings behind each C(record). They are stored with it, for later plans.
+    description: The settings from which each config hash (C(record)) was computed. They are stored
+      with the hash, so that later plans can show what has changed.
     type: dict
     default: {}
   fsid:
@@ -36,7 +38,7 @@ options:
     type: str
     default: ""
   conf:
-    description: Settings for C(/etc/ceph/ceph.conf) by section. Other lines of it stay as they are.
+    description: Settings for C(/etc/ceph/ceph.conf) by section. Other lines of it are not changed.
     type: dict
     default: {}
   conf_defaults:
@@ -54,9 +56,9 @@ options:
     default: true
   renewed:
     description:
-      - Daemons, such as C(osd.3), that restart now with what M(ceph_orchestrator.ceph.ceph_image)
-        has
-        chosen for the host. So they get its image, or move between packages and a container.
+      - Daemons to redeploy now, such as C(osd.3). They restart with the runtime that
+        M(ceph_orchestrator.ceph.ceph_image) has selected for the host. So they get the host's
+        image, or switch between packages and a container.
     type: list
     elements: str
     default: []
@@ -97,8 +99,8 @@ options:
     default: 60.0
   serve_wait:
     description:
-      - Seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
-        With V(0) the module does not wait for that.
+      - Seconds to wait until each MDS, gateway, NFS server and mirror daemon responds to a check
+        for its type. With V(0) the module does not wait for that.
     type: float
     default: 0.0
     version_added: 0.2.0
@@ -237,7 +239,8 @@ def _placed(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
 
 def _placed_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
     place = layout.of(entry["type"], entry["id"])
-    # cephadm would list the folder, and the next OSD with this id would get its script.
+    # Rename the folder. Otherwise cephadm would list it, and the next OSD with this id would reuse
+    # its start script.
     if place.fsid and entry["type"] == "osd" and entry["data"] == removal.KEEP:
         entry = {**entry, "data": removal.ASIDE}
     return daemon_description.placed(entry, place)
@@ -262,7 +265,7 @@ def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daem
 
 
 class _DaemonSet:
-    """Daemons that fail together, such as the gateways of one store. Its steps run in order."""
+    """A group of daemons, such as the gateways of one store. A failure stops only its group."""
 
     def __init__(self, module: AnsibleModule, entries: Sequence[dict[str, Any]]) -> None:
         self._module, self._entries = module, entries
@@ -273,7 +276,7 @@ class _DaemonSet:
         self.failures: list[Failure] = []
 
     def take(self, step: Callable[[_DaemonSet], None]) -> None:
-        """Take the step, unless an earlier one has failed."""
+        """Run the step, unless an earlier step of this group has failed."""
         try:
             if not self.failures:
                 step(self)
@@ -304,7 +307,7 @@ class _DaemonSet:
 
 
 def _set_name(entry: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return the type and the resource for ids such as `objects.a` and `files-a`, or nothing."""
+    """Return a daemon's group: (type, resource) for `objects.a` or `files-a`, or else ()."""
     name = entry["id"]
     resource = name.partition(".")[0] if "." in name else name.rpartition("-")[0]
     return (entry["type"], resource) if entry["type"] in _OF_RESOURCES else ()
@@ -315,7 +318,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     for entry in module.params["daemons"]:
         entries.setdefault(_set_name(entry), []).append(entry)
     sets = [_DaemonSet(module, of_set) for of_set in entries.values()] or [_DaemonSet(module, [])]
-    # Each step is taken for all sets, so old daemons free their ports and new ones start together.
+    # Run each step for all groups before the next step. Removed daemons then free their ports
+    # first, and new daemons start together.
     for step in (_DaemonSet.read, _DaemonSet.remove, _DaemonSet.start, _DaemonSet.wait):
         for daemon_set in sets:
             daemon_set.take(step)

@@ -8,14 +8,15 @@ short_description: Run services beside Ceph's daemons under systemd
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - Enables and starts a packaged unit, or makes a timer that runs a command at intervals. Also
+  - Enables and starts a packaged unit, or creates a timer that runs a command at intervals. Also
     writes the files that the service needs.
   - An absent service is stopped and disabled, and its files are removed. With
-    O(services[].as_found) a packaged unit stays on if it was on before.
-  - Stores a record of each service in C(/var/lib/ceph-orchestrator).
+    O(services[].as_found), a packaged unit keeps running if it ran before the service was set up.
+  - Writes a state file for each service in C(/var/lib/ceph-orchestrator).
 options:
   descriptions:
-    description: The settings behind each C(record). They are stored with it, for later plans.
+    description: The settings from which each config hash (C(record)) was computed. They are stored
+      with the hash, so that later plans can show what has changed.
     type: dict
     default: {}
   services:
@@ -25,7 +26,7 @@ options:
     required: true
     suboptions:
       name:
-        description: Its name. The names of its units and of its record contain it.
+        description: Its name. The names of its units and of its state file contain it.
         type: str
         required: true
       state:
@@ -35,12 +36,14 @@ options:
         default: present
       as_found:
         description:
-          - Whether an absent service that was on before stays on. It is stopped if that is unknown.
+          - With V(absent), whether to leave the service running if it ran before it was set up. It
+            is stopped if that is unknown.
         type: bool
         default: false
       record:
         description:
-          - A text that is stored with the service. Later runs compare it to notice changes.
+          - A hash of the desired configuration. It is stored with the service, so that later runs
+            can detect changes.
         type: str
         default: ""
       unit:

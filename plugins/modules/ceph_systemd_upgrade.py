@@ -20,8 +20,8 @@ options:
     required: true
   only_ended:
     description:
-      - Stop no process. Wait up to O(wait) seconds for the old processes to end by themselves, and
-        start the units at once that systemd would start after a delay.
+      - If true, no process is stopped. The module waits up to O(wait) seconds for the old processes
+        to exit by themselves, and then starts their units without systemd's restart delay.
     type: bool
     default: false
   wait:

@@ -10,7 +10,8 @@ description:
   - Waits until the daemons work and Ceph lists them with O(version). When the time is up, it fails
     and names the others.
   - Then it waits up to O(settle) seconds until one of O(next_osds) may stop. It does not fail if
-    none may, so ask Ceph again before you stop one. Meanwhile it asks OSDs to report early.
+    none may, so check again before you stop an OSD. While it waits, it asks OSDs to report their
+    state early.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
   daemons:

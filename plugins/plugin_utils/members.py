@@ -1,7 +1,7 @@
-"""Names the mons and mgrs of a playbook that runs without a plan.
+"""Chooses the names of mons and mgrs when a playbook runs without the orchestrator's plan.
 
-A host keeps the names that it has, and a new host gets a free one. The order of the inventory
-decides only among new hosts.
+Existing daemons keep their names, and a daemon on a new host gets an unused name. The order of the
+inventory matters only among new hosts.
 
 `answers` are the results of a loop over hosts with the module `ceph_members_info`.
 """
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 def placed_mons(
     answers: Iterable[Report], group: Mapping[str, str], fsid: str = "", networks: str = ""
 ) -> dict[str, Any]:
-    """Return all present and new `mons`, and an `admin_host` that can ask the cluster.
+    """Return all existing and new `mons`, and an `admin_host` that can query the cluster.
 
     `group` maps each host that should have a mon to its `ansible_host`, or to "".
     """
@@ -66,10 +66,11 @@ def placed_mons(
 
 
 def placed_mgrs(answers: Iterable[Report], group: Sequence[str]) -> dict[str, list[dict[str, str]]]:
-    """Map each host of `group` that has answered to its present mgrs, or to a new one."""
+    """Map each reachable host of `group` to its existing mgrs, or to one new mgr."""
     reports = _reports(answers)
     _refuse_doubled_mgrs(reports)
-    # A mgr's user keeps its name taken while its host is off, or has left the inventory.
+    # Do not reuse the name of a mgr that still has a Ceph user. Its host may be down, or missing
+    # from the inventory.
     user_lists = [report["mgr_users"] for report in reports.values() if "mgr_users" in report]
     if not user_lists and any("monmap" in report for report in reports.values()):
         raise AnsibleFilterError(
@@ -123,7 +124,8 @@ def _newest_monmap(reports: Mapping[str, Report], fsid: str) -> Report:
 def _host_of(mon: Report, reports: Mapping[str, Report]) -> str:
     """Return the host that has the mon's address, or "".
 
-    A store with the mon's name is no proof: it may be left over, while the mon runs elsewhere.
+    A mon store with that name proves nothing: it may be a leftover of a mon that now runs
+    elsewhere.
     """
     hosts = (host for host in reports if mon["address"] in reports[host].get("addresses", ()))
     return next(hosts, "")

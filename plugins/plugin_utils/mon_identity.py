@@ -1,4 +1,4 @@
-"""Decides which fsid and keys the role `mon` writes, and when it must refuse."""
+"""Chooses the fsid and keys (the "identity") for the role `mon`, and checks that this is safe."""
 
 from __future__ import annotations
 
@@ -18,10 +18,14 @@ def mon_identity(
     new: bool | None = None,
     despite: Sequence[str] | None = None,
 ) -> dict[str, Any]:
-    """Choose the identity. What neither the hosts nor the user have, the first host offers.
+    """Return the fsid and keys to use, and the problems that must stop the role.
 
-    A cluster is new if none of its mons was ever in quorum. `despite` is None if an orchestrator
-    has already asked the user about other clusters.
+    A value comes from the hosts or from the user (`given`). If neither has it, use the value that
+    the first host has generated (its `offer`).
+
+    A cluster is new if none of its mons was ever in quorum. `despite` lists the fsids of other
+    clusters that may exist on the hosts. It is None if the orchestrator has already asked the user
+    about other clusters.
     """
     by_host = {host: report for host, report in answers if "mons" in report}
     reports = list(by_host.values())
@@ -60,7 +64,7 @@ def mon_identity(
         )
     if not new and set(keys) != {"mon_key", "admin_key"}:
         problems.append(f"no reachable mon host has the keys of the cluster {fsid}")
-    # What nobody knows stays undefined, so that no task writes an empty value.
+    # Omit unknown values, so that no task writes an empty fsid or key.
     identity = {**offer, **keys, **({"fsid": fsid} if fsid else {})}
     return {**identity, "new": new, "seed": seed, "problems": problems}
 

@@ -20,13 +20,16 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
     unknown: Entries = (),
     kept: Entries = (),
 ) -> dict[str, list[Any]]:
-    """Sort the OSDs by what they need.
+    """Sort a host's OSDs into lists, one for each step of the role `osd`.
 
-    - `stopped`: Ceph is asked whether it still has them. Its answer is `unknown`.
-    - `told`: they get their new key while they run.
-    - `run`: they go to the supervisor, which may restart only `restarts`. Its answer is `kept`.
-    - `forced`: they restart after that, although their description is the same.
-    - `restarted`: they count as up only after a new boot.
+    The role checks whether the `stopped` OSDs are still in the OSD map, and passes those that are
+    not as `unknown`. The `told` OSDs receive their new key at runtime.
+
+    The `run` OSDs go to the supervisor (systemd or Kubernetes), which may restart only those in
+    `restarts`. The role passes the supervisor's result as `kept`. The `forced` OSDs restart after
+    that, although their configuration is unchanged.
+
+    The `restarted` OSDs count as up only after they have booted again.
     """
     purged = {osd["uuid"] for osd in unknown} - set(ignored)
     barred = purged.union(ignored)
@@ -62,7 +65,10 @@ def osd_outcome(  # noqa: PLR0913 - the options of a filter
     refused: Entries = (),
     class_update: bool = False,
 ) -> dict[str, list[Any]]:
-    """Say what the OSDs lack. An old OSD keeps its class by default: a change can move data."""
+    """Return the OSDs that are down, the OSDs whose device class to set, and all problems.
+
+    An existing OSD keeps its class unless `class_update` is set, because a change can move data.
+    """
     classes = {osd["id"]: osd["device_class"] for osd in mapped}
     classed = [osd for osd in work["run"] if osd["device_class"] and (class_update or osd["new"])]
     differs = any(osd["device_class"] != classes.get(osd["id"]) for osd in classed)

@@ -1,4 +1,4 @@
-"""Gives a module secret options from a file in the caller's memory, and not from variables."""
+"""Passes secret options to a module from an in-memory file, instead of Ansible variables."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ class TooLate(BaseException):
 
 @contextmanager
 def limited(seconds: int) -> Iterator[None]:
-    """Raise `TooLate` in the block after that time. A limit that runs already goes on after it."""
+    """Raise `TooLate` in the block after the timeout. An outer time limit resumes afterwards."""
     before = signal.signal(signal.SIGALRM, _give_up)
     left = signal.alarm(seconds)
     try:
@@ -54,7 +54,7 @@ class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
             with limited(seconds):
                 return super().run(tmp, task_vars)
         except TooLate:
-            self._connection._shell.tmpdir = None  # noqa: SLF001 - to remove it would hang too
+            self._connection._shell.tmpdir = None  # noqa: SLF001 - removing it would hang too
             text = (
                 f"the host gave no facts within {seconds} seconds; see whether a login or a disk "
                 "hangs there, or raise facts_timeout in the inventory"
@@ -66,7 +66,7 @@ class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
         given = self._task.args
         try:
             seconds = int(given.get("timeout", SECONDS))
-        except (TypeError, ValueError):  # the module names the mistake
+        except (TypeError, ValueError):  # the module itself reports the invalid value
             return SECONDS
         return seconds + QUERY_SECONDS if seconds > 0 and given.get("package_query") else seconds
 

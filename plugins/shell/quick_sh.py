@@ -10,7 +10,7 @@ description:
   - Ansible sends each module as a zip file, and Python compiles every file in a zip twice. That
     takes most of the time of a short task. With this shell, Python compiles each file once.
   - A host that this collection has set up keeps the code in C(/run/ceph-orchestrator-code).
-  - It needs pipelining. In all else it is the shell C(sh).
+  - It needs pipelining. Otherwise it behaves like the shell C(sh).
 extends_documentation_fragment: [ansible.builtin.shell_common]
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -19,8 +19,8 @@ import json  # noqa: E402 - Ansible wants the documentation first
 
 from ansible.plugins.shell import sh  # noqa: E402
 
-# The empty entry leaves the path, because root must not import from the working directory.
-# Without the freeze, Python would search all objects for garbage at its exit.
+# The empty entry is removed from sys.path, because root must not import from the working directory.
+# gc.freeze() avoids a garbage collection of all objects when Python exits.
 READ_AND_RUN = """import sys
 sys.path[:] = filter(None, sys.path)
 import atexit, contextlib, functools, gc, hashlib, marshal, os, zipimport

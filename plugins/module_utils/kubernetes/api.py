@@ -73,7 +73,7 @@ class Api:
     def elsewhere(self, namespace: str) -> Api:
         """Return a client for another namespace. It shares this client's connection."""
         other = copy.copy(self)
-        other._namespace = namespace  # noqa: SLF001 - its own kind
+        other._namespace = namespace  # noqa: SLF001 - an instance of this same class
         return other
 
     def get(self, kind: str, name: str) -> Object | None:
@@ -159,7 +159,7 @@ class Api:
             raise _api_error(f"replace {kind} {name}", error) from error
 
     def apply(self, body: Object) -> None:
-        """Create or update the object. A Role can limit this to some names, unlike `create`."""
+        """Create or update the object. Unlike `create`, RBAC can restrict this to certain names."""
         kind, name = body["kind"], body["metadata"]["name"]
         try:
             self._resource(kind).server_side_apply(
@@ -182,7 +182,8 @@ class Api:
     def delete(self, kind: str, name: str, uid: str = "", version: str = "") -> bool:
         """Delete an object and everything that it owns. Return whether the object existed.
 
-        With its `uid` and `version`, Kubernetes refuses if the object changed since it was read.
+        If `uid` and `version` are given, Kubernetes refuses if the object changed since it was
+        read.
         """
         options: Object = {"propagationPolicy": "Background"}
         if uid:
@@ -262,7 +263,7 @@ def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa:
 
 
 class ObjectsError(KubernetesError):
-    """Some objects have failed, and the others are done."""
+    """Raised when some objects failed, after all other objects were processed."""
 
     def __init__(self, failures: list[Failure]) -> None:
         self.result = report(failures)

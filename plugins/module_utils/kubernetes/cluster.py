@@ -228,7 +228,7 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
 
 
 def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings: object) -> None:
-    """Annotate a Deployment with the settings behind its hashes, if these hashes change."""
+    """Store the settings behind a Deployment's config hashes in an annotation, if they change."""
     notes = wanted["metadata"]["annotations"]
     live_notes = (live["metadata"].get("annotations") or {}) if live else {}
     if all(live_notes.get(name) == notes.get(name) for name in (RECORD, SETTINGS)):
@@ -238,7 +238,7 @@ def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings:
 
 
 def described(live: Mapping[str, Any], part: str) -> dict[str, Any]:
-    """Return a part of what `describe` has noted, or {}."""
+    """Return one part of the annotation that `describe` has written, or {}."""
     try:
         return dict(json.loads(live["metadata"]["annotations"][DESCRIBED])[part])
     except (KeyError, TypeError, ValueError):

@@ -583,7 +583,7 @@ def _lowest_daemon_id(snapshot: Snapshot, kind: str) -> str:
 def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     """Compare the ConfigMap from which clients take the mons' addresses with Ceph's monmap.
 
-    A mon that is just being added or removed is no fault: its own step writes the ConfigMap.
+    A mon that is being added or removed is ignored, because that work updates the ConfigMap.
     """
     if not snapshot.quorum:
         return []

@@ -18,12 +18,13 @@ class Ended(NamedTuple):
 
 
 def run(namespace: str, pod: str, container: str, script: str, stdin: bytes = b"") -> Ended:
-    """Run a shell script. Secrets belong into `stdin`, because the API server logs the script."""
+    """Run a shell script. Pass secrets in `stdin`, because the API server logs the script."""
     client = kubernetes_api.plain_client()
     import kubernetes.stream  # noqa: PLC0415 - the line above says what to do if it is missing
 
     library: Any = kubernetes  # its type hints are incomplete
-    # Before Kubernetes 1.30, a client cannot close the input alone. So `head` ends it.
+    # Before Kubernetes 1.30, a client cannot close only stdin. So `head` reads the exact number of
+    # bytes, and then ends the script's input.
     command = ["sh", "-c", f"head -c {len(stdin)} | sh -c {shlex.quote(script)}"]
     try:
         session = library.stream.stream(

@@ -1,4 +1,4 @@
-"""Chooses the objects of a namespace that belong into a backup."""
+"""Selects the Kubernetes objects of a namespace that a backup must contain."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _MAPS = (MON_ENDPOINTS, CONFIG_OVERRIDE, "rook-ceph-osd-env-override")
 
 
 def read(api: Api) -> tuple[list[Object], list[str]]:
-    """Return the objects, and the uuids of the OSDs on claims whose Secrets are among them."""
+    """Return the objects, and the uuids of the OSDs on PVCs whose key Secrets are included."""
     secrets = [secret for secret in api.list("Secret") if _is_of_ceph(secret)]
     maps = api.list("ConfigMap", "app notin (ceph-orchestrator-devices,rook-discover)")
     claims = api.list(volume_claims.KIND, volume_claims.SET)
@@ -42,7 +42,7 @@ def _name(body: Object) -> str:
 
 
 def _is_of_ceph(secret: Object) -> bool:
-    """Return whether a Secret belongs to Ceph. One that was restored by hand may lack the type."""
+    """Return whether a Secret belongs to Ceph. A Secret restored by hand may lack Rook's type."""
     return secret.get("type") == cluster.SECRET_TYPE or _name(secret).startswith(_NAMES)
 
 
@@ -52,7 +52,7 @@ def _uuid(claim: Object) -> str:
 
 
 def _portable(kind: str, body: Object) -> Object:
-    """Return the object without what holds only in this Kubernetes, such as a PVC's binding."""
+    """Return the object without fields specific to this Kubernetes, such as a PVC's binding."""
     live = body["metadata"]
     metadata = {key: live[key] for key in ("name", "namespace", "labels") if key in live}
     metadata["annotations"] = {

@@ -140,7 +140,7 @@ def _places(
     is_moving = isinstance(stored, dict) and f"{intents.PREFIX}move/current" in stored
     if not (is_moving or question):
         return {}
-    from ..placement import placement_view  # noqa: PLC0415 - a usual look does not pay for it
+    from ..placement import placement_view  # noqa: PLC0415 - imported only where needed
 
     return placement_view.sections(client, question, is_moving=is_moving)
 
@@ -159,8 +159,8 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
 
     After the timeout, the remaining queries are skipped. Failures are appended to the error list.
     Queries to the mgr come last, because a mgr that has just failed does not answer. The flag
-    `grown` adds a query for OSDs that are larger than their CRUSH weight. With `thorough`, nothing
-    is read in turns, and the queries have more time.
+    `grown` adds a query for OSDs that are larger than their CRUSH weight. With `thorough`, long
+    lists are read completely instead of as a sample, and the queries have more time.
     """
     answers: dict[str, Any] = {}
     until = time.monotonic() + timeout + (sampling.THOROUGH_SECONDS if thorough else 0)
@@ -202,9 +202,9 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
                 until = 0.0
         except ANY_ERROR as error:
             errors.append(f"{command}: odd answer ({describe(error)})")
-    if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
+    if USAGE not in answers and "df" in answers:  # unknown usage must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
-    if MADE in answers:  # this needs no mgr, and has its own time
+    if MADE in answers:  # this needs no mgr, and has its own timeout
         records = store_view.without_other_claims(answers[MADE], only_claims)
         answers[STORES] = store_view.query(client, answers, records, claimed, thorough=thorough)
         seconds = max(timeout, until - time.monotonic())
@@ -331,7 +331,7 @@ def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
 
 
 def crush_links(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
-    """Map each host that is linked into several trees to the places that `crush_hosts` lacks."""
+    """Map each host in several CRUSH trees to its locations that `crush_hosts` omits."""
     return {host: paths[:-1] for host, paths in _paths_of_hosts(tree).items() if paths[1:]}
 
 
@@ -365,7 +365,7 @@ def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
 
 
 def osd_flags(dump: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Map OSDs, buckets and device classes to the flags that hold them. "" is the whole cluster."""
+    """Map OSDs, buckets and device classes to their flags, such as noout. "" is the cluster."""
     every = {
         "": dump.get("flags_set", ()),
         **dump.get("crush_node_flags", {}),

@@ -1,6 +1,6 @@
 """Runs a program of `module_utils` in a pod with Ceph's image.
 
-A workstation needs that to ask Ceph: it may lack librados, and a route to the mons.
+A workstation queries Ceph this way, because it may lack librados or a route to the mons.
 """
 
 from __future__ import annotations
@@ -21,13 +21,16 @@ _UNPACK = "cat > code.zip && python3 -m zipfile -e code.zip ."
 
 
 def call(place: Mapping[str, str], program: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Give JSON to the program, and return its JSON. `place` has namespace, pod and container."""
+    """Copy our sources to the pod, and run `program` with JSON input. Return its JSON output.
+
+    `place` has the namespace, the pod and the container.
+    """
     _output(place, _UNPACK, _packed_sources())
     return ask(place, f"python3 -m {_SOURCES.name}.{program}", parameters)
 
 
 def ask(place: Mapping[str, str], script: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Run a script that the pod has already, and return its JSON. See `call`."""
+    """Like `call`, but run a shell command in the pod without copying the sources first."""
     answer: dict[str, Any] = json.loads(_output(place, script, json.dumps(parameters).encode()))
     if answer.get("error"):
         raise api.KubernetesError(answer["error"])

@@ -3,9 +3,9 @@
 It reads JSON and prints JSON. Beside `namespace`, the parameters are:
 
 - `recipients`: return the encrypted `archive` and its `summary`
-- `folder`, with `recipients`: keep the archive there, and return the new `file`, if there is one
-- `record`: tell the mons that the backup with this summary is saved
-- `pod`: let that pod of the operator do it
+- `folder`, with `recipients`: save the archive there, and return the new `file`, if there is one
+- `record`: store a note in the cluster that the backup with this summary was saved
+- `pod`: run the request in this operator pod, instead of locally
 """
 
 from __future__ import annotations

@@ -47,7 +47,7 @@ def answer(parameters: Mapping[str, Any]) -> Object:
 
 
 def _read(api: Api, cluster: Cluster, given: Object) -> Object:
-    """Return what the namespace knows of its mons, or else the backup's ConfigMap."""
+    """Return the mons that the namespace lists, or else those in the backup's ConfigMap."""
     endpoints = api.get("ConfigMap", MON_ENDPOINTS)
     listed = identity.parse_mon_map((endpoints or given).get("data"))
     return {
@@ -82,9 +82,9 @@ def _held_users(api: Api, _cluster: Cluster, _given: Object) -> Object:
 
 
 def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:
-    """Scale all daemons but the mons and the kept OSDs to zero, and wait for their pods.
+    """Scale all daemons except the mons and the kept OSDs to zero, and wait for their pods.
 
-    A pod on a lost node never ends, so only the others are awaited.
+    Pods on unreachable nodes are not awaited, because they never terminate.
     """
     chosen = ",".join((_OTHERS, *(f"{_OSD_ID}!={number}" for number in given["kept"])))
 
@@ -102,7 +102,7 @@ def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:
 
 
 def _scale(api: Api, body: Object, replicas: int) -> None:
-    del body["metadata"]["resourceVersion"]  # its status changes all the time
+    del body["metadata"]["resourceVersion"]  # avoid conflicts with status updates
     body["spec"]["replicas"] = replicas
     api.replace({**body, "apiVersion": "apps/v1", "kind": "Deployment"})
 
@@ -139,7 +139,7 @@ def _stop_mons(api: Api, _cluster: Cluster, given: Object) -> Object:
 def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
     """Write the mons' ConfigMap and Secrets, and scale the daemons up again.
 
-    The Secret with the fsid is last: with it, the namespace counts as whole.
+    The Secret with the fsid is written last, because it marks the namespace as restored.
     """
     for body in given["objects"]:
         api.create_if_missing(body)
@@ -154,7 +154,8 @@ def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
             api.ensure(secret)
     for body in api.list("Deployment", _OTHERS):
         if replicas := body["metadata"].get("annotations", {}).pop(_REPLICAS, ""):
-            # An OSD's pod asks the mons once for its key. The operator starts it when they answer.
+            # An OSD's pod tries only once to fetch its key from the mons. So leave OSDs stopped:
+            # the operator starts them when the mons answer.
             _scale(api, body, 0 if _OSD_ID in body["metadata"]["labels"] else int(replicas))
     return {}
 

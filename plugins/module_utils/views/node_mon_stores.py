@@ -1,6 +1,7 @@
-"""Works on the mons' stores of one node for a recovery, in a pod that has its dataDirHostPath.
+"""Reads and prepares a node's mon stores for `orchestrator recover`.
 
-It reads JSON and prints JSON. Opening a store writes to it, so all reading is done on a copy.
+It runs in a pod that mounts the node's dataDirHostPath, reads JSON and prints JSON. Opening a store
+writes to it, so all reading is done on a copy.
 """
 
 from __future__ import annotations
@@ -75,7 +76,10 @@ def _has_quorum(mon: str, view: monmap.MonView) -> bool:
 
 
 def keys(mon: str) -> dict[str, Any]:
-    """Return the newest keys of the mons and the admin. A mon on a copy tells them, on loopback."""
+    """Return the newest keys of `mon.` and the admin.
+
+    They are read from a temporary mon, which runs on a copy of the store and listens on loopback.
+    """
     with _scratch_copy(mon) as copy:
         stores.reduce_to_one(copy, mon, address := private_mon.free_address())
         with private_mon.running(copy, mon, address) as client:

@@ -1,4 +1,8 @@
-"""Reads the OSDs of one node, and makes a mon's store from their maps. It runs in a pod."""
+"""Reads the OSDs of one node, and rebuilds a mon store from their maps. It runs in a pod.
+
+`export` writes an OSD's maps to a file. `give` reads and `take` writes that file in pieces, to copy
+it between pods. `build` creates the mon store from it.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +17,15 @@ if TYPE_CHECKING:
 
 ROOT = Path("/rook-data")
 _SOCKETS = ROOT / "exporter"
-_MAPS = Path("osd-maps")  # in the pod's own filesystem, so that it ends with the pod
+_MAPS = Path("osd-maps")  # in the pod's own filesystem, so it is deleted with the pod
 _PIECE = 8 << 20
 
 
 def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) -> dict[str, Any]:
     """Describe the node's OSDs.
 
-    An OSD on a PVC is only asked through its admin socket. We must not open its pod's devices.
+    An OSD on a PVC is only queried through its admin socket, because we must not open the devices
+    of its pod.
     """
     reports = [
         osd_maps.describe(osd, passphrases.get(osd["uuid"], ""), _SOCKETS)

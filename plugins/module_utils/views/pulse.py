@@ -1,6 +1,6 @@
 """Asks the mons for a short summary that shows whether the disruption budgets may be outdated.
 
-The operator does so every few seconds, so this must stay far cheaper than gathering facts.
+The operator polls this every few seconds, so it must stay far cheaper than gathering facts.
 """
 
 from __future__ import annotations

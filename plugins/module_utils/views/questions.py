@@ -16,10 +16,10 @@ class Waiting:
     - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
     - `most`: how many OSDs may restart at the same time
     - `grown`: whether to also find OSDs that are larger than their CRUSH weight
-    - `thorough`: whether to read all that is otherwise read in turns
-    - `claimed`: store, bucket and user of the bucket claims that Kubernetes knows
+    - `thorough`: whether to read long lists completely, instead of a sample
+    - `claimed`: store, bucket and user of each ObjectBucketClaim in Kubernetes
     - `only_claims`: the claims whose users and buckets are read; None for all
-    - `question`: about the places of data, as the module ceph_host_info describes it
+    - `question`: a what-if query about data placement; see the module ceph_host_info
     """
 
     osds: Sequence[int] = ()

@@ -1,4 +1,4 @@
-"""Finds the hosts of a cluster and their daemons in what Ceph has recorded about the daemons."""
+"""Derives a cluster's hosts and their daemons from the daemon metadata in `ceph report`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Hosts:
         self._add_services()
 
     def _host(self, name: str) -> dict[str, Any]:
-        """Return the facts of a host. Some daemons name it with its domain, and others without."""
+        """Return the facts of a host, which daemons may report with or without its domain."""
         short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
         same = (candidate for candidate in (name, short) if candidate in self.found)
         longer = (candidate for candidate in self.found if candidate.startswith(f"{name}."))
@@ -94,7 +94,8 @@ class Hosts:
         ):
             about = metadata.get(mds["name"], {})
             name = about.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
-            # In Kubernetes, the MDS starts again on another node. So it is the same where it is.
+            # In Kubernetes, an MDS can restart on any node. So if its host is unknown, any host
+            # will do.
             name = name or next(iter(self.found), "")
             self._add(name, "mds", mds["name"], about)
             if name and number in names:
@@ -103,9 +104,10 @@ class Hosts:
                 )
 
     def _host_at(self, address: str, guess: str) -> str:
-        """Return the name of the host at an address.
+        """Return the name of the host that has an address.
 
-        An unknown address counts as another host, except in Kubernetes, where it may be a Service.
+        An unknown address counts as a separate host. Kubernetes is the exception, because there the
+        address may belong to a Service.
         """
         if address not in self._at and not any(host["pods"] for host in self.found.values()):
             self._at[address] = guess or address

@@ -1,4 +1,4 @@
-"""Works out where the PGs are from `ceph report`, with `pg ls` and `osd df` if they are known."""
+"""Derives the OSDs of each PG from `ceph report`, and from `pg ls` and `osd df` if available."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _MOST_PGS = 1_000_000
 
 
 def read(answers: Json, crush: CrushMap) -> Maps:
-    """Raise HostError if the places cannot be known."""
+    """Return the maps and the PGs' placement. Raise HostError if it cannot be determined."""
     report = answers["report"]
     dump, stats = report["osdmap"], {entry["poolid"]: entry for entry in report["pool_stats"]}
     if sum(entry["pg_num"] for entry in dump["pools"]) > _MOST_PGS:
@@ -77,7 +77,7 @@ def _listed(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
 def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, list[Pg]]:
     """Compute the PGs of each pool, for a report that comes without `pg ls`.
 
-    Each PG gets the same share of its pool's data. Any of them may be one that recovers.
+    Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
     future, pgs = Future(bare), {}
     temporary = {entry["pgid"]: entry["osds"] for entry in bare.dump["pg_temp"]}
@@ -116,7 +116,7 @@ def _compare(pgs: Mapping[int, Sequence[Pg]], report: Json) -> None:
 
 
 def _estimated(maps: Maps, report: Json) -> dict[int, int]:
-    """Estimate each OSD's used bytes. What no pool explains, such as the DB, is spread evenly."""
+    """Estimate each OSD's used bytes. Usage outside pools, such as the DB, is spread evenly."""
     bytes_by_osd: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
     for pool in maps.pools.values():
         share = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0

@@ -1,7 +1,7 @@
-"""Makes facts of `ceph report`, and answers questions about losses from it.
+"""Converts the output of `ceph report` into facts, and simulates failures with it.
 
-This runs on the workstation, for any cluster. `answers` has the report, and Ceph's answers to
-those further commands that could be asked.
+This runs on the workstation, and works for any Ceph cluster. `answers` has the report, and the
+output of any further Ceph commands that could be run.
 """
 
 from __future__ import annotations
@@ -31,7 +31,11 @@ _OF_AUDIT = ("auth_", "cephx_", "osd_memory_target")
 
 
 class Report:
-    """`facts` has the form of the module ceph_host_info, and `ask` takes its `question`."""
+    """A parsed `ceph report`, as a substitute for the module ceph_host_info.
+
+    `facts` returns facts in that module's format. `ask` answers a what-if query, which has the
+    format of that module's option `question`.
+    """
 
     def __init__(self, answers: Json) -> None:
         self._answers, self._report = answers, answers["report"]
@@ -75,7 +79,7 @@ class Report:
             return error
 
     def _as_answers(self) -> dict[str, Any]:
-        """Return what the commands of `cluster_view` would have answered."""
+        """Derive from the report the output of the Ceph commands that `cluster_view` runs."""
         report = self._report
         states = [
             {"state_name": entry["state"], "count": entry["num"]}
@@ -134,7 +138,7 @@ class Report:
         return {str(osd): {"size": sizes[osd], "used": used[osd]} for osd in used}
 
     def _versions(self) -> Json:
-        """Count the daemons by version. Of the mons, only the one that wrote the report tells."""
+        """Count the daemons by version. Of the mons, only the report's author has a version."""
         report = self._report
         up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
         release = report["monmap"]["min_mon_release_name"]

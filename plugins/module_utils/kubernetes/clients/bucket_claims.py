@@ -28,7 +28,8 @@ def object_bucket_name(claim: str) -> str:
 def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tuple[str, str, str]]:
     """Return store, bucket and user of each ObjectBucket of the cluster in this namespace.
 
-    The mons have no record of a claim that Rook has bound. `only` names the claims to read.
+    We read ObjectBuckets because a claim that Rook has bound has no entry in the config-key store.
+    `only` names the claims to read.
     """
     if only is None:
         every = api.elsewhere("").custom(VERSION, "objectbuckets", PROVISIONER_LABEL) or []
@@ -153,7 +154,7 @@ class Delivery:
         spec = {**spec, "claimRef": {**theirs, **reference}, "endpoint": endpoint}
         metadata = base["metadata"]
         if not (metadata.get("finalizers") or metadata.get("deletionTimestamp")):
-            metadata = {**metadata, "finalizers": [FINALIZER]}  # it went with an earlier claim
+            metadata = {**metadata, "finalizers": [FINALIZER]}  # removed with an earlier claim
         saved = self._save(live, {**base, "metadata": metadata, "spec": spec})
         if _set_phase(self._api, saved, "Bound"):
             self.written.append(f"phase of {OBJECT_BUCKET}")

@@ -88,13 +88,13 @@ class Stored:
         return stored if isinstance(stored, dict) else None
 
     def list(self, kind: str, selector: str = "") -> list[dict[str, Any]]:
-        """Return the objects under the name of the kind. The caller has selected them."""
+        """Return the stored objects of this kind. The caller has already filtered them."""
         del selector
         return list(self.objects.get(kind, ()))
 
 
 def objects_for_client(api: Api | Stored) -> dict[str, Any]:
-    """Return what a `Stored` needs for `load_and_write_conf`."""
+    """Return the Kubernetes objects that `load_and_write_conf` reads, for use in a `Stored`."""
     named = (
         ("Secret", MON_SECRET),
         ("Secret", OPERATOR_CREDENTIALS),
@@ -118,7 +118,8 @@ def load_and_write_conf(
         identity = kubernetes_identity.with_credentials(identity, given)
     mons = read_mon_map(api)
     namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
-    # The ConfigMap may be stale, such as one from a backup. Only Ceph's answer can mend it.
+    # The ConfigMap may be stale, for example after a restore, and correcting it needs a connection
+    # to Ceph. So also try the addresses from the mons' Deployments.
     listed = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
     others = (mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in listed)
     hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *others)))

@@ -100,7 +100,10 @@ def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> li
 
 
 def _with_node_secret(cluster: Cluster, profile: Object) -> Object:
-    """Return the profile with the node Secret. Older CRDs drop it, so its lack causes no write."""
+    """Return the ClientProfile with a reference to the node Secret.
+
+    Older CRDs drop this field, so a missing reference alone does not trigger a write.
+    """
     secret = {"nodePublishSecret": {"name": "rook-csi-rbd-node", "namespace": cluster.namespace}}
     return dict(_deep_merge({"spec": {"rbd": {"cephCsiSecrets": secret}}}, profile))
 

@@ -1,4 +1,4 @@
-"""Keeps our config-key entries in a Secret, because we may not write to an external cluster."""
+"""Stores our config-key entries in a Secret, because we must not write to an external cluster."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ NAME = "ceph-orchestrator-records"
 
 
 class RecordSecret:
-    """Answers `config-key` commands like the mons of a cluster that has no pools."""
+    """A substitute for the Ceph client that runs `config-key` commands against the Secret.
+
+    It also answers `osd dump`, with an empty list of pools.
+    """
 
     def __init__(self, api: Api) -> None:
         self._api, self._live = api, api.get("Secret", NAME)

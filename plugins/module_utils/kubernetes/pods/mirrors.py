@@ -58,7 +58,8 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     )
     built["spec"]["replicas"] = int((daemon.get("object") or {}).get("replicas") or 1)
     built["spec"]["strategy"] = {"type": "RollingUpdate"}
-    # These pods have no probe. Without a pause, one that ends at once would replace a working one.
+    # These pods have no probe. Without a minimum ready time, a pod that crashes at once would
+    # replace a working pod.
     built["spec"]["minReadySeconds"] = 10
     return built
 

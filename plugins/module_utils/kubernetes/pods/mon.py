@@ -229,7 +229,7 @@ def quorum_budget(
     Return None if managePodBudgets is off, or if there are fewer than three mons.
     """
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
-    if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons can lose none
+    if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons need both for quorum
         return None
     most = max(0, (2 if mon_count >= _FIVE else 1) - len(away))
     budget = disruption_budget(cluster, api_version, "mon", most)

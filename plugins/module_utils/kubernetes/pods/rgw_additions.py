@@ -1,4 +1,4 @@
-"""Adds to a gateway's pod what only some stores ask for: files, volumes, the log of operations."""
+"""Adds the optional parts to an RGW pod: extra files, extra volumes and the ops log."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def _add_files(cluster: Cluster, pod: Object, files: Mapping[str, Any]) -> None:
 
 
 def needed_objects(daemon: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield kind and name of each object without which the additional volumes hold up a pod."""
+    """Yield kind and name of each object that the extra volumes need before the pod can start."""
     for volume in (daemon.get("object") or {}).get("gateway", {}).get("mounts", {}).values():
         for source in (volume, *(volume.get("projected") or {}).get("sources", ())):
             for field, (kind, name) in _SOURCES.items():

@@ -57,7 +57,7 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 
 
 def osd_placement(cluster: Cluster) -> Object:
-    """Return the OSDs' placement. A node must fit the node affinities of both `all` and `osd`."""
+    """Return the OSDs' placement. A node must match the node affinities of `all` and `osd`."""
     merged, given = placement(cluster, "osd"), cluster.section("placement")
     only_own = cluster.section("storage").get("onlyApplyOSDPlacement")
     sections = (given.get(name) or {} for name in (("osd",) if only_own else ("all", "osd")))
@@ -67,9 +67,9 @@ def osd_placement(cluster: Cluster) -> Object:
 
 
 def _all_of(sections: Iterable[Mapping[str, Any]]) -> Object:
-    """Return a node affinity that only nodes fit which fit those of all sections.
+    """Return a node affinity that matches only the nodes that match every section's affinity.
 
-    In Kubernetes, a node must fit one term of a list, and all expressions of that term.
+    In Kubernetes, a node must match any one term of the list, and all expressions of that term.
     """
     affinities = [section["nodeAffinity"] for section in sections if section.get("nodeAffinity")]
     if len(affinities) < 2:  # noqa: PLR2004 - nothing to join

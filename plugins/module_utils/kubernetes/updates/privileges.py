@@ -1,8 +1,8 @@
 """Makes the pods of daemons privileged, for ROOK_HOSTPATH_REQUIRES_PRIVILEGED. It does no I/O.
 
-SELinux keeps other containers from the folders of their node. The setting is not in the hash of a
-pod's settings, and is applied last. So it restarts neither Rook's pods, which have the privileges,
-nor a pod that serves without them.
+SELinux denies unprivileged containers access to hostPath volumes. The setting is not part of the
+pod's settings hash, and is applied last. So it does not restart Rook's pods, which are already
+privileged, or any pod that works without privileges.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ def granted(cluster: Cluster, live: Mapping[str, Any] | None, wanted: Object) ->
 
 
 def are_missing(cluster: Cluster, live: Mapping[str, Any]) -> bool:
-    """Return whether the Deployment's pod does not run, and may just lack the privileges."""
+    """Return whether the Deployment's pod is not ready and lacks the configured privileges."""
     return bool(cluster.operator.get("privileged") and _unprivileged(live) and not _is_ready(live))
 
 

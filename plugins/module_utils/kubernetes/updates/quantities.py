@@ -21,7 +21,7 @@ def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
         number = exact(value)
     except (ValueError, KeyError, InvalidOperation):
         return None
-    # A hash such as 12e345 only looks like one.
+    # A hash such as 12e345 only looks like a quantity.
     return number if abs(number.adjusted()) < _MOST_DIGITS else None
 
 

@@ -1,4 +1,4 @@
-"""Tells from a Deployment and its pods whether all of them serve. It does no I/O."""
+"""Checks whether a Deployment is fully rolled out and its pods are ready. It does no I/O."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ if TYPE_CHECKING:
 
 
 def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, Any]]) -> str:
-    """Return "" if all wanted pods have the newest template and pass their probes.
+    """Return why the rollout is incomplete, or "" if all pods are up to date and ready.
 
-    One ready pod is not enough: it may be an old one that stays because its successor fails.
+    One ready pod is not enough: it may be an old pod that remains because its replacement fails.
     """
     status, wanted = deployment.get("status") or {}, deployment["spec"].get("replicas", 1)
     if status.get("observedGeneration", 0) < deployment["metadata"].get("generation", 0):

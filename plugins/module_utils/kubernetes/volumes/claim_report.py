@@ -84,7 +84,7 @@ def _owner(claim: Object, mons_by_claim: dict[str, str]) -> dict[str, Any]:
     if labels.get(kubernetes_volume_claims.SET) and index.isdecimal():
         return {"device_set": labels[kubernetes_volume_claims.SET], "index": int(index)}
     is_of_mon = labels.get("app") == kubernetes_cluster.app("mon") and labels.get("mon")
-    # A claim that was made again by hand may lack the labels.
+    # A PVC that was recreated by hand may lack the labels.
     mon = labels["mon"] if is_of_mon else mons_by_claim.get(claim["metadata"]["name"])
     return {"mon": mon} if mon else {}
 

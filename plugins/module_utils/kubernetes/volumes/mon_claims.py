@@ -30,7 +30,7 @@ def with_store(
     - a copy of `daemon`, with the extra field `claim` if the mon uses a PVC
     - the PVC to create, or None
 
-    A mon keeps the store that its Deployment or its PVC shows. Any other follows the template.
+    A mon with a Deployment or a PVC keeps its kind of store. Other mons follow the template.
     A mon that Rook created on a PVC stays free to move between nodes.
     """
     mon = str(daemon["id"])
@@ -46,14 +46,14 @@ def with_store(
     if not claim and template is None:
         return dict(daemon), None
     if claim and "deletionTimestamp" in claim["metadata"]:
-        daemon = {**daemon, "restart": False}  # the claim would go with the pod
+        daemon = {**daemon, "restart": False}  # only the running pod delays the PVC's deletion
     pinned = not live or bool(kubernetes_cluster.pinned_node(pod))
     new = None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
     return {**daemon, "claim": {"name": name, "pinned": pinned}}, new
 
 
 def _require_other_mon(api: Api, mon: str) -> None:
-    """Refuse an empty store for a mon that was in quorum, if no other mon could fill it."""
+    """Raise an error if a former quorum member would start empty with no mon to sync from."""
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     if letters.place(mon) > kubernetes_identity.parse_mon_map(stored.get("data")).highest:
         return
@@ -68,7 +68,7 @@ def _require_other_mon(api: Api, mon: str) -> None:
 
 
 def why_no_volume(api: Api, name: str) -> str:
-    """Describe a mon's PVC if it has no volume, and no provisioner was asked for one."""
+    """Describe a mon's PVC if it is unbound and no provisioner is working on it."""
     claim = api.get(kubernetes_volume_claims.KIND, name)
     if claim is None or not kubernetes_volume_claims.is_unbound(claim):
         return ""

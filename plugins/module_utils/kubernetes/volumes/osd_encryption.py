@@ -60,7 +60,7 @@ def secret_name(claim: str) -> str:
 
 
 def needs_secret(osd: Mapping[str, Any]) -> bool:
-    """Return whether a Secret holds the OSD's key, or the id that the key has in its store."""
+    """Return whether the OSD needs a Secret, for its key or for the key's id in a KMS."""
     store = osd.get("key_store")
     return store["provider"] not in {"vault", "azure-kv"} if store else False
 
