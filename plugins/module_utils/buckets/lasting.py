@@ -1,6 +1,6 @@
-"""Applies the settings that a bucket keeps for ever: placement, versioning and object lock.
+"""Applies the permanent settings of a bucket: placement, versioning and object lock.
 
-`config` is the option of the module `ceph_bucket_claim`.
+`config` has the settings of the ObjectBucketClaim (OBC), as passed to `ceph_bucket_claim`.
 """
 
 from __future__ import annotations
@@ -64,8 +64,9 @@ def protect(
         store.s3(user).bucket("PUT", bucket, {"versioning": ""}, body)
         store.note(f"set the versioning of bucket {bucket}")
     if BUCKET_LOCK in changed or BUCKET_RETENTION in changed:
-        # One request does both. It would clear the retention that an application has set, and
-        # lock a bucket whose claim no longer asks for that.
+        # One request sets both the lock and the retention, so send it only when needed. Otherwise
+        # it would clear a retention that an application has set, or lock a bucket whose OBC no
+        # longer asks for a lock.
         is_locked = store.has_object_lock(bucket, user)
         if BUCKET_RETENTION in changed if is_locked else config.get(BUCKET_LOCK):
             _lock(store, user, bucket, config.get(BUCKET_RETENTION, ""))

@@ -1,6 +1,7 @@
-"""Creates the S3 user and the bucket for an ObjectBucketClaim.
+"""Creates the S3 user and the bucket for an ObjectBucketClaim (OBC, or "claim").
 
-A claim can also get access to an existing bucket instead.
+A `binding` links a claim to its bucket and user. Its field `granted` means that the claim only gets
+access to an existing bucket, and `own_user` that the S3 user is created for this claim.
 """
 
 from __future__ import annotations
@@ -51,7 +52,7 @@ class Provisioning:
         if self._binding["granted"]:
             if owner is None:
                 raise HostError(f"its StorageClass names bucket {self._bucket}, which is missing")
-        elif owner is not None and not self._is_own(owner):
+        elif owner is not None and not self._belongs_to_claim(owner):
             raise HostError(
                 f"bucket {self._bucket} exists already and is not this OBC's, so it stays with "
                 "its owner. Choose another bucketName, or use a StorageClass that names the bucket"
@@ -60,7 +61,7 @@ class Provisioning:
             lasting.check_place(self._store, self._bucket, self._entry["config"])
         return user, owner
 
-    def _is_own(self, owner: str) -> bool:
+    def _belongs_to_claim(self, owner: str) -> bool:
         """Return whether the bucket belongs to this ObjectBucketClaim.
 
         Comparing the bucket's owner with the claim's S3 user is not enough. With the setting
@@ -81,7 +82,7 @@ class Provisioning:
         # values.
         unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
         self._records.begin({**self._binding, "config": unsure})
-        user = self._with_key(existing_user) if existing_user else self._create_user()
+        user = self._ensure_user_has_key(existing_user) if existing_user else self._create_user()
         has_grant = existing_user and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
             lasting.create(self._store, user, self._bucket, self._entry["config"])
@@ -101,7 +102,7 @@ class Provisioning:
         output = self._store.change("user", "create", *named, f"--max-buckets={max_buckets}")
         return dict(object_stores.parse_json(output))
 
-    def _with_key(self, user: User) -> User:
+    def _ensure_user_has_key(self, user: User) -> User:
         if self._binding["own_user"]:
             for words in object_users.key_commands(self._user, user):
                 self._store.change(*words)
@@ -119,7 +120,8 @@ class Provisioning:
     def _configure(self, user: User, changed: Collection[str]) -> None:
         """Apply the changed settings.
 
-        What the gateway may refuse comes before what cannot be undone. Quotas come last.
+        Settings that the gateway may reject come first, then the irreversible ones (versioning and
+        object lock), and quotas last.
         """
         if not self._binding["granted"]:
             with ExitStack() as undo:

@@ -1,4 +1,8 @@
-"""Cleans up after a deleted ObjectBucketClaim: deletes its bucket, or only ends its access."""
+"""Cleans up after a deleted ObjectBucketClaim: deletes its bucket, or only ends its access.
+
+A `binding` links the claim to its bucket and S3 user. Its field `granted` means that the claim only
+had access to an existing bucket, and `own_user` that the user was created for the claim.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +29,13 @@ def reclaim(
     just seen the bucket without object lock.
     """
     if store.exists():
-        _leave_bucket(store, records, binding, unlocked=unlocked)
+        _release_bucket(store, records, binding, unlocked=unlocked)
         if binding["own_user"]:
             _end_access(store, binding["user"])
     records.delete()
 
 
-def _leave_bucket(
+def _release_bucket(
     store: Store, records: BucketEntries, binding: Mapping[str, Any], *, unlocked: bool
 ) -> None:
     """Delete the claim's bucket, retain it, or only revoke the claim's access to it.

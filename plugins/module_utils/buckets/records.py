@@ -1,4 +1,8 @@
-"""Stores the bucket and the S3 user of each ObjectBucketClaim in Ceph's config-key store."""
+"""Stores the bucket and the S3 user of each ObjectBucketClaim in Ceph's config-key store.
+
+The stored value is called a `binding`. Its field `granted` means that the claim does not own the
+bucket, and only has access to it.
+"""
 
 from __future__ import annotations
 

@@ -87,7 +87,10 @@ class Store:
         return metadata.placement_rule(self._statistics(bucket)["placement_rule"])
 
     def has_object_lock(self, bucket: str, owner: Mapping[str, Any]) -> bool:
-        """Return whether object lock is on. Older Ceph releases tell only the bucket's owner."""
+        """Return whether object lock is on.
+
+        Older Ceph releases report this only over S3, to the bucket's owner.
+        """
         lock_enabled = self._statistics(bucket).get("object_lock_enabled")
         if lock_enabled is not None:
             return bool(lock_enabled)
@@ -139,7 +142,7 @@ class Store:
 
 
 class ExternalStore(Store):
-    """A store of which we have only the admin API of its gateways."""
+    """An object store outside the cluster, managed only through its gateways' admin API."""
 
     def exists(self) -> bool:
         return True

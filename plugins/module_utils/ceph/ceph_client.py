@@ -131,7 +131,7 @@ class CephClient:
         `target` says who gets the command: "mon" (the default), "mgr", or one daemon such as
         "osd.3" or "mon.a". A JSON answer is parsed. Any other answer is returned as text.
 
-        A command that Ceph refuses because its work is done already is no failure.
+        If Ceph rejects a command because it has already taken effect, that counts as success.
         """
         given = {"inbuf": inbuf, "target": target, **arguments}
         (answer,) = self.together([(prefix, given)])
@@ -161,7 +161,8 @@ class CephClient:
         """Run `work` in a child process and return its result.
 
         `work` gets its own `rados.Rados` connection, so it can access RADOS objects or files.
-        See `bindings` for what it may be. `seconds` replaces the client's timeout.
+        `common/bindings.py` says which callables are allowed. `seconds` replaces the client's
+        timeout.
         """
         seconds = seconds or self._timeout
         settings = {**self._settings, "timeout": seconds}
@@ -197,15 +198,19 @@ class CephClient:
             else:
                 if answer.errno == errno.ETIMEDOUT and given.get("target") == "mgr":
                     self._awaits_late_answer = True
-                yield "" if self._is_done(prefix, given, answer) else _prefix_error(prefix, answer)
+                yield (
+                    ""
+                    if self._has_taken_effect(prefix, given, answer)
+                    else _prefix_error(prefix, answer)
+                )
 
-    def _is_done(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
+    def _has_taken_effect(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
         try:
-            return repeated_commands.is_done(self._find, prefix, given, error.errno)
+            return repeated_commands.is_done(self._query_or_none, prefix, given, error.errno)
         except (CephError, KeyError, TypeError):
             return False  # without proof, the command's own error stands
 
-    def _find(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+    def _query_or_none(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
         try:
             return self.command(prefix, **arguments)
         except CephError as error:

@@ -1,4 +1,4 @@
-"""Removes an option so that running mgrs notice.
+"""Removes a config option in such a way that running mgrs notice the removal.
 
 A mgr is notified only when a module's option is set, and keeps a removed value until it restarts.
 So the option is first set to its default, and then removed.
@@ -12,12 +12,13 @@ from contextlib import suppress
 
 from .ceph_client import CephClient, CephError
 
-# Not the option of a single mgr: its default would hide the value that is set for all.
-_OF_A_MODULE = re.compile(r"mgr/[^/]+/[^/]+")
+# Matches `mgr/MODULE/OPTION`, but not an option for a single mgr. Setting that to its default would
+# hide the value that is set for all mgrs.
+_MGR_MODULE_OPTION = re.compile(r"mgr/[^/]+/[^/]+")
 
 
 def remove(client: CephClient, who: str, name: str) -> None:
-    if _OF_A_MODULE.fullmatch(name):
+    if _MGR_MODULE_OPTION.fullmatch(name):
         with suppress(CephError):  # no module has such an option
             default = client.command("config help", key=name)["default"]
             value = default if isinstance(default, str) else json.dumps(default)

@@ -18,7 +18,7 @@ _ANY_VERSION = 255
 
 
 class EncodingError(ValueError):
-    """The bytes are not in a form that we know. The message never has any of them."""
+    """The bytes have an unknown format. The error message never includes the bytes."""
 
 
 class Reader:
@@ -38,7 +38,10 @@ class Reader:
         return self._take(self.number("I")).decode("utf-8", "replace")
 
     def structure(self, newest: int = _ANY_VERSION) -> Reader:
-        """Enter a structure, of which the caller knows the versions up to `newest`."""
+        """Return a reader for a nested structure.
+
+        `newest` is the highest version of the structure that the caller can parse.
+        """
         version, needed = self._take(2)
         if needed > newest:
             raise EncodingError(

@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 
 def in_map(mgr_dump: Mapping[str, Any]) -> dict[str, str]:
-    """Map the name of each such module to the mgr's reason."""
+    """Map the name of each module that cannot load to the error that the mgr reports."""
     return {
         str(module["name"]): str(module.get("error_string") or "no reason is given")
         for module in mgr_dump.get("available_modules") or ()

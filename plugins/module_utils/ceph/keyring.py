@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 _SECONDS = 20.0
 
-_RESTARTED = (
+_NEED_RESTART_FOR_NEW_KEY = (
     *("mgr.", "mds.", "client.rgw."),
     *("client.rbd-mirror.", "client.fs-mirror", "client.nfs-ganesha."),
 )
@@ -69,4 +69,8 @@ def render(entity: str, key: str, caps: Mapping[str, str] | None = None) -> str:
 
 def outdates_daemon(text: str, entity: str, key: str) -> bool:
     """Return whether a daemon that has read this keyring must restart to log in with `key`."""
-    return entity.startswith(_RESTARTED) and (key_of(text, entity) or key) != key and bool(key)
+    return (
+        entity.startswith(_NEED_RESTART_FOR_NEW_KEY)
+        and (key_of(text, entity) or key) != key
+        and bool(key)
+    )

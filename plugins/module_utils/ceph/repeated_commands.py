@@ -1,8 +1,8 @@
-"""Tells whether a command that failed has had its effect all the same.
+"""Detects whether a command took effect even though Ceph returned an error.
 
-librados sends a command again if a mon election or a new mgr cuts off the answer. Most commands
-then succeed a second time. Those in this file are refused, because their work is done already.
-For each of them, a function checks whether Ceph has the desired state.
+librados resends a command if its answer is lost in a mon election or a mgr failover. Most commands
+simply succeed again. The commands in this file fail the second time, because the first attempt
+already did the work. For each of them, a function checks whether Ceph has the desired state.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ if TYPE_CHECKING:
     Given = Mapping[str, Any]
 
 _REMOVALS = ("fs subvolumegroup rm", "rbd task add trash remove")
-"""For these commands, ENOENT itself is the proof."""
+"""For these commands, ENOENT already shows that the object was removed."""
 
 
 def is_done(ask: Ask, prefix: str, given: Given, error_number: int) -> bool:
-    """Return whether Ceph is as the failed command wants it.
+    """Return whether Ceph is already in the state that the failed command should produce.
 
     `ask` sends a query, and returns None if Ceph answers ENOENT.
     """
@@ -31,9 +31,9 @@ def is_done(ask: Ask, prefix: str, given: Given, error_number: int) -> bool:
         # Ceph also lists a directory that it is removing, and refuses to add that with EAGAIN.
         return error_number == errno.EEXIST and _is_mirrored(ask, given)
     if prefix == "fs snapshot mirror remove":
-        # Ceph lists the directory until a mirror daemon lets go of it, and says EINVAL meanwhile.
+        # Ceph lists the directory until a mirror daemon releases it, and returns EINVAL until then.
         return error_number == (errno.EINVAL if _is_mirrored(ask, given) else errno.ENOENT)
-    return prefix in _PROOFS and _PROOFS[prefix](ask, given)
+    return prefix in _STATE_CHECKS and _STATE_CHECKS[prefix](ask, given)
 
 
 def _is_tiebreaker(ask: Ask, mon: str) -> bool:
@@ -75,7 +75,7 @@ def _has_retention(ask: Ask, given: Given) -> bool:
     return given["retention_spec_or_period"] in _retentions(ask, given)
 
 
-_PROOFS: Mapping[str, Callable[[Ask, Given], bool]] = {
+_STATE_CHECKS: Mapping[str, Callable[[Ask, Given], bool]] = {
     "mon enable_stretch_mode": lambda ask, given: _is_tiebreaker(ask, given["tiebreaker_mon"]),
     "mon set_new_tiebreaker": lambda ask, given: _is_tiebreaker(ask, given["name"]),
     "fs add_data_pool": _has_data_pool,

@@ -1,4 +1,8 @@
-"""Gives a cluster to cephadm. It stays paused until it sees each daemon and has its spec."""
+"""Hands a cluster back to cephadm.
+
+cephadm remains paused until it has discovered every daemon and has a service spec for each. `given`
+is the Ansible module's parameters.
+"""
 
 from __future__ import annotations
 
@@ -92,15 +96,15 @@ def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
     """
     keys = state.stored(client)
     known = state.document(keys, "inventory")
-    names = _as_known(known, hosts).values()
+    names = _cephadm_host_names(known, hosts).values()
     if known.keys() - names:
         config_keys.put(
             client, f"{state.PREFIX}inventory", {n: known[n] for n in known if n in names}
         )
 
 
-def _as_known(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
-    """Map the names of our hosts to those that cephadm has for them, with or without a domain."""
+def _cephadm_host_names(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
+    """Map each of our host names to cephadm's name for that host, which may have a domain."""
     short = {name.partition(".")[0].lower(): name for name in known}
     return {name: short.get(name.partition(".")[0].lower(), name) for name in hosts}
 
@@ -108,14 +112,14 @@ def _as_known(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, s
 def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     keys = state.stored(client)
     known = state.document(keys, "inventory")
-    names = _as_known(known, given["hosts"])
+    names = _cephadm_host_names(known, given["hosts"])
     actions = [
         action
         for name, host in given["hosts"].items()
         for action in _add_host(client, names[name], host, known)
     ]
     wanted = {(names[host], name) for host, daemons in given["daemons"].items() for name in daemons}
-    take_over.wait(given, lambda fresh: _difference(fresh, wanted))
+    take_over.wait(given, lambda fresh: _describe_daemon_mismatch(fresh, wanted))
     takeover = intents.read_all(client).get(CEPHADM_INTENT, {})
     daemons = [daemon for daemon in orch(client, "ps") if daemon["daemon_type"] != "agent"]
     present = state.specs(keys)
@@ -174,7 +178,7 @@ def _add_host(
     return []
 
 
-def _difference(client: CephClient, wanted: set[tuple[str, str]]) -> str:
+def _describe_daemon_mismatch(client: CephClient, wanted: set[tuple[str, str]]) -> str:
     reported = {(daemon["hostname"], daemon["daemon_name"]) for daemon in orch(client, "ps")}
     if reported == wanted:
         return ""

@@ -1,4 +1,4 @@
-"""Makes a host ready for cephadm. No daemon stops."""
+"""Prepares a host to be managed by cephadm, without stopping any daemon."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_membe
 
 
 def file_options() -> dict[str, dict[str, str]]:
-    """Return the options that daemons would lose when cephadm writes their `config` anew."""
+    """Return the options that daemons would lose when cephadm rewrites their `config` files."""
     text, options = layout.text_of(layout.CONF), {}
     for place in layout.with_folders():
         entity = daemon_types.by_name(place.type).entity(place.id)
@@ -37,7 +37,10 @@ def file_options() -> dict[str, dict[str, str]]:
 
 
 def name_services(services: Mapping[str, str]) -> list[str]:
-    """Tell cephadm to which service each daemon belongs. It would remove one without a spec."""
+    """Write each daemon's service name to its `unit.meta`.
+
+    cephadm would remove a daemon whose service has no spec.
+    """
     actions = []
     for place in layout.containers():
         if (wanted := services.get(place.name)) and wanted != container_facts.service_of(place):

@@ -1,6 +1,7 @@
-"""Keeps the targets of cephadm's Prometheus, which would lose them with cephadm's module.
+"""Preserves the scrape targets of a Prometheus that cephadm deployed.
 
-The module's answers are saved as files, and Prometheus reads those instead.
+Prometheus discovers its targets from cephadm's mgr module, so it would lose them when the module is
+disabled. We save the targets to files, and configure Prometheus to read those instead.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from pathlib import Path
 
-_ASKS_MODULE = re.compile(
+_HTTP_DISCOVERY = re.compile(
     r"http_sd_configs:(\s{1,80})- url: (http://\S{1,300}/sd/prometheus/sd-config\?service=([\w-]+))"
     r"(?:\s{1,80}- url: \S{1,400})*"
 )
@@ -54,18 +55,21 @@ def facts() -> dict[str, Any]:
 
 
 def pin(mgrs: Sequence[str], active: str) -> list[str]:
-    """Save the targets. The module names only the active mgr, but any of `mgrs` may become that."""
+    """Save the scrape targets to files, and point Prometheus at these files.
+
+    cephadm lists only the active mgr. We list all `mgrs`, because any of them may become active.
+    """
     actions = []
     for server in _servers():
         old = layout.text_of(_conf(server))
         texts = {
-            _targets(server, match[3]): _ask(match[2], active)
-            for match in _ASKS_MODULE.finditer(old)
+            _targets(server, match[3]): _fetch_targets(match[2], active)
+            for match in _HTTP_DISCOVERY.finditer(old)
         }
         if texts:
             texts[_conf(server).with_suffix(".cephadm")] = old
         texts[_targets(server, _MGRS)] = json.dumps([{"targets": list(mgrs)}])
-        texts[_conf(server)] = _ASKS_MODULE.sub(
+        texts[_conf(server)] = _HTTP_DISCOVERY.sub(
             r"file_sd_configs:\1- files: [targets-\3.json]", old
         )
         actions += _write(server, texts)
@@ -83,7 +87,7 @@ def unpin() -> list[str]:
     return actions
 
 
-def _ask(url: str, active: str) -> str:
+def _fetch_targets(url: str, active: str) -> str:
     from urllib import parse, request  # noqa: PLC0415 - the facts do not need these slow imports
 
     parts = parse.urlsplit(url)

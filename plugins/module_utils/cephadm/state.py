@@ -1,4 +1,4 @@
-"""Reads cephadm's state from the mons. Its keys stay there while its module is off."""
+"""Reads cephadm's state from the config-key store, even while its mgr module is disabled."""
 
 from __future__ import annotations
 
@@ -57,7 +57,10 @@ def specs(keys: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 
 
 def describe(client: CephClient) -> dict[str, Any]:
-    """Return cephadm's hosts and services. The values of settings may be secret: leave them out."""
+    """Return cephadm's hosts and services.
+
+    Only the names of settings are included, because their values may be secret.
+    """
     keys = current(client)
     hosts = document(keys, "inventory")
     return {
@@ -97,10 +100,10 @@ def takeover_blockers(
         scheduled = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
         for daemon, action in scheduled.items():
             yield f"{daemon} waits for its {action}; wait, after `ceph orch resume` if it is paused"
-    yield from _needs_of_module(options)
+    yield from _features_needing_module(options)
 
 
-def _needs_of_module(options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def _features_needing_module(options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     for option in options:
         what = _NEED_THE_MODULE.get(option["name"].removeprefix(PREFIX))
         if what and option["value"].lower() in ("true", "1"):

@@ -1,4 +1,8 @@
-"""Takes a cluster from cephadm. A pause is not enough: the module would still write ceph.conf."""
+"""Takes over a cluster from cephadm: pauses cephadm, and then disables its mgr module.
+
+Pausing alone is not enough, because the module would still write ceph.conf. `given` is the Ansible
+module's parameters.
+"""
 
 from __future__ import annotations
 

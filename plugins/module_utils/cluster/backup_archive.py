@@ -1,4 +1,4 @@
-"""Packs what only the mons know into an encrypted archive. docs/backups.md has the format.
+"""Packs the mons' state into an encrypted archive. docs/backups.md describes the format.
 
 Nothing is written to a disk before it is encrypted.
 """
@@ -35,7 +35,7 @@ _AS_JSON = {
     "osds.json": "osd dump",
     "filesystems.json": "fs dump",
 }
-_AS_CEPH_READS_THEM = {
+_IN_NATIVE_FORMAT = {
     "keyring": "auth export",
     "monmap": "mon getmap",
     "crushmap": "osd getcrushmap",
@@ -49,9 +49,10 @@ _AGE_SECONDS = 60
 def collect(
     client: CephClient, objects: Sequence[Mapping[str, Any]] = (), osds: Sequence[str] = ()
 ) -> tuple[dict[str, bytes], dict[str, Any]]:
-    """Return the files of a backup, and a summary that has no secret.
+    """Return the files of a backup, and a summary that contains no secrets.
 
-    `objects` are those of Kubernetes, and `osds` the uuids of the OSDs whose keys these have.
+    `objects` are the Kubernetes objects to include. `osds` are the uuids of the OSDs whose
+    encryption keys are in these objects.
     """
     documents = {name: client.command(prefix) for name, prefix in _AS_JSON.items()}
     documents["modules.json"] = client.command("mgr dump")["modules"]
@@ -72,7 +73,7 @@ def collect(
         name: json.dumps(document, indent=1).encode()
         for name, document in {"backup.json": summary, **documents}.items()
     }
-    files |= {name: client.read_bytes(prefix) for name, prefix in _AS_CEPH_READS_THEM.items()}
+    files |= {name: client.read_bytes(prefix) for name, prefix in _IN_NATIVE_FORMAT.items()}
     return {**files, "mon.keyring": mon_keyring}, summary
 
 
@@ -97,7 +98,7 @@ def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
 
 
 def is_recorded(client: CephClient, summary: Mapping[str, Any]) -> bool:
-    """Return whether the last backup that the mons know of has the same content."""
+    """Return whether the last backup that is recorded in the mons has the same content."""
     return summary["digest"] in intents.dump(client).get(intents.PREFIX + RECORD, "")
 
 

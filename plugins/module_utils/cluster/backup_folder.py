@@ -1,4 +1,4 @@
-"""Writes backups to files, and prunes a folder that gets one after each change.
+"""Writes a backup file after each change of the cluster, and deletes expired backups.
 
 A file's name has its time and a fingerprint of its content, so pruning needs no private key.
 """
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 NEWEST = 10
 GRACE = timedelta(days=14)
-"""How long a backup stays after the next one was made. A bad change may be noticed late."""
+"""How long a backup is retained after the next backup. A bad change may be noticed late."""
 _TIME = "%Y%m%dT%H%M%SZ"
 _NAME = re.compile(r"-(\d{8}T\d{6}Z)-[0-9a-f]{12}\.age")
 
@@ -59,7 +59,7 @@ def save_if_changed(
 
 
 def _expired(times: Sequence[datetime]) -> list[datetime]:
-    """Return the backups to delete. The last backup of each month stays for ever."""
+    """Return the times of the backups to delete. The last backup of each month never expires."""
     return [
         made
         for made, replaced in zip(times[:-NEWEST], times[1:])

@@ -1,7 +1,8 @@
-"""Records which value a setting had before we changed it, so that it can go back.
+"""Stores the original value of each setting that we change, so that it can be restored.
 
-There is one record for the full ratios, one for the mgr modules, and one for each pool. The options
-of the config database have their own, in `owned`.
+There is one config-key entry ("record") for the full ratios, one for the mgr modules, and one for
+each pool. For each setting, it has `before` (the original value) and `ours` (the values that we
+set). Options of the config database are tracked separately, in `ceph/owned.py`.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ def with_changes(
 ) -> dict[str, Any]:
     """Return the record that must be stored before the settings get the `wanted` values.
 
-    Ceph may refuse a new value. So the value that we set before it still counts as ours.
+    Ceph may refuse a new value. So our previous value also remains in `ours`.
     """
     values = dict(record.get("values", {}))
     for name, value in wanted.items():
@@ -75,7 +76,10 @@ def recording(
     wanted: Mapping[str, object],
     released: Collection[str],
 ) -> Iterator[None]:
-    """Record the changes that the block makes. If it succeeds, forget the `released` settings."""
+    """Store the original values, and then run the body of the `with` statement.
+
+    If the body succeeds, drop the `released` settings, which we no longer manage, from the record.
+    """
     if not wanted and not released:
         yield
         return

@@ -57,7 +57,7 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
     """
     if live:
         auth_entry = client.command("auth get", entity=user)[0]
-        _hand_over(user, str(auth_entry.get("pending_key") or auth_entry["key"]))
+        _send_key_to_daemon(user, str(auth_entry.get("pending_key") or auth_entry["key"]))
     client.command("auth commit-pending", entity=user)
 
 
@@ -67,7 +67,7 @@ def send_active_key(client: CephClient, daemon: str) -> None:
     Do nothing on releases older than Ceph 18. There, a daemon must restart to use a new key.
     """
     if int(_monmap(client)["min_mon_release"]) >= _FIRST_RELEASE:
-        _hand_over(daemon, active_key(client, daemon))
+        _send_key_to_daemon(daemon, active_key(client, daemon))
 
 
 def record_done(client: CephClient, group: str, name: str, generation: int) -> None:
@@ -165,7 +165,7 @@ def _pending_key(client: CephClient, user: str) -> str:
     return str(key)
 
 
-def _hand_over(daemon: str, key: str) -> None:
+def _send_key_to_daemon(daemon: str, key: str) -> None:
     if daemon.startswith("osd."):
         _tell(daemon, "rotate-stored-key", key)  # the label, from which the OSD is activated
     _tell(daemon, "rotate-key", key)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
 
 SKEW_SECONDS = 2.0
-_ASKING_SECONDS = 10.0
+_PENDING_CLAIM_SECONDS = 10.0
 _TRIES = 5
 _PAUSE_SECONDS = 0.4
 
@@ -171,5 +171,5 @@ def _is_lock_valid(granted_claim: LockAttempt | None, now: float) -> bool:
 
 
 def _claim_with_expiry(own_claim: LockAttempt, now: float, *, granted: bool) -> LockAttempt:
-    seconds = own_claim.seconds if granted else min(own_claim.seconds, _ASKING_SECONDS)
+    seconds = own_claim.seconds if granted else min(own_claim.seconds, _PENDING_CLAIM_SECONDS)
     return replace(own_claim, seconds=seconds, expires=now + seconds, held=granted)

@@ -29,6 +29,8 @@ def wait_until_stoppable(given: Mapping[str, Any], daemon: str) -> None:
 
 
 def wait_until_back(given: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
+    """Wait until Ceph lists a new process of the daemon. `before` has its earlier `instances`."""
+
     def why_not(client: CephClient) -> str:
         new = instances(client, daemon) - set(before)
         return "" if new else "Ceph lists no new process of it; read its log"
@@ -55,7 +57,7 @@ def _wait(given: Mapping[str, Any], failure: str, blocker: Callable[[CephClient]
 
 
 def objection(client: CephClient, daemon: str) -> str:
-    """Say why the daemon must not restart now. Return "" if it may."""
+    """Return why the daemon must not restart now, or "" if it may restart."""
     kind, __, name = daemon.partition(".")
     if kind == "osd":
         return stoppable.check_osds(client, [int(name)]).reason
@@ -89,23 +91,23 @@ def instances(client: CephClient, daemon: str) -> set[str]:
     kind, name = daemon_types.of_entity(daemon)
     if kind.name in _SERVICES:
         return {str(gid) for gid in _in_service_map(client, _SERVICES[kind.name], name)}
-    finder = {"mon": _mon, "mgr": _mgr, "osd": _osd}[kind.name]
+    finder = {"mon": _mon_instances, "mgr": _mgr_instances, "osd": _osd_instances}[kind.name]
     return {str(instance) for instance in finder(client, name)}
 
 
-def _mon(client: CephClient, name: str) -> list[object]:
+def _mon_instances(client: CephClient, name: str) -> list[object]:
     status = client.command("quorum_status")
     return [status["election_epoch"]] if name in status["quorum_names"] else []
 
 
-def _mgr(client: CephClient, name: str) -> list[object]:
+def _mgr_instances(client: CephClient, name: str) -> list[object]:
     dump = client.command("mgr dump")
     active = [dump["active_gid"]] if dump["active_name"] == name else []
     standbys = [mgr["gid"] for mgr in dump["standbys"] if mgr["name"] == name]
     return [*active, *standbys] if dump["available"] else []
 
 
-def _osd(client: CephClient, name: str) -> list[object]:
+def _osd_instances(client: CephClient, name: str) -> list[object]:
     osds = client.command("osd dump")["osds"]
     return [osd["up_from"] for osd in osds if str(osd["osd"]) == name and osd["up"]]
 

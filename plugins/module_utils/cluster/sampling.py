@@ -1,6 +1,7 @@
-"""Chooses which resources fact gathering reads, if there are too many to read all each time.
+"""Chooses a sample of resources to read, if there are too many to read in every run.
 
-The clock decides, so nothing is stored, and a run sees what the plan just before it saw.
+The samples rotate with the time of day, so no state is stored. A run therefore reads the same
+sample as a plan that was made just before it.
 """
 
 from __future__ import annotations
@@ -13,13 +14,16 @@ if TYPE_CHECKING:
     from collections.abc import Collection
 
 SECONDS = 900
-"""How long one share is read. The operator and `run --watch` gather more often, and miss none."""
+"""The time after which the next sample is chosen.
+
+The operator and `run --watch` gather facts more often than this, so they see every sample.
+"""
 
 THOROUGH_SECONDS = 45.0
-"""The extra time for fact gathering that reads everything."""
+"""The extra time that fact gathering gets when it reads all resources instead of a sample."""
 
 
 def current_sample(names: Collection[str], limit: int, *, thorough: bool) -> list[str]:
-    """Return the share of `names` to read now: at most `limit`, or all of them with `thorough`."""
+    """Return the names to read now: at most `limit` of them, or all if `thorough` is set."""
     count = 1 if thorough else max(1, math.ceil(len(names) / limit))
     return sorted(names)[int(time.time() // SECONDS) % count :: count]

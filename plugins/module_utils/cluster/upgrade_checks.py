@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_ASKING_SECONDS = 1.0
+_OK_TO_STOP_SECONDS = 1.0
 
 
 def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> str:
@@ -64,7 +64,7 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     for osd in _osd_ids(restarted):
         if osd not in up_since or not _has_reported_since(client, osd, up_since[osd]):
             return f"the placement groups of osd.{osd} have not reported since its restart"
-    return stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS, osd_map)[-1]["reason"]
+    return stoppable.check_until_ok(client, osds, 1, _OK_TO_STOP_SECONDS, osd_map)[-1]["reason"]
 
 
 def still_peering(client: CephClient, osds: Sequence[int]) -> list[str]:

@@ -1,7 +1,8 @@
 """Starts the child processes that use Ceph's Python bindings.
 
-With containers, only the image's Python has the bindings. The work is then pickled for it, so it
-must be a function of module_utils or a `partial` of one, and no lambda.
+On a host that runs Ceph in containers, only the image's Python has the bindings. The function to
+run is then pickled and passed to that Python. So it must be a function in module_utils, or a
+`partial` of such a function. A lambda does not work.
 """
 
 from __future__ import annotations
@@ -29,12 +30,12 @@ def start(work: Work) -> child.Child:
     image = host_image.root()
     if image is None:
         return child.Child(work)
-    return child.Child(partial(_hand_over, image, pickle.dumps(work, child.PROTOCOL)))
+    return child.Child(partial(_exec_image_python, image, pickle.dumps(work, child.PROTOCOL)))
 
 
 def call(function: Callable[[], Any], timeout: float) -> Any:  # noqa: ANN401 - what it gives
     """Return the function's result, or raise its exception, or raise TimeoutError."""
-    process = start(partial(_answer, function))
+    process = start(partial(_send_result, function))
     try:
         answer = process.channel.receive(timeout)
     finally:
@@ -44,7 +45,7 @@ def call(function: Callable[[], Any], timeout: float) -> Any:  # noqa: ANN401 - 
     return answer
 
 
-def _answer(function: Callable[[], Any], channel: child.Channel) -> None:
+def _send_result(function: Callable[[], Any], channel: child.Channel) -> None:
     try:
         answer = function()
     except Exception as error:  # noqa: BLE001 - the parent raises it
@@ -52,7 +53,7 @@ def _answer(function: Callable[[], Any], channel: child.Channel) -> None:
     channel.send(answer)
 
 
-def _hand_over(image: Path, work: bytes, channel: child.Channel) -> None:
+def _exec_image_python(image: Path, work: bytes, channel: child.Channel) -> None:
     """Replace this child process with the image's Python, which runs the work in `resume`."""
     work_fd = os.memfd_create("work", 0)  # it may hold keys
     os.pwrite(work_fd, work, 0)
@@ -64,6 +65,7 @@ def _hand_over(image: Path, work: bytes, channel: child.Channel) -> None:
 
 
 def resume(work_fd: str, end: str) -> None:
+    """Run the pickled function. This is the entry point in the image's Python."""
     with os.fdopen(int(work_fd), "rb") as stream:
         work = pickle.load(stream)  # noqa: S301 - written by our parent
     try:

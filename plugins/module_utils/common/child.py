@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
 PROTOCOL = 4
-"""The version of pickle. The other end may have another Python."""
+"""The pickle protocol. It is fixed, because the other process may run another Python version."""
 _LENGTH = struct.Struct(">Q")
 _REAP_SECONDS = 0.05
 _SLOW_SECONDS = 0.2

@@ -1,4 +1,7 @@
-"""Says which shards of an erasure-coded PG are enough. Only LRC and SHEC need more than any `k`."""
+"""Computes which shards of an erasure-coded PG are enough to read its data and to peer.
+
+With most codes, any `k` shards are enough. Only LRC and SHEC may need more.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +16,14 @@ if TYPE_CHECKING:
 
 _LAYER = re.compile(r'"([Dc_]+)"')
 _MAX_LOSSES = 4
-"""An LRC code is taken to survive no more losses than this, as all cases must be tried."""
+"""The most lost shards that we assume an LRC code survives. Every combination must be tested."""
 
 
 @dataclass(frozen=True)
 class Code:
-    """A pool's code: `data` of the `size` shards hold data. For a replicated pool, `data` is 0.
+    """A pool's erasure code. Of its `size` shards, `data` contain data (0 for a replicated pool).
 
-    A method returns None if it cannot tell.
+    The methods return None if the answer cannot be determined.
     """
 
     size: int
@@ -32,7 +35,7 @@ class Code:
         return self.data or 1
 
     def is_readable(self, left: Collection[int]) -> bool | None:
-        """Return whether the shards at these positions have all data."""
+        """Return whether all data can be read from the remaining shards, given by position."""
         if len(left) < (self.data or 1):
             return False
         return True if len(left) >= self.enough else None
@@ -43,7 +46,7 @@ class Code:
 
 @dataclass(frozen=True)
 class Shec(Code):
-    """A SHEC code. It always survives `durability` losses. More depend on its matrix."""
+    """A SHEC code. It always survives `durability` lost shards, and sometimes more."""
 
     durability: int
 
@@ -62,7 +65,7 @@ class Lrc(Code):
     @cached_property
     def enough(self) -> int:
         for losses in range(1, _MAX_LOSSES + 1):
-            if any(map(self._unrepaired, combinations(range(self.size), losses))):
+            if any(map(self._unrecoverable, combinations(range(self.size), losses))):
                 return self.size - losses + 1
         return self.size - _MAX_LOSSES
 
@@ -74,9 +77,9 @@ class Lrc(Code):
         return not self._missing(left)
 
     def _missing(self, left: Collection[int]) -> set[int]:
-        return self._unrepaired({*range(self.size)}.difference(left))
+        return self._unrecoverable({*range(self.size)}.difference(left))
 
-    def _unrepaired(self, lost: Collection[int]) -> set[int]:
+    def _unrecoverable(self, lost: Collection[int]) -> set[int]:
         """Return the lost shards that cannot be rebuilt.
 
         Like Ceph, try each layer once, the last one first.

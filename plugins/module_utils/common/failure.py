@@ -1,4 +1,4 @@
-"""Reports the pools, users or other objects for which a module failed while it handled the rest."""
+"""Collects errors per object, so that one failed pool or user does not stop a whole module."""
 
 from __future__ import annotations
 
@@ -12,21 +12,21 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
 ANY_ERROR = Exception
-"""The errors that fail only one object: all of them, because any list would miss a cause."""
-_LONGEST = 2000
+"""Catch every exception per object, because a list of specific types would miss some."""
+_MAX_MESSAGE_LENGTH = 2000
 
 
 class NotEmptyError(HostError):
-    """Something is not removed, because it still holds data."""
+    """An object cannot be removed, because it still contains data."""
 
     def __init__(self, contents: str, what: str = "it") -> None:
         super().__init__(f"{what} is not empty: {contents}")
 
 
 class Failure:
-    """The error of one object, which `name` names as plans do, such as `pool images`.
+    """The failure of one object. `name` is the object's name in plans, such as `pool images`.
 
-    Programs read only `code`.
+    Programs should check only `code`. The message is for people.
     """
 
     def __init__(self, name: str, why: Exception | str, code: str = "Failed") -> None:
@@ -38,12 +38,12 @@ class Failure:
 
 
 def describe(why: Exception | str) -> str:
-    """Return an error as a message. One of Python's own, such as a KeyError, needs its name."""
+    """Return the message for an error. For a foreign exception, such as KeyError, add its type."""
     text = str(why)
     if isinstance(why, Exception) and "module_utils" not in type(why).__module__:
         text = redact.redact(f"{type(why).__name__}: {text}")
-    half = _LONGEST // 2  # the cause comes after a program's arguments
-    return text if len(text) <= _LONGEST else f"{text[:half]} … {text[3 - half :]}"
+    half = _MAX_MESSAGE_LENGTH // 2  # the cause comes after a program's arguments
+    return text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:half]} … {text[3 - half :]}"
 
 
 @contextmanager
@@ -56,7 +56,7 @@ def collect_failure(name: str, failures: list[Failure]) -> Iterator[None]:
 
 
 def report(failures: Sequence[Failure]) -> dict[str, Any]:
-    """Return the keys `msg` and `failures` of a module's result. `msg` has each cause once."""
+    """Return `msg` and `failures` for a module's result. `msg` groups the objects by error."""
     objects: dict[str, list[str]] = {}
     for failure in failures:
         objects.setdefault(failure.message, []).append(failure.object)
@@ -65,6 +65,6 @@ def report(failures: Sequence[Failure]) -> dict[str, Any]:
 
 
 def report_messages(failures: Sequence[Failure]) -> dict[str, Any]:
-    """Like `report`, for errors whose messages name their objects themselves."""
+    """Like `report`, but for error messages that already name their object."""
     messages = dict.fromkeys(failure.message for failure in failures)
     return {**report(failures), "msg": "; ".join(messages)}

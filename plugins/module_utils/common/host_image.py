@@ -1,4 +1,8 @@
-"""Knows the image from which this host takes Ceph's programs, if it does not use packages."""
+"""Finds the container image that provides Ceph's programs on a host without Ceph packages.
+
+Such programs run on the host, with the image's files mounted (see `image_view`). `record()` returns
+the host's state file, which names the image that we chose.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +23,16 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 CRASH_KEYRING = "/etc/ceph/ceph.client.crash.keyring"
-_OF_CEPH = ("ceph", "rados", "rbd", "ganesha", "crushtool", "monmaptool", "osdmaptool")
-_OF_EITHER = ("cryptsetup",)
+_CEPH_PROGRAM_PREFIXES = (
+    "ceph",
+    "rados",
+    "rbd",
+    "ganesha",
+    "crushtool",
+    "monmaptool",
+    "osdmaptool",
+)
+_FROM_IMAGE_IF_MISSING = ("cryptsetup",)
 _STARTS_CONTAINER = re.compile(r"^ExecStart=.*\b(?:podman|docker|ceph-[a-z]+-run)\b", re.MULTILINE)
 _NAMED_IMAGE = re.compile(r"CONTAINER_IMAGE=(\S+)")
 _CANNOT_RUN = 126
@@ -28,22 +40,29 @@ record = image_view.record
 
 
 def name() -> str:
-    """Return the host's image, or "" with packages. Before a take-over it is that of a daemon."""
+    """Return the name of the host's image, or "" if the host uses packages.
+
+    If we have not chosen an image yet, as before an adoption, use the image of the existing
+    daemons.
+    """
     stored = record()
     if "image" in stored:
         return "" if stored.get("packages") else str(stored["image"]["digest"])
-    usual = (
+    ceph_containers = (
         container
         for container in layout.containers()
         if container.type == "crash" or layout.is_managed(container)
     )
-    images = [container.image for container in usual]
+    images = [container.image for container in ceph_containers]
     images += _NAMED_IMAGE.findall("".join(map(ceph_ansible_unit, daemon_types.TYPES)))
     return max(images, key=lambda image: ("@" in image, images.count(image), image), default="")
 
 
 def ceph_ansible_unit(kind: str) -> str:
-    """Return the unit, with its script, if it has a packaged unit's name but starts a container."""
+    """Return the text of ceph-ansible's container unit for a daemon type, and of its run script.
+
+    That unit has the same name as the package's unit. Return "" if the unit starts no container.
+    """
     text = layout.text_of(layout.UNITS / daemon_types.by_name(kind).template)
     if not _STARTS_CONTAINER.search(text):
         return ""
@@ -64,8 +83,10 @@ def root() -> Path | None:
 
 def root_with(program: str) -> Path | None:
     """Return `root()` if this program comes from the image."""
-    lacks = program in _OF_EITHER and not shutil.which(program, path="/usr/sbin:/sbin")
-    return root() if lacks or program.startswith(_OF_CEPH) else None
+    host_lacks_it = program in _FROM_IMAGE_IF_MISSING and not shutil.which(
+        program, path="/usr/sbin:/sbin"
+    )
+    return root() if host_lacks_it or program.startswith(_CEPH_PROGRAM_PREFIXES) else None
 
 
 def has_program(image: Path, program: str) -> bool:
@@ -73,7 +94,7 @@ def has_program(image: Path, program: str) -> bool:
 
 
 def start_options(program: str, environment: Mapping[str, str]) -> dict[str, Any]:
-    """Return the arguments with which `subprocess` starts a program, wherever that comes from."""
+    """Return the `subprocess` arguments to start a program from the image or from the host."""
     return options_for(root_with(program), environment)
 
 
@@ -92,13 +113,13 @@ def _enter(image: Path) -> None:
 
 
 def ids_in(image: Path) -> tuple[int, int]:
-    """Return the uid and gid of the image's user `ceph`: as in cephadm, the owner of its home."""
+    """Return the uid and gid of `ceph` in the image. Like cephadm, read them from /var/lib/ceph."""
     home = (image / "var/lib/ceph").stat()
     return home.st_uid, home.st_gid
 
 
 def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
-    """Return the ids of a user and of its group for a file. Raise KeyError if there are none.
+    """Return the uid and gid that `owner` has for the file at `path`, or raise KeyError.
 
     The image and the packages may have different ids for `ceph`.
     """

@@ -1,7 +1,8 @@
-"""Says where a daemon is on this host: its folder, its unit and its sockets.
+"""Locates a daemon's folder, systemd unit and sockets on this host.
 
-A daemon from packages is where Ceph's packages put it. A container is where cephadm would put it.
-A host can have both at once, and a daemon is a container if it has cephadm's folder.
+A daemon from packages uses the paths of Ceph's packages. A containerized daemon uses cephadm's
+paths, under /var/lib/ceph/FSID. A host can have both kinds. A daemon counts as a container if it
+has a folder at cephadm's path.
 """
 
 from __future__ import annotations
@@ -28,12 +29,16 @@ ENGINES = PODMAN, DOCKER = "podman", "docker"
 _CONTAINER_UNIT = re.compile(r"ceph-([0-9a-f-]{36})@(.+)\.service")
 _CEPHADM_TYPES = {"fs-mirror": "cephfs-mirror"}
 _SAME_AS_CEPHADM = ("mon", "mgr", "osd", "mds", "rgw")
-"""cephadm gives other types other users and files, so those are ours only if we have made them."""
+"""The daemon types that cephadm sets up as we do.
+
+For other types, cephadm uses different users and files. We manage such a container only if we
+created it.
+"""
 
 
 @dataclass
 class _Caller:
-    """What a module knows that the host's files do not say."""
+    """Values from the running Ansible module's arguments that the host's files may not provide."""
 
     fsid: str = ""
     runtime: str = ""
@@ -44,7 +49,7 @@ CALLER = _Caller()
 
 @dataclass(frozen=True)
 class Place:
-    """Where one daemon is. A container has its cluster's `fsid`; a packaged daemon has none."""
+    """Identifies one daemon and gives its paths. `fsid` is set only for a container."""
 
     type: str
     id: str
@@ -56,7 +61,7 @@ class Place:
 
     @property
     def inside(self) -> Path:
-        """The daemon's folder as the daemon sees it."""
+        """The daemon's data folder as seen inside its container, or on the host with packages."""
         kind = daemon_types.by_name(self.type)
         return DATA / kind.folder / kind.data(self.id)
 
@@ -111,6 +116,7 @@ def fsid() -> str:
 
 
 def accepts_containers() -> bool:
+    """Return whether this host is configured for containers, or we have used them here."""
     return CALLER.runtime in ENGINES or image_view.RECORD.exists()
 
 
@@ -122,11 +128,12 @@ def engines_in_use() -> Iterator[str]:
 
 def engine() -> str:
     """Return the host's container engine: that of existing containers, else the configured one."""
-    asked = CALLER.runtime if CALLER.runtime in ENGINES else image_view.record().get("engine")
-    return next(engines_in_use(), asked or PODMAN)
+    configured = CALLER.runtime if CALLER.runtime in ENGINES else image_view.record().get("engine")
+    return next(engines_in_use(), configured or PODMAN)
 
 
 def of(kind: str, daemon_id: str) -> Place:
+    """Return the current location of a daemon: as a container, or as a packaged daemon."""
     container, packaged = Place(kind, daemon_id, fsid()), Place(kind, daemon_id)
     if not container.fsid or container.folder.exists():
         return container
@@ -135,13 +142,13 @@ def of(kind: str, daemon_id: str) -> Place:
 
 
 def containers() -> list[Place]:
-    """List all containers of the cluster, also those of services that we do not manage."""
+    """List all containers of the cluster, including those that we do not manage."""
     cluster = fsid()
     folders = sorted((DATA / cluster).glob("[a-z]*.*")) if cluster else ()
-    return [_named(folder.name, cluster) for folder in folders if folder.is_dir()]
+    return [_parse_cephadm_name(folder.name, cluster) for folder in folders if folder.is_dir()]
 
 
-def _named(name: str, cluster: str) -> Place:
+def _parse_cephadm_name(name: str, cluster: str) -> Place:
     kind, __, daemon_id = name.partition(".")
     ours = next((ours for ours, theirs in _CEPHADM_TYPES.items() if theirs == kind), kind)
     return Place(ours, daemon_id, cluster)
@@ -154,7 +161,7 @@ def is_managed(container: Place) -> bool:
 
 
 def with_folders(*kinds: str) -> list[Place]:
-    """List the daemons that have a folder: those of the given types, or all."""
+    """List the daemons that have a data folder on this host, optionally only of some types."""
     packaged = (
         Place(kind.name, daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
         for kind in daemon_types.TYPES.values()
@@ -173,12 +180,12 @@ def parse_unit_name(unit: str) -> tuple[str, str] | None:
     match = _CONTAINER_UNIT.fullmatch(unit)
     if not match:
         return daemon_types.parse_unit_name(unit)
-    place = _named(match[2], match[1])
+    place = _parse_cephadm_name(match[2], match[1])
     return (place.type, place.id) if place.fsid == fsid() and is_managed(place) else None
 
 
 def on_host(path: str) -> str:
-    """Return where a file is that a daemon sees at `path` in its folder."""
+    """Translate `path`, a file in a daemon's folder as the daemon sees it, to the host's path."""
     for kind in daemon_types.TYPES.values():
         if daemon_id := daemon_types.extract_id(str(Path(path).parent), f"{DATA}/{kind.folders}"):
             return str(of(kind.name, daemon_id).folder / Path(path).name)
@@ -190,5 +197,5 @@ def is_of_container(path: str | Path) -> bool:
 
 
 def removed_folder(cluster: str) -> Path:
-    """Return the folder that has, by type, the data of removed daemons."""
+    """Return the folder under which the data of removed daemons is kept, in subfolders by type."""
     return DATA / cluster / "removed" if cluster else DATA

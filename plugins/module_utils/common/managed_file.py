@@ -32,8 +32,8 @@ class ManagedFile:
     """The desired content, mode and owner of a file on the host.
 
     - `keep`: if true, an existing file keeps its mode and owner, and a symlink is not replaced
-    - `note`: a backup file with the previous content. The backup is written first.
-    - `secret`: no diff shows it
+    - `note`: a second file that records what this write replaces. It is written first.
+    - `secret`: if true, the file is left out of diffs
     """
 
     path: str
@@ -112,7 +112,10 @@ def make_folder(path: str, owner: str, mode: int) -> None:
 
 
 def chown_tree(folder: str | Path, owner: str) -> None:
-    """Change the owner of a folder and its content. The folder is last, which marks completion."""
+    """Change the owner of a folder and its content.
+
+    The folder itself is changed last, so its owner shows whether the change was completed.
+    """
     ids = uid_and_gid(owner, folder)
     for path in Path(folder).rglob("*"):
         os.chown(path, *ids, follow_symlinks=False)
@@ -194,7 +197,7 @@ def run_and_exit(
 
 def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     return {
-        # A block of YAML ends with a line break, which is no part of the value.
+        # A YAML block scalar ends with a line break, which is not part of the value.
         section: {name: str(value).rstrip("\n") for name, value in (options or {}).items() if value}
         for section, options in settings.items()
     }

@@ -44,11 +44,11 @@ _PACKAGES = {
 }
 _SHOWN_LINES = 12
 _CLIENTS = ("rados", "radosgw-admin", "rbd")
-"""These programs wait for ever if they write to a full pool. radosgw-admin writes at its start."""
+"""These programs hang if they write to a full pool. radosgw-admin always writes at startup."""
 _SLOW_SECONDS = 10.0
-_WORK_WHEN_FULL = frozenset({"ls", "rm", "mv"})
-"""With these words, rados and rbd work in a full pool, and may rightly take long."""
-_FULL = (
+_SUBCOMMANDS_OK_WHEN_FULL = frozenset({"ls", "rm", "mv"})
+"""These subcommands of rados and rbd work in a full pool, so a long run time is no hang."""
+_CLUSTER_FULL_MESSAGE = (
     "the cluster is full (OSD_FULL), so this would wait for ever. Add disks, delete data, or "
     "raise spec.storage.fullRatio a little"
 )
@@ -93,14 +93,18 @@ def run(
     Raise HostError if it fails. The error has the last lines of output, with Ceph keys hidden.
     """
     require(argv[:1])
-    with _start(argv, environment) as done:
+    with _start(argv, environment) as process:
         try:
-            out, errors = (text.decode("utf-8", "replace") for text in _wait(done, argv, seconds))
+            out, errors = (
+                text.decode("utf-8", "replace") for text in _wait(process, argv, seconds)
+            )
         finally:
-            done.kill()
-    if done.returncode:
+            process.kill()
+    if process.returncode:
         last_lines = last_output_lines(errors or out)
-        raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {last_lines}", out + errors)
+        raise ProgramError(
+            f"{shlex.join(argv)}: rc {process.returncode}: {last_lines}", out + errors
+        )
     return out
 
 
@@ -122,7 +126,7 @@ def _wait(
 ) -> tuple[bytes, bytes]:
     deadline = time.monotonic() + seconds
     writes = argv[0] == "radosgw-admin" or (
-        argv[0] in _CLIENTS and _WORK_WHEN_FULL.isdisjoint(argv)
+        argv[0] in _CLIENTS and _SUBCOMMANDS_OK_WHEN_FULL.isdisjoint(argv)
     )
     while True:
         with suppress(subprocess.TimeoutExpired):
@@ -130,11 +134,11 @@ def _wait(
         if time.monotonic() >= deadline:
             raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s")
         if writes and _stays_full() and process.poll() is None:
-            raise HostError(f"{shlex.join(argv)}: {_FULL}")
+            raise HostError(f"{shlex.join(argv)}: {_CLUSTER_FULL_MESSAGE}")
 
 
 def _stays_full() -> bool:
-    """Return whether an OSD is full, and no data moves that could give it room."""
+    """Return whether an OSD is full, and no backfill or recovery is running to free space."""
     try:
         status = json.loads(run(["ceph", "status", "--format", "json"], _SLOW_SECONDS))
     except (HostError, ValueError):

@@ -44,7 +44,8 @@ class SetupRecord:
         return self.described if text == self.text else given.get(text, {})
 
     def drifted(self) -> list[str]:
-        changed_files = [f"{path}: {state}" for path, state in _states(self.files) if state]
+        """Describe each file that has changed or disappeared since we wrote it."""
+        changed_files = [f"{path}: {state}" for path, state in _file_problems(self.files) if state]
         return [*([self.damage] if self.damage else []), *changed_files]
 
 
@@ -83,7 +84,7 @@ def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
     )
 
 
-def _states(files: dict[str, str]) -> list[tuple[str, str]]:
+def _file_problems(files: dict[str, str]) -> list[tuple[str, str]]:
     return [(path, _state(Path(path), digest)) for path, digest in sorted(files.items())]
 
 

@@ -49,8 +49,8 @@ def parse(text: str) -> dict[str, dict[str, str]]:
 def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
     """Set options in the text of ceph.conf. The value None removes an option.
 
-    All other text stays exactly as it is. Raise ConfSyntaxError for a section, name or value
-    that the file cannot hold.
+    All other text stays exactly as it is. Raise ConfSyntaxError for a section, name or value that
+    cannot be written in the file's syntax.
     """
     wanted = {
         section: {option_name(name): value for name, value in options.items()}
@@ -156,7 +156,8 @@ def _entries(text: str) -> Iterator[Entry]:
     for line in _LINE.findall(text):
         pending += line
         bare = line.rstrip("\r\n")
-        # Ceph keeps the indentation of a continued line. Behind a separator it means nothing.
+        # Ceph preserves the indentation of a continuation line. After a comma or a space it has no
+        # effect, so drop it there.
         bare = bare.lstrip(" \t") if joined.endswith((",", " ", "\t")) else bare
         is_continued = bare == conf_syntax.before_comment(bare) + "\\"
         joined += bare[:-1] if is_continued else bare

@@ -71,7 +71,7 @@ def revert_our_lines(text: str) -> str:
         section: {
             name: entry["before"]
             for name, entry in options.items()
-            # Releases that escaped nothing recorded a value as it stands in the file.
+            # Our earlier releases did not escape values, and recorded them as written in the file.
             if current.get(section, {}).get(name)
             in (entry["value"], conf_syntax.read_value(entry["value"]))
         }

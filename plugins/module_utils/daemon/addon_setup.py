@@ -1,4 +1,7 @@
-"""Sets up or removes an add-on, such as haproxy. Files that it refuses are rolled back."""
+"""Sets up or removes an add-on, which is a service beside Ceph, such as haproxy.
+
+If the add-on's own config check rejects the new files, the old files are restored.
+"""
 
 from __future__ import annotations
 
@@ -78,15 +81,16 @@ class Addon:
         self.open_firewall()
         before = found_addons.stored(self.name)
         changed = managed_file.outdated_files(self.files())
-        self._write_checked(changed)
-        # Until the program has loaded its files, the stored config hash must match no manifest.
-        self._record("unfinished", {**before.get("files", {}), **self._digests()})
+        self._write_or_roll_back(changed)
+        # Store a placeholder instead of the config hash until the program has loaded its files.
+        # After an interruption, the next run then repeats the setup.
+        self._write_state_file("unfinished", {**before.get("files", {}), **self._digests()})
         if self.entry["unit"]:
             path = f"{systemctl.FOLDER}/{self.unit}"
-            self._run(is_new=before.get("files", {}).get(path) != self._digests()[path])
+            self._start_and_wait(is_new=before.get("files", {}).get(path) != self._digests()[path])
         for path in before.get("files", {}).keys() - self._digests().keys():
             Path(path).unlink(missing_ok=True)
-        self._record(self.entry["record"], self._digests())
+        self._write_state_file(self.entry["record"], self._digests())
 
     def open_firewall(self) -> None:
         if self.given["firewall"]:
@@ -103,7 +107,7 @@ class Addon:
                 )
             installation.add_unstarted(lacking, self.given["repository"], self.given["release"])
 
-    def _write_checked(self, files: Sequence[ManagedFile]) -> None:
+    def _write_or_roll_back(self, files: Sequence[ManagedFile]) -> None:
         old = [replace(file, content=managed_file.read(file.path)) for file in files]
         for file in files:
             managed_file.write(file)
@@ -113,7 +117,7 @@ class Addon:
         except HostError as error:
             for file in old:
                 managed_file.write(file) if file.content else managed_file.remove(Path(file.path))
-            output = self._hide(
+            output = self._hide_secrets(
                 program.last_output_lines(getattr(error, "output", "") or str(error))
             )
             names = {
@@ -126,7 +130,7 @@ class Addon:
                 f"{self.name} was left as it is: {' '.join(output.split())}{remedy}"
             ) from None
 
-    def _run(self, *, is_new: bool) -> None:
+    def _start_and_wait(self, *, is_new: bool) -> None:
         began = time.time()
         systemctl.run("daemon-reload")
         systemctl.run("enable", [self.unit])
@@ -146,11 +150,11 @@ class Addon:
             return readiness.ProbeResult([why] if why else [], {})
 
         if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
-            log = self._hide(systemctl.journal_tail(self.unit, since=began))
+            log = self._hide_secrets(systemctl.journal_tail(self.unit, since=began))
             raise HostError(f"{self.name} does not serve: {missing[0]}\n{log}")
 
-    def _hide(self, text: str) -> str:
-        """Hide secret values in the program's output. It may quote a value that it refuses."""
+    def _hide_secrets(self, text: str) -> str:
+        """Hide secret values in the program's output, because its errors may quote them."""
         words = (word for file in self.files() if file.secret for word in file.content.split())
         values = (word.strip("\"'[]{},") for word in words if not word.endswith(":"))
         for value in (value for value in values if len(value) >= _SHORTEST_SECRET):
@@ -160,7 +164,7 @@ class Addon:
     def _digests(self) -> dict[str, str]:
         return {file.path: file.sha256 for file in self.files()}
 
-    def _record(self, text: str, files: Mapping[str, str]) -> None:
+    def _write_state_file(self, text: str, files: Mapping[str, str]) -> None:
         content = {key: self.entry[key] for key in ("peers", "ports", "probe")}
         content |= {
             "record": text,
@@ -186,7 +190,7 @@ def _refuse_used_address(address: str) -> None:
 
 
 def remove(name: str) -> None:
-    """Stop an add-on and remove its files. Its packages and its data stay."""
+    """Stop an add-on and remove its files. Its packages and its data are not removed."""
     unit = found_addons.unit(name)
     if systemctl.show([unit])[unit].loaded:
         systemctl.run("disable", [unit], "--now", seconds=2 * _SECONDS)

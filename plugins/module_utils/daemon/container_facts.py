@@ -91,6 +91,7 @@ def _blockers() -> Iterator[str]:
 
 
 def drift(place: layout.Place) -> list[str]:
+    """Describe each of the container's files that is missing or was changed."""
     lost = [] if (place.folder / "config").is_symlink() else [f"{place.folder}/config"]
     try:
         lost += (file.path for file in container_setup.lacking_files([place]))
@@ -100,7 +101,7 @@ def drift(place: layout.Place) -> list[str]:
 
 
 def why_outdated(place: layout.Place, unit: Unit) -> str:
-    """Return why a container must be recreated although its description is unchanged, or ""."""
+    """Return why a container must be recreated although its settings are unchanged, or ""."""
     if container_setup.has_old_image(place):
         return "its image is not that of the manifest"
     module = Path(container_unit.ORCH_MODULE, "module.py")
@@ -112,6 +113,6 @@ def why_outdated(place: layout.Place, unit: Unit) -> str:
 
 
 def programs() -> Programs:
-    """Return the programs that the host has for the runtime that the inventory asks for."""
+    """Return the lookup for Ceph's programs: on the host, or in the image if it uses containers."""
     packaged = layout.CALLER.runtime == "packages" or not layout.accepts_containers()
     return Programs(None if packaged else host_image.root())

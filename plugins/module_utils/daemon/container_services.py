@@ -1,4 +1,4 @@
-"""Adapts the crash collector and the rotation of logs to a host with containers."""
+"""Adapts the crash collector and log rotation to a host that runs Ceph in containers."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
 
 def collector() -> layout.Place:
+    """Return the crash collector's container, or where it would be created."""
     new = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
     return next((place for place in layout.containers() if place.type == "crash"), new)
 
@@ -37,6 +38,7 @@ def facts(errors: list[str]) -> list[dict[str, Any]]:
 
 
 def adapted(service: Service) -> Service:
+    """Return the service with the unit and log paths for containers, if the host uses them."""
     if not container_setup.uses_containers():
         return service
     if service.name == "crash":

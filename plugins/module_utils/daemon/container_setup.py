@@ -1,4 +1,7 @@
-"""Gives containers what a package gives its daemons: folders, units and a start script."""
+"""Creates the folders, systemd units and start scripts for containerized daemons.
+
+A `Place` identifies a daemon and gives its paths. Its `fsid` is set only for a container.
+"""
 
 from __future__ import annotations
 
@@ -28,13 +31,16 @@ _RULE_MASK = Path("/etc/udev/rules.d", _PACKAGED_RULE.name)
 
 
 def uses_containers() -> bool:
-    """Return whether new daemons become containers."""
+    """Return whether new daemons on this host are deployed as containers."""
     stored = host_image.record()
     return "image" in stored and not stored.get("packages")
 
 
 def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
-    """Return where a daemon is to be. One that exists stays where it is, unless it `moves`."""
+    """Return where a daemon should run: in a container, or from packages.
+
+    An existing daemon is converted to the host's current runtime only if `moves` is true.
+    """
     current, wanted = layout.of(kind, daemon_id), Place(kind, daemon_id, fsid * uses_containers())
     if current == wanted or moves or not (current.fsid or _is_set_up(current)):
         return wanted
@@ -47,7 +53,7 @@ def _is_set_up(packaged: Place) -> bool:
 
 
 def lacking_files(places: Sequence[Place]) -> list[ManagedFile]:
-    """Return the files that the containers lack. What cephadm or an admin has written stays."""
+    """Return the files that the containers lack. Files from cephadm or an admin are preserved."""
     files = (file for place in places if place.fsid for file in _lacking_files(place))
     return list(dict.fromkeys(files))
 
@@ -104,7 +110,7 @@ def has_old_image(place: Place) -> bool:
 
 
 def switch_to_host_image(place: Place) -> None:
-    """Let a container take the host's image at its next start."""
+    """Update a container's scripts, so that it uses the host's image from its next start."""
     old, new = place.image, host_image.name()
     for name in ("run", "poststop", "image") if has_old_image(place) else ():
         text = layout.text_of(place.folder / f"unit.{name}")
@@ -112,8 +118,11 @@ def switch_to_host_image(place: Place) -> None:
 
 
 def install_commands() -> None:
-    """Install the wrapper `in-image`, and links to it for Ceph's commands that no package has."""
-    text = f"#!{_lasting_python()} -IS\n{inspect.getsource(image_view)}"
+    """Install the wrapper `in-image`, which runs Ceph's commands from the image, and link to it.
+
+    A command gets a link in /usr/local/bin only if no package provides it.
+    """
+    text = f"#!{_stable_python_path()} -IS\n{inspect.getsource(image_view)}"
     for file in managed_file.outdated_files([ManagedFile(image_view.PROGRAM, text, 0o755)]):
         managed_file.write(file)
     for name in COMMANDS:
@@ -126,7 +135,8 @@ def install_commands() -> None:
 def mask_packaged_rule() -> None:
     """Mask the packages' udev rule for OSD volumes.
 
-    After each write, the rule would give a volume to the host's user `ceph`, not to the image's.
+    After each write, the rule would change the volume's owner to the host's user `ceph`, whose uid
+    may differ from that in the image.
     """
     if _PACKAGED_RULE.exists() and not _RULE_MASK.exists():
         managed_file.write(ManagedFile(str(_RULE_MASK), container_unit.MARK))
@@ -136,13 +146,14 @@ def rule_masks() -> list[Path]:
     return [_RULE_MASK] if layout.text_of(_RULE_MASK).strip() == container_unit.MARK.strip() else []
 
 
-def _lasting_python() -> str:
+def _stable_python_path() -> str:
     """Return Python's path, if possible without a version, so that it survives an OS upgrade."""
     usual = Path("/usr/bin/python3")
     return str(usual) if usual.exists() and usual.samefile(sys.executable) else sys.executable
 
 
 def shortcuts() -> list[Path]:
+    """List the symlinks to the wrapper `in-image`, such as /usr/local/bin/ceph."""
     folders = (_BIN, Path(image_view.PROGRAM).parent)
     links = (folder / name for folder in folders for name in COMMANDS)
     return [link for link in links if os.path.realpath(link) == image_view.PROGRAM]
@@ -155,7 +166,10 @@ def unit_paths(fsid: str) -> list[Path]:
 
 
 def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
-    """List what only containers need, if none is left besides those in the folders `without`."""
+    """List the paths that the cluster's containers share, if they can be deleted.
+
+    Return [] if any container remains, not counting those whose folders are in `without`.
+    """
     home = layout.DATA / fsid
     left = (path for path in home.glob("[a-z]*.*") if path.is_dir() and str(path) not in without)
     return [] if not home.is_dir() or any(left) else [*unit_paths(fsid), image_view.RECORD, home]

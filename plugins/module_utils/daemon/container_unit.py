@@ -1,8 +1,8 @@
 """Renders the files that run a daemon in a container, under the names that cephadm expects.
 
-`unit.run` depends only on the daemon's name and image. It reads `unit.more`, which has what the
-daemon's description adds. A `unit.run` from cephadm is kept with all that its spec has put there.
-We only add a hook to it that reads `unit.more`.
+The start script `unit.run` depends only on the daemon's name and image. It sources `unit.more`,
+which has our daemon-specific settings, such as environment variables and mounts. If cephadm wrote
+`unit.run`, we preserve the script and only add the line (`HOOK`) that sources `unit.more`.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ LimitNPROC=1048576
 [Install]
 WantedBy=ceph-{fsid}.target
 """
-_OF_ENGINE = {
+_UNIT_SETTINGS_BY_ENGINE = {
     layout.PODMAN: {"needs": "", "kind": "Type=forking\nPIDFile=%t/%n-pid\nDelegate=yes"},
     layout.DOCKER: {"needs": " docker.service", "kind": "Type=simple"},
 }
@@ -93,7 +93,7 @@ def cluster_files(fsid: str) -> list[ManagedFile]:
         f"{layout.UNITS}/ceph-{fsid}.target": _TARGET,
         f"/etc/logrotate.d/ceph-{fsid}": _LOGROTATE,
     }
-    values = {"fsid": fsid, "home": layout.DATA / fsid, **_OF_ENGINE[layout.engine()]}
+    values = {"fsid": fsid, "home": layout.DATA / fsid, **_UNIT_SETTINGS_BY_ENGINE[layout.engine()]}
     return [ManagedFile(path, MARK + text.format(**values)) for path, text in texts.items()]
 
 
@@ -127,7 +127,7 @@ def daemon_files(place: Place, image: str, ids: tuple[int, int]) -> list[Managed
         stop = f"{MARK}! docker inspect {name} &> /dev/null || docker stop {name} > /dev/null\n"
     texts = {
         "image": f"{image}\n",
-        "meta": json.dumps({"service_name": _service(place), "ports": []}) + "\n",
+        "meta": json.dumps({"service_name": _service_name(place), "ports": []}) + "\n",
         **dict.fromkeys(("created", "configured"), "cephadm reads the time of this file.\n"),
         **dict.fromkeys(("stop", "poststop"), stop),
         "run": with_hook(_start_script(place, image, ids, engine)),
@@ -135,15 +135,15 @@ def daemon_files(place: Place, image: str, ids: tuple[int, int]) -> list[Managed
     return [file(place, name, text) for name, text in texts.items()]
 
 
-def _service(place: Place) -> str:
+def _service_name(place: Place) -> str:
     kind = place.name.partition(".")[0]
     mark = {"mds": "-", "rgw": ".", "nfs": "."}.get(kind)
     return f"{kind}.{place.id.rpartition(mark)[0] or place.id}" if mark else kind
 
 
 def _start_script(place: Place, image: str, ids: tuple[int, int], engine: str) -> str:
-    options = (*_options(place, image, engine), *_extra(place, "extra_container_args"))
-    arguments = (*_arguments(place, engine), *_extra(place, "extra_entrypoint_args"))
+    options = (*_options(place, image, engine), *_extra_arguments(place, "extra_container_args"))
+    arguments = (*_arguments(place, engine), *_extra_arguments(place, "extra_entrypoint_args"))
     run, name = (
         shlex.join((engine, "run", *options, image, *arguments)),
         shlex.quote(place.container),
@@ -159,8 +159,8 @@ def _start_script(place: Place, image: str, ids: tuple[int, int], engine: str) -
     )
 
 
-def _extra(place: Place, field: str) -> Iterator[str]:
-    """Yield the arguments that a spec of cephadm has given the daemon."""
+def _extra_arguments(place: Place, field: str) -> Iterator[str]:
+    """Yield the extra arguments from the daemon's cephadm spec, as stored in `unit.meta`."""
     for entry in meta_of(place).get(field) or ():
         extra = entry if isinstance(entry, dict) else {"argument": entry, "split": True}
         yield from extra["argument"].split() if extra.get("split") else [extra["argument"]]
@@ -231,7 +231,7 @@ def without_hook(script: str) -> str:
 
 
 def in_image(place: Place, command: Sequence[str]) -> str:
-    """Return a line of shell that runs a command with the daemon's image and folder."""
+    """Return a shell line that runs a command in the daemon's image, with its folder mounted."""
     is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
     words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
     image = shlex.quote(f"{place.folder}/unit.image")
@@ -240,6 +240,7 @@ def in_image(place: Place, command: Sequence[str]) -> str:
 
 
 def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str]:
+    """Yield the lines of `unit.more` that prepare an OSD before its container starts."""
     if is_ours(place) or not script_of(place):
         yield from (in_image(place, command) for command in activation)
     else:  # cephadm's script has activated it, with the key in its label
@@ -252,7 +253,7 @@ def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str
 def additions(
     place: Place, options: Iterable[str], host_files: Iterable[str], lines: Iterable[str]
 ) -> ManagedFile:
-    """Return `unit.more`. The container can read those of the `host_files` that exist."""
+    """Return the file `unit.more`. It mounts each existing file of `host_files` read-only."""
     mounts = (
         f"[ ! -e {shlex.quote(path)} ] || options+=({shlex.quote(f'--volume={path}:{path}:ro')})"
         for path in host_files

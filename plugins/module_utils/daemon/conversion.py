@@ -1,7 +1,8 @@
 """Moves a daemon from packages into a container, or back. The caller then sets it up and starts it.
 
-One rename of its folder decides where the daemon is. So after an interruption it is whole and
-stopped in one of the two places, and the next run starts it.
+The location of the data folder decides which kind a daemon is, and the folder moves in one atomic
+rename. After an interruption, the daemon is therefore stopped but intact, and the next run starts
+it.
 """
 
 from __future__ import annotations
@@ -26,7 +27,11 @@ _STOP_SECONDS = 300.0
 
 
 def check(daemon: Daemon) -> None:
-    """Raise HostError if the move would take the data off its disk, or lead to no unit."""
+    """Raise HostError if the daemon cannot be moved.
+
+    That is the case if the package's unit is missing, the data would have to move to another
+    filesystem, or the target folder is not empty.
+    """
     needs_package = not daemon.fsid and daemon.type != "nfs"  # we write the units of the others
     if needs_package and not systemctl.show([daemon.unit])[daemon.unit].loaded:
         raise HostError(
@@ -56,19 +61,20 @@ def move(daemon: Daemon) -> None:
         with suppress(HostError):  # ceph-volume enables its OSDs until the next boot
             systemctl.run("disable", changes.stop, "--runtime")
     if changes.unmount:
-        _leave_tmpfs(old.folder)
+        _unmount_tmpfs(old.folder)
     if new.fsid:
         container_setup.make_cluster_folders(new.fsid)
     new.folder.parent.mkdir(parents=True, exist_ok=True)
     if old.folder.exists():
         old.folder.rename(new.folder)
-    # unit.meta stays for the way back. It has cephadm's service and extra arguments.
+    # Preserve unit.meta for a later move back to a container. It has cephadm's service name and
+    # extra arguments.
     for path in {*new.folder.glob("unit.*"), new.folder / "config"} - {new.folder / "unit.meta"}:
         path.unlink(missing_ok=True)
     _set_aside_ceph_ansible_unit(old)
 
 
-def _leave_tmpfs(folder: Path) -> None:
+def _unmount_tmpfs(folder: Path) -> None:
     """Unmount an OSD's tmpfs, but keep its keyrings, which may have a rotated key.
 
     An OSD gets all its other files from its disk at each start.
@@ -90,7 +96,7 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
 
 
 def fix_folder_owner(daemon: Daemon) -> None:
-    """Give the daemon's folder to the right uid: `ceph` may differ between image and packages."""
+    """Correct the owner of the daemon's folder. The uid of `ceph` may differ in the image."""
     folder = Path(daemon.data_dir)
     if (
         not host_image.record()

@@ -1,4 +1,8 @@
-"""Parses an Ansible role's description of a daemon, and renders the daemon's systemd files."""
+"""Parses an Ansible role's description of a daemon, and renders the daemon's systemd files.
+
+In a description, `record` is the hash of the settings that the orchestrator asked for. It is saved
+in the daemon's state file (`record_file`), so that later runs can detect changes.
+"""
 
 from __future__ import annotations
 
@@ -131,7 +135,7 @@ class Daemon:
         return hashlib.sha256(repr(every).encode()).hexdigest()
 
     def _docker_limits(self) -> list[str]:
-        """Return Docker's options for the limits. The unit's limits do not reach its containers."""
+        """Return Docker's options for the CPU and memory limits. systemd cannot limit Docker."""
         if not (self.resources and self.fsid and layout.engine() == layout.DOCKER):
             return []
         memory, cpu = (
@@ -140,9 +144,9 @@ class Daemon:
         return [*[f"--memory={memory}"] * bool(memory), *[f"--cpus={cpu / 1000}"] * bool(cpu)]
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
-        return (*self.files, self.drop_in(), *([self._additions()] if self.fsid else []))
+        return (*self.files, self.drop_in(), *([self._unit_more_file()] if self.fsid else []))
 
-    def _additions(self) -> ManagedFile:
+    def _unit_more_file(self) -> ManagedFile:
         options = [f"--env={name}={value}" for name, value in self.environment]
         options += [f"--volume={source}:{target}:z" for target, source in self.mounts]
         options += self._docker_limits()
@@ -165,9 +169,10 @@ class Daemon:
         return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
 
     def _container_settings(self) -> list[str]:
-        # A container whose daemon SIGTERM has ended has this exit code.
+        # The container exits with 143 when SIGTERM stops its daemon. That is not a failure.
         lines = ["SuccessExitStatus=143", *limits(dict(self.resources))]
-        # Without the daemon's folder, unit.stop is gone too.
+        # Also stop the container directly, because unit.stop is missing if the daemon's folder was
+        # deleted.
         is_docker = layout.engine() == layout.DOCKER
         stop = "docker stop" if is_docker else "podman stop --ignore"
         lines.append(f"ExecStop=-/usr/bin/{stop} {self.place.container}")
@@ -227,7 +232,7 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def placed(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
-    """Return the description with the host's paths. Roles write the paths that the daemon sees."""
+    """Translate the paths in a description from the daemon's view to the host's view."""
     if host_image.is_of_ceph_ansible(place):
         return {**entry, "before_start": []}  # its container does that
     if not place.fsid:

@@ -1,4 +1,8 @@
-"""Sets up daemons as systemd units: reads the host's state, computes changes, and applies them."""
+"""Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
+
+A daemon's "record" is its JSON state file on the host. It has the hashes of the settings and files
+of the last setup.
+"""
 
 from __future__ import annotations
 
@@ -114,9 +118,9 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
 
 
 def _former_options(daemon: daemon_description.Daemon) -> list[str]:
-    """Return the options that we once gave a gateway, and that it must not have any more.
+    """Return the options that we set for a gateway earlier, and that must now be removed.
 
-    The role `rgw` passes all options as `restart_on`, so the record has those of the last setup.
+    The role `rgw` passes all options as `restart_on`, so the state file lists the previous options.
     """
     if daemon.type != "rgw" or not daemon.settings:
         return []
@@ -215,20 +219,21 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
 
 
 def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> None:
-    """Make the changes, and do not wait for the daemons. `finish` must follow."""
+    """Apply the changes without waiting for the daemons. The caller must then call `finish`."""
     for file in changes.files:
         managed_file.write(file)
     for daemon in changes.folders:
         managed_file.make_folder(daemon.data_dir, daemon.owner, _FOLDER_MODE)
     for daemon, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
-            _run(daemon, step)
+            _run_step(daemon, step)
     serving_setup.kill_gateways_without_ports(changes.starting(daemons))
     for place in (daemon.place for daemon in daemons if daemon.unit in changes.start):
         container_setup.switch_to_host_image(place)
     _apply_unit_changes(changes)
-    # The facts report whether these daemons serve. Their state file must have the settings of this
-    # start even if it fails. Otherwise the former manifest would seem to be in effect.
+    # Write the state files of MDS, RGW, NFS and mirror daemons before waiting. If the start fails,
+    # the file must still show the new settings, or the previous manifest would seem to be in
+    # effect. Fact gathering reports separately whether these daemons serve.
     early = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
     for file in (file for file in changes.records if file.path in early):
         managed_file.write(file)
@@ -242,7 +247,7 @@ def finish(
     An error quotes the journal from the time `since`.
     """
     if changes.start or changes.restart:
-        _wait([daemon.unit for daemon in daemons], seconds, since)
+        _wait_until_running([daemon.unit for daemon in daemons], seconds, since)
     late = {daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES}
     for file in (file for file in changes.records if file.path in late):
         managed_file.write(file)
@@ -250,7 +255,7 @@ def finish(
         given_files.remove_others(daemon.data_dir, daemon.files)
 
 
-def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
+def _run_step(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
     command = (
         ("bash", "-c", container_unit.in_image(daemon.place, step.argv))
         if daemon.fsid
@@ -303,7 +308,7 @@ def _enable(units: Sequence[str]) -> None:
     systemctl.run("enable", [unit for unit in units if unit not in aliased])
 
 
-def _wait(units: Sequence[str], seconds: float, since: float) -> None:
+def _wait_until_running(units: Sequence[str], seconds: float, since: float) -> None:
     idle = systemctl.wait_running(units, seconds)
     if idle:
         raise HostError(

@@ -22,15 +22,15 @@ def outdated_units(daemons: Sequence[str]) -> list[str]:
 
     `daemons` has names such as `mon.a`.
     """
-    installed = _numbers(SUPERVISOR.version([])) if daemons else ""
+    installed = _without_suffix(SUPERVISOR.version([])) if daemons else ""
     return [
         SUPERVISOR.unit(kind, daemon_id)
         for kind, __, daemon_id in (name.partition(".") for name in daemons)
-        if _numbers(running_version.ask_daemon(kind, daemon_id)) != installed
+        if _without_suffix(running_version.ask_daemon(kind, daemon_id)) != installed
     ]
 
 
-def _numbers(version: str) -> str:
+def _without_suffix(version: str) -> str:
     """Return the version without a vendor's suffix: `18.2.1-194.el9` becomes `18.2.1`."""
     return version.partition("-")[0]
 

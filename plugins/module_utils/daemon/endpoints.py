@@ -1,4 +1,4 @@
-"""Reads from its configuration where a gateway or an NFS server is meant to listen."""
+"""Reads the configured listen addresses and ports of an RGW or an NFS server."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TYPES = ("rgw", "nfs")
 
 
 def configured(kind: str, daemon_id: str, data_dir: str) -> list[Endpoint]:
-    """Return the endpoints that the daemon's files on this host give it at its next start."""
+    """Return the endpoints in the daemon's config files, which apply from its next start."""
     if kind == "nfs":
         text = managed_file.read(f"{data_dir}/ganesha.conf")
         return [Endpoint(int(port)) for port in re.findall(r"NFS_Port = (\d{1,5});", text)]
@@ -32,7 +32,8 @@ def missing_files(frontends: str) -> list[str]:
         path
         for name, path in rgw_frontends.settings(frontends)
         if name in ("ssl_certificate", "ssl_private_key")
-        # Other values are in the mons' store, or have variables that only the gateway knows.
+        # Skip values that refer to the config-key store, or have variables that only the gateway
+        # can expand.
         and path.startswith("/")
         and "$" not in path
         and not Path(path).exists()

@@ -34,7 +34,9 @@ ASIDE_PREFIX = "removed-"
 The full name is `removed-<old name>-<fsid>-<number>`.
 """
 _UNKNOWN = "unknown"
-_PUT_ASIDE = re.compile(rf"{ASIDE_PREFIX}(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+")
+_REMOVED_FOLDER_NAME = re.compile(
+    rf"{ASIDE_PREFIX}(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+"
+)
 _STOPPED = ("inactive", "failed", _UNKNOWN)
 _STARTING_SECONDS, _PAUSE = 20.0, 0.5
 _NOBODY_LISTENS = (errno.ENOENT, errno.ECONNREFUSED)
@@ -87,6 +89,8 @@ class Osd(Daemon):
 
 @dataclass
 class Server(Daemon):
+    """An MDS, RGW, NFS server or mirror daemon, which is probed for whether it serves."""
+
     running_seconds: float = -1.0
     not_serving: str = ""
     stuck: bool = False
@@ -109,7 +113,7 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
     known = _daemons_with_data() | records.recorded_daemons()
     names = {SUPERVISOR.unit(*identity) for identity in known} | unit_states.enabled_names()
     try:
-        states: Mapping[str, unit_states.Unit] | None = _show_after_start(names)
+        states: Mapping[str, unit_states.Unit] | None = _unit_states_after_start(names)
     except unit_states.UnitsError as error:
         errors.append(str(error))
         states = None
@@ -117,8 +121,12 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
         _daemon(kind, daemon_id, states) for kind, daemon_id in _all_identities(known, states)
     ]
     daemons = [daemon for daemon in daemons if daemon.record or not _needs_record(daemon)]
-    idle = _stopped_mon_ids(daemons, states)
-    views = {mon.id: _fill_mon_status(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
+    stopped_mons = _stopped_mon_ids(daemons, states)
+    views = {
+        mon.id: _fill_mon_status(mon, stopped_mons, errors)
+        for mon in daemons
+        if isinstance(mon, Mon)
+    }
     return daemons, {mon_id: view for mon_id, view in views.items() if view.state}
 
 
@@ -126,7 +134,7 @@ def _needs_record(daemon: Daemon) -> bool:
     return daemon_types.by_name(daemon.type).needs_record
 
 
-def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
+def _unit_states_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
     """Return the states of the systemd units. If a mon is starting, first wait up to 20 s.
 
     The wait helps to detect a damaged mon store. With a damaged store, the mon crashes a few
@@ -183,7 +191,7 @@ def removed_with_kept_data() -> list[dict[str, str]]:
         for daemon_type in daemon_types.TYPES.values()
         for cluster in ("", layout.fsid())
         for folder in (layout.removed_folder(cluster) / daemon_type.folder).glob(f"{ASIDE_PREFIX}*")
-        if (match := _PUT_ASIDE.fullmatch(folder.name))
+        if (match := _REMOVED_FOLDER_NAME.fullmatch(folder.name))
         and (daemon_id := daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY)))
     }
     return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(removed)]
@@ -292,7 +300,7 @@ def _read_mon_view(mon: Mon, stopped_mon_ids: set[str]) -> monmap.MonView:
 
 
 def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]) -> None:
-    """Ask each running MDS, gateway, NFS server and mirror daemon whether it serves."""
+    """Probe each running MDS, RGW, NFS server and mirror daemon, and set its `not_serving`."""
     for daemon in daemons:
         if isinstance(daemon, Server) and daemon.active == "active":
             folder = str(data_dir(daemon.type, daemon.id))
@@ -304,7 +312,7 @@ def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPo
 def reserved_ports(
     daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]
 ) -> Iterator[listeners.HeldPort]:
-    """Yield the ports on which daemons do not listen now, but will after their next start."""
+    """Yield the ports that daemons are configured to use, but do not listen on at the moment."""
     open_ports = {(listener.daemon, listener.port) for listener in listening}
     for daemon in (daemon for daemon in daemons if daemon.enabled or daemon.active == "active"):
         name, folder = f"{daemon.type}.{daemon.id}", str(data_dir(daemon.type, daemon.id))

@@ -1,7 +1,10 @@
-"""Files that a daemon on a host gets from secrets, such as a certificate or a token for Vault.
+"""Builds the files that a daemon gets from secrets, such as a certificate or a Vault token.
 
-They are in its data folder, so they go with the daemon. Only the daemon sees their other paths,
-so the gateways of two stores on one host can each have their own `/var/rgw/ldap`.
+The files are stored in the daemon's data folder, so they are removed with the daemon. A file that
+needs another path is mounted there only for this daemon. So the gateways of two stores on one host
+can each have their own `/var/rgw/ldap`.
+
+`entry` is the daemon's description in the Ansible module's arguments.
 """
 
 from __future__ import annotations
@@ -30,7 +33,7 @@ def certificate_path(data_dir: Path) -> Path:
 
 
 def mounts(entry: Mapping[str, Any]) -> dict[str, str]:
-    """Return the host's path for each path that the daemon sees."""
+    """Map each path that the daemon sees to the host's path that is mounted there."""
     secret_files = {
         name: _path(entry, name) for name in entry.get("given_files") or () if "/" in name
     }
@@ -38,7 +41,7 @@ def mounts(entry: Mapping[str, Any]) -> dict[str, str]:
 
 
 def files(entry: Mapping[str, Any], secrets: Mapping[str, Any]) -> list[ManagedFile]:
-    """Return the daemon's files from secrets. Raise HostError if it could not start with them."""
+    """Return the daemon's files from secrets. Raise HostError if any is missing or invalid."""
     texts = {
         name: (secrets.get(source["name"]) or {}).get(source["key"])
         for name, source in entry["given_files"].items()
@@ -55,14 +58,16 @@ def _problems(entry: Mapping[str, Any], texts: Mapping[str, Any]) -> Iterator[st
     yield from (f"ceph_secrets has no value for {name}" for name in texts if texts[name] is None)
     for path in (path for path in entry["mounts"].values() if not Path("/", path).exists()):
         yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
-    if "certificate" in texts and not _is_pair(texts["certificate"], texts.get("key", "")):
+    if "certificate" in texts and not _is_valid_key_pair(
+        texts["certificate"], texts.get("key", "")
+    ):
         secret = entry["given_files"]["certificate"]["name"]
         yield f"{secret} of ceph_secrets needs a certificate and its key, as PEM without a password"
     if "BEGIN CERTIFICATE" not in texts.get("cabundle", "BEGIN CERTIFICATE"):
         yield f"{entry['given_files']['cabundle']['name']} of ceph_secrets has no certificate"
 
 
-def _is_pair(certificate: str, key: str) -> bool:
+def _is_valid_key_pair(certificate: str, key: str) -> bool:
     with os.fdopen(os.memfd_create("certificate"), "w") as file:
         file.write(f"{certificate}\n{key}")
         file.flush()

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     Sections = Mapping[str, Mapping[str, str]]
 
-_LASTING_FOLDERS = ("/etc/ceph", "/usr/local/bin")
+_FOLDERS_TO_PRESERVE = ("/etc/ceph", "/usr/local/bin")
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,9 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     files, remove = [], [*container_setup.shortcuts(), *_unit_files(osds), *_service_files()]
     if record:
         new = adoption.daemons().keys() - record.daemons.keys()
-        files = managed_file.outdated_files([_conf(new, returning, mons_changed=mons_changed)])
+        files = managed_file.outdated_files(
+            [_restored_conf(new, returning, mons_changed=mons_changed)]
+        )
         remove += [*_added_keyrings(record, new), *_added_links(record, new)]
     for place in layout.containers():
         if (script := container_unit.script_of(place)) and not container_unit.is_ours(place):
@@ -89,7 +91,7 @@ def apply(planned: Changes) -> None:
         managed_file.write(file)
     systemctl.run("disable", planned.stop, "--now")
     for path in planned.remove:
-        path.unlink() if str(path.parent) in _LASTING_FOLDERS else managed_file.remove(path)
+        path.unlink() if str(path.parent) in _FOLDERS_TO_PRESERVE else managed_file.remove(path)
     if planned.actions():
         systemctl.run("daemon-reload")
     for path in planned.forget:
@@ -98,7 +100,7 @@ def apply(planned: Changes) -> None:
         records.FOLDER.rmdir()
 
 
-def _conf(
+def _restored_conf(
     new: Collection[str], returning: Sections, *, mons_changed: bool
 ) -> managed_file.ManagedFile:
     """Return the ceph.conf that stays on the host after `orchestrator release`.
@@ -162,11 +164,13 @@ def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Itera
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)
     for path in (cluster.MON_KEYRING, CRASH_KEYRING, *([cluster.ADMIN_KEYRING] if had_mon else [])):
-        if path not in record.keyrings and not (path == CRASH_KEYRING and _has_own_collector()):
+        if path not in record.keyrings and not (
+            path == CRASH_KEYRING and _runs_our_crash_collector()
+        ):
             yield Path(path)
 
 
-def _has_own_collector() -> bool:
+def _runs_our_crash_collector() -> bool:
     return any(
         place.type == "crash" and container_unit.is_ours(place) for place in layout.containers()
     )

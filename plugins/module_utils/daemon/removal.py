@@ -82,15 +82,16 @@ def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
         ),
         conf=(text, conf_record.remove_daemon_options(text, _settings(daemons))),
         activators=tuple(
-            unit for daemon in daemons if daemon.type == "osd" for unit in _activators(daemon)
+            unit for daemon in daemons if daemon.type == "osd" for unit in _activation_units(daemon)
         ),
     )
 
 
-def _activators(osd: daemon_description.Daemon) -> list[str]:
+def _activation_units(osd: daemon_description.Daemon) -> list[str]:
     """Return the units with which ceph-volume starts an adopted OSD at boot.
 
-    If they stayed, they would put the old disk into the folder of the next OSD with this id.
+    If they remained enabled, they would activate the old disk in the folder of the next OSD with
+    this id.
     """
     uuid = managed_file.read(f"{osd.data_dir}/fsid").strip() or "*"
     patterns = (f"ceph-volume@{mode}-{osd.id}-{uuid}.service" for mode in ("lvm", "simple"))
@@ -176,14 +177,16 @@ def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Ch
         changes.files += [path for path in unit_files if path in state.paths]
         if record in state.paths:
             changes.records.append(record)
-        _add_data(changes, state, daemon, data)
+        _add_data_folder_change(changes, state, daemon, data)
     before, after = state.conf
     if after != before:
         changes.conf.append(ManagedFile(cluster.CONF, after, keep=True))
     return changes
 
 
-def _add_data(changes: Changes, state: State, daemon: daemon_description.Daemon, path: str) -> None:
+def _add_data_folder_change(
+    changes: Changes, state: State, daemon: daemon_description.Daemon, path: str
+) -> None:
     if path in state.temporary:
         changes.unmount.append(path)
     elif path in state.paths and daemon.data == ASIDE:
@@ -224,7 +227,7 @@ def _verify_stopped(units: Sequence[str]) -> None:
 
 
 def aside_path(path: Path, fsid: str) -> Path:
-    """Return an unused path to which a removed daemon's data can move. It contains the fsid."""
+    """Return an unused path for the data of a removed daemon. The name contains the fsid."""
     if layout.is_of_container(path):  # beside the others, cephadm would take it for a daemon
         kind, __, daemon_id = path.name.partition(".")
         usual = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)

@@ -1,4 +1,4 @@
-"""Finds the certificates that the gateways and proxies of a host have. Their keys stay here."""
+"""Reads the TLS certificates of a host's gateways and proxies, without their private keys."""
 
 from __future__ import annotations
 

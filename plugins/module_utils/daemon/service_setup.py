@@ -55,6 +55,7 @@ class Service:
 
     @property
     def own(self) -> str:
+        """The name of the timer and service units that we write, without the suffix."""
         return f"ceph-orchestrator-{self.name}"
 
     @property
@@ -178,14 +179,19 @@ class Changes:
 
 
 def observe(services: Sequence[Service]) -> State:
-    kept = [service for service in services if service.present]
+    present_services = [service for service in services if service.present]
     paths = {path for service in services for path in (*service.unwanted(), *service.record_paths)}
     return State(
         units=systemctl.show([service.main for service in services]),
-        files=managed_file.outdated_files([file for service in kept for file in service.wanted()]),
+        files=managed_file.outdated_files(
+            [file for service in present_services for file in service.wanted()]
+        ),
         present=frozenset(path for path in paths if os.path.lexists(path)),
         foreign=frozenset(
-            path for service in kept for path in service.folders if not _is_owned_by_ceph(path)
+            path
+            for service in present_services
+            for path in service.folders
+            if not _is_owned_by_ceph(path)
         ),
         was_on={service.name: records.read(KIND, service.name).was_on for service in services},
     )

@@ -1,7 +1,7 @@
-"""Finds out whether a running MDS, gateway, NFS server or mirror daemon answers as what it is.
+"""Probes whether a running MDS, RGW, NFS server or mirror daemon really serves requests.
 
-systemd cannot tell: a radosgw whose frontend has failed stays `active`. Nor can an open port,
-because it may be that of another program.
+The systemd state is not enough: a radosgw whose frontend has failed is still `active`. An open port
+is not enough either, because another program may own it.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ _FRONTEND_FAILED = "failed initializing frontend"
 class ServingResult:
     """The result of a probe: why a daemon does not serve, or "" if it does.
 
-    If the daemon is `stuck`, waiting does not help.
+    `stuck` means that the daemon will not recover without a restart.
     """
 
     why: str = ""
@@ -45,7 +45,7 @@ class ServingResult:
 
 @dataclass(frozen=True)
 class Process:
-    """A daemon that has run for `seconds`."""
+    """A running daemon. `seconds` is its uptime."""
 
     type: str
     id: str
@@ -61,8 +61,11 @@ def probe_serving(process: Process, listening: Sequence[HeldPort]) -> ServingRes
     """Probe whether a daemon serves. `listening` has all listening ports of the host."""
     if process.type in endpoints.TYPES:
         return _check_ports(process, listening)
-    # A mirror daemon knows `objecter_requests` only after it has got the mons' configuration.
-    answer = _ask(process, prefix="status" if process.type == "mds" else "objecter_requests")
+    # A mirror daemon answers `objecter_requests` only after it has fetched its configuration from
+    # the mons.
+    answer = _query_admin_socket(
+        process, prefix="status" if process.type == "mds" else "objecter_requests"
+    )
     if not answer:
         return ServingResult(
             "" if _has_moved_socket(process) else "it does not answer on its admin socket"
@@ -72,7 +75,7 @@ def probe_serving(process: Process, listening: Sequence[HeldPort]) -> ServingRes
 
 
 def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
-    """Return whether the daemon has a port, or one of its ports has an owner that is unknown."""
+    """Return whether the daemon listens on any port, or an unknown process has one of its ports."""
     if any(listener.daemon == process.name for listener in listening):
         return True
     unowned = {listener.port for listener in listening if not listener.program}
@@ -80,7 +83,7 @@ def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
 
 
 def _has_moved_socket(process: Process) -> bool:
-    """Return whether an admin has moved the admin socket. Then only Ceph's maps can tell."""
+    """Return whether the admin socket seems to be at a custom path, where we cannot probe it."""
     if running_options.sockets(process.name):
         return False
     entity = daemon_types.by_name(process.type).entity(process.id)
@@ -95,16 +98,17 @@ def _check_ports(process: Process, listening: Sequence[HeldPort]) -> ServingResu
     wanted = _endpoints(process)
     own_ports = [listener for listener in listening if listener.daemon == process.name]
     if not wanted and not own_ports:
-        return ServingResult("it listens on no port", stuck=_has_given_up(process, own_ports))
+        return ServingResult("it listens on no port", stuck=_is_stuck(process, own_ports))
     for endpoint in (_as_bound(endpoint, own_ports) for endpoint in wanted):
         holders = [
             listener for listener in listening if endpoint.overlaps(listener.port, listener.address)
         ]
-        # If the owner of a socket cannot be read, the answer decides.
+        # If the socket's owner is unknown, assume that it is the daemon, and rely on the probe
+        # below.
         if not any(listener in own_ports or not listener.program for listener in holders):
             other = f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
             why = f"it does not listen on port {endpoint.port}{other}"
-            return ServingResult(why, stuck=_has_given_up(process, own_ports))
+            return ServingResult(why, stuck=_is_stuck(process, own_ports))
         if problem := _probe(process, endpoint):
             return ServingResult(problem)
     return ServingResult()
@@ -113,10 +117,11 @@ def _check_ports(process: Process, listening: Sequence[HeldPort]) -> ServingResu
 def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
     """Return where the daemon should listen.
 
-    A gateway is asked first, because its frontends may come from the mons or from an older file.
+    For an RGW, prefer the value in the running process. It may come from the config database, or
+    from an earlier version of ceph.conf.
     """
     if process.type == "rgw":
-        answer = _ask(process, prefix="config get", var=rgw_frontends.OPTION)
+        answer = _query_admin_socket(process, prefix="config get", var=rgw_frontends.OPTION)
         if rgw_frontends.OPTION in answer:
             return rgw_frontends.parse(answer[rgw_frontends.OPTION])
     return endpoints.configured(process.type, process.id, process.data_dir)
@@ -145,10 +150,11 @@ def _probe(process: Process, endpoint: rgw_frontends.Endpoint) -> str:
     return "" if only_ipv6 else problem
 
 
-def _has_given_up(process: Process, own_ports: Sequence[HeldPort]) -> bool:
-    """Return whether the daemon will never open its port. It has opened `own_ports`.
+def _is_stuck(process: Process, own_ports: Sequence[HeldPort]) -> bool:
+    """Return whether the daemon will never open its configured port.
 
-    A gateway on another port may have clients there, so its age alone proves nothing.
+    `own_ports` are the ports that it has opened. An RGW that listens on another port may be serving
+    clients there, so a long uptime alone does not make it stuck.
     """
     if process.seconds > START_SECONDS and not (own_ports and process.type == "rgw"):
         return True
@@ -161,7 +167,7 @@ def _journal_of_start(process: Process) -> str:
     return systemctl.journal_tail(unit, since=began, until=began + START_SECONDS, most=5000)
 
 
-def _ask(process: Process, **command: str) -> dict[str, Any]:
+def _query_admin_socket(process: Process, **command: str) -> dict[str, Any]:
     try:
         answer = running_options.ask(process.name, command)
     except HostError:

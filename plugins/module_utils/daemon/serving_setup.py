@@ -33,13 +33,13 @@ def check_certificates(daemons: Sequence[Daemon]) -> None:
 
 
 def stuck_units(daemons: Sequence[Daemon], units: Mapping[str, systemctl.Unit]) -> list[str]:
-    """Return the units whose process stays although its start has failed."""
+    """Return the units whose process still runs although its startup has failed."""
     servers = (daemon for daemon in daemons if daemon.type in endpoints.TYPES)
     return [server.unit for server in servers if _probe(server, units[server.unit]).stuck]
 
 
 def kill_gateways_without_ports(daemons: Sequence[Daemon]) -> None:
-    """Kill the gateways that listen nowhere. They have no client, and they ignore SIGTERM."""
+    """Kill the RGWs that listen on no port. They have no clients, and they ignore SIGTERM."""
     gateways = [daemon for daemon in daemons if daemon.type == "rgw"]
     listening = listeners.held_ports() if gateways else []
     for gateway in gateways:
@@ -59,19 +59,19 @@ def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> list[str]:
     problems = [
         f"{daemon.name}: does not serve: {why}\n{systemctl.journal_tail(daemon.unit, since=since)}"
         for daemon in daemons
-        if daemon.type in serving.TYPES and (why := _lasting_problem(daemon, until))
+        if daemon.type in serving.TYPES and (why := _problem_after_waiting(daemon, until))
     ]
     if problems:
         raise HostError("; ".join(problems))
     return [daemon.name for daemon in daemons if daemon.type in serving.TYPES]
 
 
-def _lasting_problem(daemon: Daemon, until: float) -> str:
+def _problem_after_waiting(daemon: Daemon, until: float) -> str:
     first = unit = systemctl.show([daemon.unit])[daemon.unit]
     while True:
         result = _probe(daemon, unit)
-        hopeless = result.stuck or systemctl.has_failed(unit, first)
-        if not result.why or hopeless or time.monotonic() > until:
+        will_not_recover = result.stuck or systemctl.has_failed(unit, first)
+        if not result.why or will_not_recover or time.monotonic() > until:
             return result.why
         time.sleep(_PAUSE)
         unit = systemctl.show([daemon.unit])[daemon.unit]

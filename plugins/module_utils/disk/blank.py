@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 _SECONDS = 30.0
 _LOOK_SECONDS = 60.0
-_AT_ONCE = 8
+_WORKERS = 8
 _SYS = Path("/sys/class/block")
 _MAPPER = Path("/dev/mapper")
 _TYPES = frozenset({"disk", "part", "mpath", "loop", "crypt", "linear", "lvm"})
@@ -71,7 +71,7 @@ def inspect_device(path: str) -> Inspection:
 
 def inspect_devices(paths: Iterable[str]) -> dict[str, Inspection]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
-    answers = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
+    answers = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _WORKERS)
     return {path: _inspection_result(path, answer) for path, answer in answers.items()}
 
 

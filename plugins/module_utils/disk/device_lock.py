@@ -75,7 +75,7 @@ def has_running_osd(device: str) -> bool:
 
 
 def is_running_on_or_above(device: str) -> bool:
-    """Return whether an OSD runs on this device, or on a dm-crypt device that is made from it."""
+    """Return whether an OSD runs on this device, or on a dm-crypt device on top of it."""
     holders = SYS_BLOCK.glob(f"{Path(device).resolve().name}/holders/*")
     return has_running_osd(device) or any(
         has_running_osd(f"/dev/{holder.name}") for holder in holders

@@ -20,7 +20,7 @@ DeviceError = lsblk.DeviceError
 _BLUESTORE = "ceph_bluestore"
 _MULTIPATH = "mpath_member"
 _ATARI = "atari"
-_AT_ONCE = 8
+_WORKERS = 8
 _TIMEOUT_SHARE = 0.8
 
 
@@ -106,7 +106,7 @@ def _read(devices: Sequence[Device], timeout: float) -> None:
     unknown = {device.path for device in devices if not _is_visibly_in_use(device)}
     paths = [device.path for device in devices]
     heads = child.call_for_each(
-        paths, lambda path: _inspect_device(path, path in unknown, timeout), timeout, _AT_ONCE
+        paths, lambda path: _inspect_device(path, path in unknown, timeout), timeout, _WORKERS
     )
     for device in devices:
         _store_read_result(device, heads[device.path])

@@ -1,8 +1,9 @@
-"""Evicts the sessions with an MDS that former NFS servers have left.
+"""Evicts the stale MDS sessions of NFS servers that no longer run.
 
-Ganesha keeps its sessions open when it stops, and ends them when it starts again with the same
-name. If no server gets that name, its files hang for five minutes. A session has only a hash of
-the name, so we ask the mons: each client that runs is connected to one of them.
+Ganesha leaves its sessions open when it stops, and closes them when it restarts under the same
+name. If no server reuses the name, access to the files that it had open hangs for five minutes. A
+session contains only a hash of the name, so we detect stale sessions through the mons: every
+running client is connected to a mon.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 
 _HUNT_SECONDS = 3
 """How long a client looks for another mon: `mon_client_hunt_interval`."""
-_CALM_SECONDS = 45
+_MIN_QUORUM_AGE_SECONDS = 45
 """After an outage of the mons, a client can pause for 30 seconds before it tries again."""
 
 
@@ -30,7 +31,7 @@ def evict(client: CephClient, clusters: Collection[str], *, check: bool) -> list
     """Evict the dead sessions of these NFS clusters, and return the commands."""
     sessions = dict(_sessions(client, clusters))
     done = []
-    for number in sorted(_dead(client, set(sessions))):
+    for number in sorted(_disconnected_clients(client, set(sessions))):
         if not check:
             _tell(client, sessions[number], "client evict", filters=[f"id={number}"])
         done.append(f"tell {sessions[number]} client evict id={number}")
@@ -38,7 +39,7 @@ def evict(client: CephClient, clusters: Collection[str], *, check: bool) -> list
 
 
 def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[int, str]]:
-    """Yield the id and the MDS of each session. An eviction at rank 0 holds for all ranks."""
+    """Yield the id and the MDS of each Ganesha session. Evicting at rank 0 affects all ranks."""
     users = tuple(f"nfs.{name}." for name in clusters)
     for filesystem in client.command("fs dump")["filesystems"]:
         ranks = {(mds["rank"], mds["state"]) for mds in filesystem["mdsmap"]["info"].values()}
@@ -50,7 +51,7 @@ def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[i
                 yield session["id"], mds
 
 
-def _dead(client: CephClient, ids: set[int]) -> set[int]:
+def _disconnected_clients(client: CephClient, ids: set[int]) -> set[int]:
     """Return those of the client `ids` that are connected to no mon.
 
     Check twice, because a client that moves to another mon is briefly connected to none.
@@ -61,7 +62,7 @@ def _dead(client: CephClient, ids: set[int]) -> set[int]:
         return set()
     if len(mons) < len(quorum["monmap"]["mons"]):
         raise CephError(errno.EAGAIN, "a mon is out of quorum")
-    time.sleep(max(_HUNT_SECONDS, _CALM_SECONDS - quorum["quorum_age"]))
+    time.sleep(max(_HUNT_SECONDS, _MIN_QUORUM_AGE_SECONDS - quorum["quorum_age"]))
     missing -= _connected(client, mons)
     if client.command("quorum_status")["election_epoch"] != quorum["election_epoch"]:
         raise CephError(errno.EAGAIN, "the mons have just held an election")

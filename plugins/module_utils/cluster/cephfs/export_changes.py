@@ -1,4 +1,8 @@
-"""Changes the exports of one NFS cluster through the mgr, so that a failure takes none away."""
+"""Creates, updates and removes the exports of one NFS cluster through the mgr.
+
+The changes are ordered so that a failure does not remove a working export. An export's "root" is
+the CephFS directory that it serves. We store the root's inode to notice when it is recreated.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ if TYPE_CHECKING:
 REMOUNT = "NfsRemount"
 _LOAD_SECONDS = 30.0
 _PAUSE_SECONDS = 1.0
-_MGR_READS = 8192
+_MGR_INDEX_LIMIT_BYTES = 8192
 """`ceph nfs export rm` reads this many bytes of the list of exports, and writes back no more."""
 
 
@@ -45,28 +49,28 @@ class Exports:
             filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in maps
         }
         self._records = made_objects.parse_records(made_objects.dump_records(client))
-        self._in_pool, self._in_mgr = self._read_pool(), self._ask_mgr()
+        self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
         self._last_id = max(self._ids(), default=0)
         self._has_replaced = self._awaits_restart = False
         self.done: list[str] = []
 
     def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
-        """Make the changes, and yield a failure for each export that fails."""
+        """Create, update and remove the given exports. Yield a failure for each that fails."""
         wanted = [export for export in given if export["state"] == "present"]
         wanted.sort(key=lambda export: export["pseudo_path"])  # an export before those below it
         leaving = [export for export in given if export["state"] == "absent"]
-        failures = dict(self._each(self._ensure, wanted))
+        failures = dict(self._apply_to_each(self._ensure, wanted))
         if lacking := [path for path in failures if path not in self._in_mgr]:
             why = f"it stays until {lacking[0]} is exported, which may be its successor"
             failures.update((export["pseudo_path"], why) for export in leaving)
         else:
-            failures.update(self._each(self._remove, leaving))
+            failures.update(self._apply_to_each(self._remove, leaving))
         if not self._check and not self._awaits_restart:
             written = [export for export in wanted if export["pseudo_path"] not in failures]
             failures.update(self._wait_for_servers(written))
         return (Failure(f"export {path} of {self._cluster}", why) for path, why in failures.items())
 
-    def _each(
+    def _apply_to_each(
         self, change: Callable[[Export], None], given: Sequence[Export]
     ) -> Iterator[tuple[str, str]]:
         for export in given:
@@ -92,11 +96,11 @@ class Exports:
             root = before
         is_remade = before is not None and before.filesystem_id != root.filesystem_id
         if stays and (is_remade or export["new_filesystem"]):
-            self._ask_for_restart()  # nothing else ends the servers' mount of the former filesystem
+            self._request_restart()  # nothing else ends the servers' mount of the former filesystem
             is_same_root = True
         if stored and not stored["has_caps"]:
             stays = False  # the mgr sets the caps only for a new export
-            self._ask_for_restart()  # a server's session keeps the caps with which it began
+            self._request_restart()  # a server's session keeps the caps with which it began
         if not (stays and is_same_root and self._in_pool[path]["has_key"]):
             self._create({**wanted, "export_id": self._free_id(root.export_id)})
         elif differing:
@@ -108,11 +112,12 @@ class Exports:
     def _create(self, document: Export) -> None:
         """Create an export.
 
-        An export with the same pseudo path is deleted first, and restored if Ceph refuses the new.
+        An existing export with the same pseudo path is deleted first. It is restored if Ceph
+        rejects the new export.
         """
         former = self._in_mgr.get(document["pseudo"])
         if any(path.startswith(f"{document['pseudo']}/") for path in self._in_pool):
-            self._ask_for_restart()  # in a running server, a new export hides those below it
+            self._request_restart()  # in a running server, a new export hides those below it
         if former:
             self._delete(document["pseudo"])
             self._has_replaced = True
@@ -130,9 +135,10 @@ class Exports:
             raise
 
     def _free_id(self, former: int) -> int:
-        """Return the id for a new export. A running server keeps the directory of an id.
+        """Return the id for a new export: `former` if that is free, or else a new id.
 
-        With its former id, an export that was removed by hand works again for mounted clients.
+        A running server continues to map a used id to its old directory. If an export was removed
+        by hand, reusing its former id makes it work again for clients that still have it mounted.
         """
         if former and former not in self._ids():
             self._last_id = max(self._last_id, former)
@@ -162,7 +168,10 @@ class Exports:
         return Root(self._filesystems.get(export["filesystem"], 0), inode, 0, int(is_new))
 
     def _ensure_mount_points(self, changed: str, listed: Mapping[str, Export]) -> None:
-        """Create the directories that nested exports need once `listed` are all exports."""
+        """Create the directories on which nested exports are mounted.
+
+        `listed` has all exports as they will be after the change of the pseudo path `changed`.
+        """
         for path in (path for path in listed if f"{path}/".startswith(f"{changed}/")):
             parent, directory = exports.mount_point(path, listed)
             if parent and listed[parent]["fsal"].get("fs_name") in self._filesystems:
@@ -184,7 +193,7 @@ class Exports:
 
     # Servers
 
-    def _ask_for_restart(self) -> None:
+    def _request_restart(self) -> None:
         self._write(REMOUNT, self._cluster, uuid.uuid4().hex)
         self._awaits_restart = True
 
@@ -196,7 +205,7 @@ class Exports:
         if waiting or self._has_replaced:
             self._with_objects(methodcaller("reload"))
         until = time.monotonic() + _LOAD_SECONDS
-        while (waiting := self._unloaded(waiting)) and time.monotonic() < until:
+        while (waiting := self._exports_not_loaded(waiting)) and time.monotonic() < until:
             time.sleep(_PAUSE_SECONDS)
         why = (
             "a running server has not mounted its filesystem. The server's log says why. If an MDS "
@@ -204,7 +213,7 @@ class Exports:
         )
         return ((export["pseudo_path"], why) for export in waiting)
 
-    def _unloaded(self, waiting: Sequence[Export]) -> list[Export]:
+    def _exports_not_loaded(self, waiting: Sequence[Export]) -> list[Export]:
         stored = self._read_pool() if waiting else {}
         unloaded: list[Export] = []
         for name in sorted({export["filesystem"] for export in waiting}):
@@ -221,7 +230,7 @@ class Exports:
         blocks = self._with_objects(methodcaller("export_blocks"))[0] if self._pool else []
         return exports.parse(blocks, self._client.command("auth ls"))
 
-    def _ask_mgr(self) -> dict[str, Export]:
+    def _list_exports_in_mgr(self) -> dict[str, Export]:
         try:
             listed = self._client.command(
                 "nfs export ls", target="mgr", cluster_id=self._cluster, detailed=True
@@ -242,7 +251,7 @@ class Exports:
         index = self._with_objects(methodcaller("prepare_removal", self._in_mgr[path]["export_id"]))
         self._send("nfs export rm", path, pseudo_path=path)
         self._in_mgr = remaining
-        if len(index) > _MGR_READS:
+        if len(index) > _MGR_INDEX_LIMIT_BYTES:
             self._with_objects(methodcaller("mend_index", index))
 
     def _send(self, prefix: str, path: str, **more: Any) -> None:  # noqa: ANN401 - each command has its own

@@ -44,7 +44,7 @@ def ensure_directory(
 ) -> tuple[int, bool]:
     """Create a directory with its parents. Return its inode, and whether it is new.
 
-    With `follow`, a symbolic link to a directory will do.
+    With `follow`, a symbolic link to a directory is also accepted.
     """
     with _mounted(connection, filesystem) as tree:
         return tree.ensure(path, follow=follow)

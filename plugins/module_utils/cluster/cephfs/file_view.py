@@ -1,7 +1,8 @@
-"""Gathers facts about our NFS exports and subvolume groups. Without any, Ceph is not asked.
+"""Gathers facts about the NFS exports and subvolume groups that we manage.
 
-One connection reads all exports, and one mount all directories of a filesystem. No mgr is asked:
-it lists exports from its memory, even after their pool was deleted.
+Ceph is not queried if we manage none. All exports are read over one connection, and each filesystem
+is mounted once. We do not query the mgr, because it lists exports from its cache, even after their
+pool was deleted.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
 
 _SECONDS_IN_OUTAGE = 3.0
-"""A read from an inactive placement group never ends, and must not delay the cluster's repair."""
+"""The timeout while PGs are inactive. Reads may then hang, and must not delay the repair."""
 
 
 def query(client: CephClient, answers: Mapping[str, Any], seconds: float) -> dict[str, Any]:
@@ -49,7 +50,7 @@ class _FactGatherer:
         for filesystem in self._answers["fs dump"]["filesystems"]:
             name = filesystem["mdsmap"]["fs_name"]
             paths = sorted(path for owner, path in needed if owner == name)
-            groups = self._recorded(f"CephFilesystemSubVolumeGroup/{name}/")
+            groups = self._managed_names(f"CephFilesystemSubVolumeGroup/{name}/")
             if not (paths or groups or "mirror_info" in filesystem):
                 continue
             if not _is_active(filesystem["mdsmap"]):
@@ -63,14 +64,14 @@ class _FactGatherer:
         return {name: part for name, part in section.items() if part}
 
     def _nfs_clusters(self) -> dict[str, Any]:
-        names = self._recorded("CephNFS/")
+        names = self._managed_names("CephNFS/")
         pools = (pool["pool_name"] for pool in self._answers["osd dump"]["pools"])
         if not names or ganesha_conf.POOL not in pools:
             return {}
         users = self._answers["auth ls"]
         return dict(self._call(partial(_read_nfs_clusters, names=names, users=users)))
 
-    def _recorded(self, prefix: str) -> list[str]:
+    def _managed_names(self, prefix: str) -> list[str]:
         return [key.removeprefix(prefix) for key in self._records if key.startswith(prefix)]
 
     def _call(self, read: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `read` returns

@@ -13,17 +13,17 @@ if TYPE_CHECKING:
 
     from ...ceph.ceph_client import CephClient
 
-_OWN_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
+_INTERNAL_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
 """Internal folders of the mgr module `volumes`. They are not subvolume groups."""
-_NAMED = 5
-_SURE = {"yes_i_really_mean_it": True}
+_SHOWN = 5
+_CONFIRMATION = {"yes_i_really_mean_it": True}
 
 
 def describe_contents(client: CephClient, name: str) -> str:
     """List the subvolumes of a filesystem with their groups. Return "" if there are none."""
     volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
     listed = (str(group["name"]) for group in client.command("fs subvolumegroup ls", **volume))
-    groups = [group for group in listed if group not in _OWN_GROUPS]
+    groups = [group for group in listed if group not in _INTERNAL_GROUPS]
     by_group = {"": client.command("fs subvolume ls", **volume)}
     for group in groups:
         by_group[group] = client.command("fs subvolume ls", **volume, group_name=group)
@@ -36,9 +36,9 @@ def describe_contents(client: CephClient, name: str) -> str:
 
 def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
     names = [str(subvolume["name"]) for subvolume in subvolumes]
-    more = ["…"] if len(names) > _NAMED else []
+    more = ["…"] if len(names) > _SHOWN else []
     place = f"in group {group}" if group else "outside of groups"
-    return f"{pluralize(len(names), 'subvolume')} {place} ({' '.join([*names[:_NAMED], *more])})"
+    return f"{pluralize(len(names), 'subvolume')} {place} ({' '.join([*names[:_SHOWN], *more])})"
 
 
 def commands(
@@ -49,8 +49,8 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that remove a filesystem and then its pools."""
     if name in existing_filesystems:
-        yield Command("fs fail", {"fs_name": name, **_SURE})
-        yield Command("fs rm", {"fs_name": name, **_SURE})
+        yield Command("fs fail", {"fs_name": name, **_CONFIRMATION})
+        yield Command("fs rm", {"fs_name": name, **_CONFIRMATION})
     used = {
         str(pool["rule"]) for other, pool in existing_pools.items() if other not in pools_to_remove
     }

@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 _STANDBY_REPLAY = 1 << 5
 """The bit of `allow_standby_replay` in a filesystem's flags."""
 _CLOSING_FLAGS = {1 << 0: "joinable true", 1 << 6: "refuse_client_session false"}
-"""The bits that keep MDS or clients out, each with the setting that clears it."""
-_SURE = {"yes_i_really_mean_it": True}
+"""The flags that block MDS daemons or clients, each with the setting that clears it."""
+_CONFIRMATION = {"yes_i_really_mean_it": True}
 
 
 def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -40,7 +40,7 @@ def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[di
 
 
 def mds_states(dump: Mapping[str, Any]) -> dict[str, str]:
-    """Return the state of every MDS by its name. An MDS may stand in for any filesystem."""
+    """Map each MDS's name to its state. All are listed, since any may serve any filesystem."""
     maps = (filesystem["mdsmap"].get("info") or {} for filesystem in dump["filesystems"])
     daemons = (*dump.get("standbys", ()), *(mds for ranks in maps for mds in ranks.values()))
     return {mds["name"]: "laggy" if "laggy_since" in mds else mds["state"] for mds in daemons}
@@ -69,7 +69,9 @@ def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Comman
     """
     name, pools = wanted["name"], wanted["data_pools"]
     if existing is None and pools:
-        yield Command("fs flag set", {"flag_name": "enable_multiple", "val": "true", **_SURE})
+        yield Command(
+            "fs flag set", {"flag_name": "enable_multiple", "val": "true", **_CONFIRMATION}
+        )
         new = {"fs_name": name, "metadata": wanted["metadata_pool"], "data": pools[0]}
         yield Command("fs new", new)
     attached = existing["data_pools"] if existing else pools[:1]
@@ -77,7 +79,7 @@ def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Comman
         if pool not in attached:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
     for variable, value in _settings_to_change(wanted, existing or {}):
-        sure = _SURE if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
+        sure = _CONFIRMATION if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
         yield Command("fs set", {"fs_name": name, "var": variable, "val": value, **sure})
 
 

@@ -1,7 +1,7 @@
-"""Opens this cluster and its mirror peers with Ceph's Python bindings.
+"""Connects to this cluster and to its mirror peers with Ceph's Python bindings.
 
-The bindings may hang, so all of this is for child processes. An `access` has the keys `user`, `key`
-and `mon_host`, and `fsid` if that is known.
+The bindings may hang, so connect only in a child process. An `access` is a dict with a peer's
+credentials: `user`, `key`, `mon_host` and optionally `fsid`.
 """
 
 from __future__ import annotations
@@ -117,7 +117,7 @@ def peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no
 
 
 def call(work: Callable[[], None], seconds: float = 60.0) -> None:
-    """Do work with a peer in a child process."""
+    """Run `work` in a child process, and raise HostError if it times out."""
     try:
         bindings.call(work, seconds)
     except (TimeoutError, child.ChildGoneError):

@@ -1,7 +1,8 @@
-"""Finds out which copies of images and directories have arrived, and whether peers accept us.
+"""Checks how far images and directories are replicated, and whether peers accept our key.
 
-The mirror daemons do not report that. They keep working with a revoked key until they restart, and
-wait silently for a peer that is off. So we ask the peer, with the key that the daemons would use.
+The mirror daemons do not report that. They continue with a revoked key until they restart, and
+report no error if a peer is down. So we connect to the peer ourselves, with the daemons'
+credentials (`access`).
 """
 
 from __future__ import annotations
@@ -34,15 +35,16 @@ _STATES = (
     "stopping_replay",
     "stopped",
 )
-"""In the order of librbd's numbers."""
+"""The mirror states of an image, indexed by librbd's state numbers."""
 
 
 def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
-    """Return the answer of each probe within five seconds, or else `problem` and `message`.
+    """Run the probes in parallel child processes, and return their results.
 
-    A late probe is left to end by itself: a killed CephFS client blocks writers for a minute.
+    A probe that fails or takes over five seconds gives a dict with `problem` and `message`. A slow
+    probe is not killed, because a killed CephFS client blocks writers for a minute.
     """
-    children = {key: bindings.start(partial(_answer, probe)) for key, probe in probes.items()}
+    children = {key: bindings.start(partial(_run_probe, probe)) for key, probe in probes.items()}
     until, answers = time.monotonic() + _SECONDS, {}
     for key, process in children.items():
         try:
@@ -55,13 +57,13 @@ def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
     return answers
 
 
-def _answer(probe: Probe, channel: child.Channel) -> None:
+def _run_probe(probe: Probe, channel: child.Channel) -> None:
     signal.signal(signal.SIGALRM, signal.SIG_DFL)
     signal.alarm(_LIFE_SECONDS)
-    channel.send(_or_problem(probe))
+    channel.send(_result_or_problem(probe))
 
 
-def _or_problem(probe: Probe) -> Entry:
+def _result_or_problem(probe: Probe) -> Entry:
     try:
         return probe()
     except mirror_access.PeerError as error:
@@ -71,20 +73,21 @@ def _or_problem(probe: Probe) -> Entry:
 
 
 def pools_at_peer(access: Entry, pools: Sequence[str]) -> Entry:
-    """Return `each`, which maps a pool to its problem at the peer, or to {}."""
+    """Check the pools at the peer. Return `{"each": {pool: problem}}`, with {} for no problem."""
     with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
 
         def try_pool(name: str) -> Entry:
             with mirror_access.peer_pool(peer, name):
                 return {}
 
-        return {"each": {name: _or_problem(partial(try_pool, name)) for name in pools}}
+        return {"each": {name: _result_or_problem(partial(try_pool, name)) for name in pools}}
 
 
 def images(places: Sequence[str]) -> Entry:
-    """Return `each`, which maps a pool or namespace to its `groups` of images.
+    """Return the mirror state of the images, as `{"each": {place: {"groups": [...]}}}`.
 
-    This reads one list for each place. `rbd mirror pool status --verbose` opens every image.
+    A place is a pool or `pool/namespace`. We read one status list for each place, because `rbd
+    mirror pool status --verbose` would open every image.
     """
     with mirror_access.own_cluster() as connection:
 
@@ -95,17 +98,17 @@ def images(places: Sequence[str]) -> Entry:
                 listed = mirror_access.binding("rbd").RBD().mirror_image_status_list(pool)
                 return {"groups": group_images(list(listed))}
 
-        return {"each": {place: _or_problem(partial(read, place)) for place in places}}
+        return {"each": {place: _result_or_problem(partial(read, place)) for place in places}}
 
 
 def group_images(statuses: Sequence[Entry]) -> list[Entry]:
-    """Group the images by their local and remote state, and return the oldest copy of each."""
+    """Group the images by local and remote state. Return each group's most outdated image."""
     rows = [
         {
             "name": image["name"],
             "here": _state(image),
             "there": _state(remote),
-            "copied": _copied(image) or _copied(remote),
+            "copied": _copied_until(image) or _copied_until(remote),
             "error": next((s["description"] for s in (image, remote) if _state(s) == "error"), ""),
         }
         for image in statuses
@@ -119,7 +122,7 @@ def _state(site: Entry) -> str:
     return _STATES[site["state"]] if site.get("up") else "down"
 
 
-def _copied(site: Entry) -> str:
+def _copied_until(site: Entry) -> str:
     """Return the time up to which the image is copied, or "" if that is unknown.
 
     Ceph reports the progress only as JSON in the description: `replaying, {...}`.
@@ -137,11 +140,13 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     """Compare the snapshots of each directory with those at the peer."""
     with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
         mirror_access.peer_filesystem(peer, access["filesystem"])
-        # One mount after the other: a peer that hangs must not keep ours open.
+        # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
         with mirror_access.own_cluster() as here, mirror_access.mounted(here, filesystem) as files:
             own_identity = mirror_source.identity(here.get_fsid(), files.get_fscid())
             taken = {path: _snapshot_times(files, path) for path in paths}
-            missing = [path for path in paths if not taken[path] and _lacks(files, path)]
+            missing = [
+                path for path in paths if not taken[path] and _is_directory_missing(files, path)
+            ]
         with mirror_access.mounted(peer, access["filesystem"]) as files:
             if mirror_source.source_of(files) != own_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
@@ -150,7 +155,7 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     return {"directories": [{**copy, "is_missing": copy["path"] in missing} for copy in copies]}
 
 
-def _lacks(files: Any, path: str) -> bool:  # noqa: ANN401 - no types
+def _is_directory_missing(files: Any, path: str) -> bool:  # noqa: ANN401 - no types
     cephfs = mirror_access.binding("cephfs")
     try:
         files.closedir(files.opendir(path))
@@ -182,7 +187,7 @@ def _snapshot_times(files: Any, path: str) -> dict[bytes, float]:  # noqa: ANN40
 
 
 def _snapshots(files: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
-    """Return the paths of a directory's own snapshots. Those of its parents begin with `_`."""
+    """Return the paths of a directory's snapshots, without inherited ones (named `_...`)."""
     folder = f"{path.rstrip('/')}/{files.conf_get('client_snapdir')}/".encode()
     cephfs = mirror_access.binding("cephfs")
     try:

@@ -43,7 +43,7 @@ def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
 
 
 def accesses(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
-    """Map the uuid of each peer whose key Ceph has stored to its `access`. That is a secret."""
+    """Map each peer's uuid to its secret credentials. Skip peers for which Ceph has no key."""
     stored = {uuid: config_keys.get(client, f"{PEER_KEYS}/{name}/{uuid}") or {} for uuid in peers}
     return {
         uuid: {**stored[uuid], "user": peer["client_name"], "filesystem": peer["fs_name"]}
@@ -85,7 +85,7 @@ class Mirroring:
             session.tell_mgr(f"{MIRROR} enable", fs_name=self._name)
             if session.check:
                 return
-        self._keep_directories(wanted["directories"])
+        self._sync_directories(wanted["directories"])
         self._schedules.keep(wanted, record.values)
         record.finish(wanted)
         self._peers.keep(wanted["peers"])
@@ -97,7 +97,7 @@ class Mirroring:
         """
         if self._is_enabled():
             self._peers.remove_all()  # or else they accept no other source
-            self._keep_directories(())
+            self._sync_directories(())
             self._session.tell_mgr(f"{MIRROR} disable", fs_name=self._name)
         self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
         self._record.delete()
@@ -110,7 +110,7 @@ class Mirroring:
         client = self._session.client
         client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
 
-    def _keep_directories(self, wanted: Sequence[str]) -> None:
+    def _sync_directories(self, wanted: Sequence[str]) -> None:
         """Make the mirrored directories match `wanted`.
 
         New ones are added before old ones are removed, unless they overlap, which Ceph refuses.
@@ -170,9 +170,10 @@ class _Peers(mirror_steps.Peers):
             ) from error
 
     def _stop_sending(self, uuid: str, access: Entry) -> None:
-        """Remove the peer through the mons, and try to remove our mark from its filesystem.
+        """Remove the peer through the mons, and try to delete `ceph.mirror.info` on its filesystem.
 
-        Unlike the mgr's command, this works if the peer is off, new, or has locked us out.
+        That attribute marks us as the peer's source. Unlike the mgr's command, this also works if
+        the peer is down, was recreated, or has revoked our key.
         """
         client = self.session.client
         client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)

@@ -35,7 +35,7 @@ DISABLED, INIT_ONLY = "disabled", "init-only"
 SCHEDULE = "rbd mirror snapshot schedule"
 _SECONDS = 60.0
 _MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
-_TIME_ALONE = re.compile(r"\d\d:")
+_TIME_WITHOUT_DATE = re.compile(r"\d\d:")
 
 
 def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
@@ -48,7 +48,7 @@ def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
 
 
 def accesses(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
-    """Map the uuid of each peer that we can fetch from to its `access`. That is a secret."""
+    """Map each peer's uuid to its secret credentials. Skip tx-only peers and those without keys."""
     stored = (
         (peer, config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {})
         for peer in peers
@@ -181,7 +181,7 @@ class Mirroring:
     def _remove_schedules(self, schedules: Sequence[Entry]) -> None:
         for schedule in schedules:
             try:
-                self._tell("remove", schedule)
+                self._change_schedule("remove", schedule)
             except CephError as error:  # noqa: PERF203 - each has its own answer
                 if error.errno != errno.EINVAL:  # what Ceph cannot read, it has never added
                     raise
@@ -191,12 +191,13 @@ class Mirroring:
         missing = missing_schedules(wanted, own_schedules(self._place, listing))
         for schedule in wanted:
             if schedule in missing or schedule not in added_before:
-                self._tell("add", schedule)
+                self._change_schedule("add", schedule)
 
-    def _tell(self, verb: str, schedule: Entry) -> None:
+    def _change_schedule(self, verb: str, schedule: Entry) -> None:
         """Add or remove a snapshot schedule.
 
-        Ceph 21 refuses a start time without a date, and dates the stored ones 1970-01-01.
+        Ceph 21 refuses a start time without a date, and gives already stored start times the date
+        1970-01-01.
         """
         tell = partial(
             self._session.tell_mgr,
@@ -208,7 +209,7 @@ class Mirroring:
         try:
             tell(start_time=start)
         except CephError as error:
-            if error.errno != errno.EINVAL or not _TIME_ALONE.match(start):
+            if error.errno != errno.EINVAL or not _TIME_WITHOUT_DATE.match(start):
                 raise
             tell(start_time=f"1970-01-01T{start}")
 
@@ -292,7 +293,10 @@ class _Peers(mirror_steps.Peers):
 
 
 def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None:
-    """Run the checks of Ceph's import early. The import needs the old peer to be removed first."""
+    """Run the checks that Ceph's token import would run.
+
+    We run them in advance, because the real import is possible only after the old peer is removed.
+    """
     access = {**token, "user": f"client.{token['client_id']}"}
     with mirror_access.peer_cluster(access) as peer, mirror_access.peer_pool(peer, name) as pool:
         first = next(iter(mirror_access.binding("rbd").RBD().mirror_peer_list(pool)), None)

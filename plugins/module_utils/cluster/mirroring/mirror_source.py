@@ -25,7 +25,7 @@ def identity(fsid: str, filesystem_id: int) -> str:
 
 
 def source_of(files: Any) -> str:  # noqa: ANN401 - no types
-    """Return the identity of the filesystem that sends to this mounted one, or ""."""
+    """Return the identity of the source that mirrors to the mounted filesystem `files`, or ""."""
     try:
         return str(files.getxattr("/", _MARK).decode())
     except mirror_access.binding("cephfs").NoData:
@@ -42,7 +42,7 @@ def mark(filesystem: str, access: Mapping[str, str]) -> None:
             if peer == own_identity:
                 raise HostError("the token is this filesystem's own. Use the peer's")
             if source_of(files) == peer:
-                _refuse_if_it_sends(listed, filesystem)
+                _refuse_if_peer_mirrors_to_us(listed, filesystem)
                 files.removexattr("/", _MARK)  # the peer was locked out, and could not do that
         with mirror_access.mounted(remote, access["filesystem"]) as files:
             source = source_of(files)
@@ -55,7 +55,7 @@ def mark(filesystem: str, access: Mapping[str, str]) -> None:
                 files.setxattr("/", _MARK, own_identity.encode(), os.XATTR_CREATE)
 
 
-def _refuse_if_it_sends(peer: Mapping[str, Any], filesystem: str) -> None:
+def _refuse_if_peer_mirrors_to_us(peer: Mapping[str, Any], filesystem: str) -> None:
     targets = peer.get("mirror_info", {}).get("peers", {}).values()
     if any(target["remote"]["fs_name"] == filesystem for target in targets):
         raise HostError(
@@ -64,7 +64,10 @@ def _refuse_if_it_sends(peer: Mapping[str, Any], filesystem: str) -> None:
 
 
 def unmark(own_identity: str, access: Mapping[str, str]) -> None:
-    """Let the peer's filesystem accept another source. The mark of another source stays."""
+    """Remove our mark from the peer's filesystem, so that it accepts another source.
+
+    A mark that another source has set is not removed.
+    """
     with mirror_access.peer_cluster(access) as remote:
         mirror_access.peer_filesystem(remote, access["filesystem"])
         with mirror_access.mounted(remote, access["filesystem"]) as files:

@@ -91,11 +91,11 @@ class Peers(ABC):
 
     @abstractmethod
     def usable_uuids(self) -> list[str]:
-        """List those of `uuids` for which a daemon that starts now finds a key and addresses."""
+        """List the uuids of the peers for which Ceph has stored a key and mon addresses."""
 
     @abstractmethod
     def try_token(self, token: Mapping[str, str]) -> None:
-        """Raise HostError unless the peer accepts the token, and can be a peer of ours."""
+        """Raise HostError if the peer rejects the token, or is not suitable as our mirror peer."""
 
     @abstractmethod
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
@@ -114,9 +114,9 @@ class Peers(ABC):
     def keep(self, wanted: Sequence[Entry]) -> None:
         """Add and remove mirror peers, so that they match the list `wanted`.
 
-        Peers are removed only if every entry in `wanted` has its token. We need all tokens to
-        tell which of the existing peers must stay. An entry without a token is skipped. No peer
-        goes before each new token has been tried.
+        Peers are removed only if every entry in `wanted` has its token. We need all tokens to tell
+        which of the existing peers must stay. An entry without a token is skipped. All new tokens
+        are tested before any peer is removed.
         """
         tokens = {peer["secret"]: self.parse(peer) for peer in wanted if peer["token"]}
         sites = {token["site"] for token in tokens.values()}
@@ -127,7 +127,7 @@ class Peers(ABC):
             if peer["token"] and not self._is_imported(peer, tokens[peer["secret"]])
         ]
         for peer in () if self.session.check else new:
-            self._try(peer["secret"], tokens[peer["secret"]])
+            self._test_token(peer["secret"], tokens[peer["secret"]])
         if len(tokens) == len(wanted):
             self._remove_others(sites)
         for peer in new:
@@ -147,7 +147,7 @@ class Peers(ABC):
         ):
             self.remove(uuid)
 
-    def _try(self, secret: str, token: Mapping[str, str]) -> None:
+    def _test_token(self, secret: str, token: Mapping[str, str]) -> None:
         try:
             self.try_token(token)
         except HostError as error:

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
     Entry = Mapping[str, Any]
 
-_AT_ONCE = 4
+_MAX_THREADS = 4
 _NO_KEY = {"problem": mirror_copies.NO_ANSWER, "message": "Ceph has stored no key of the peer"}
 _MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
@@ -64,13 +64,13 @@ class _FactGatherer:
         self._caps = {
             user["entity"]: user.get("caps", {}) for user in answers["auth ls"]["auth_dump"]
         }
-        self._copies = _Copies()
+        self._copies = _ReplicationProbes()
         self._mons = client.command("mon dump")
-        self._remembered: dict[str, Any] = {}
+        self._mgr_answer_cache: dict[str, Any] = {}
 
     def at(self, records: Mapping[str, Entry]) -> dict[str, Any]:
         states = {}
-        with ThreadPoolExecutor(_AT_ONCE) as threads:
+        with ThreadPoolExecutor(_MAX_THREADS) as threads:
             pools = {
                 name: threads.submit(self._ask_rbd, name.partition("/")[2])
                 for name in records
@@ -110,12 +110,12 @@ class _FactGatherer:
 
     def _ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
         key = repr((prefix, arguments))
-        if key not in self._remembered:
+        if key not in self._mgr_answer_cache:
             self._seconds_left()
             if not self._answers["mgr dump"].get("available"):
                 raise HostError("no mgr is active")
-            self._remembered[key] = self._client.command(prefix, target="mgr", **arguments)
-        return self._remembered[key]
+            self._mgr_answer_cache[key] = self._client.command(prefix, target="mgr", **arguments)
+        return self._mgr_answer_cache[key]
 
     def _pool(
         self, place: str, answer: Callable[[], tuple[Entry, Entry]], record: Entry
@@ -153,7 +153,7 @@ class _FactGatherer:
         drifted = [
             *(f"the directory {path} is not mirrored" for path in ours if path not in directories),
             *snapshot_schedules.drift(record, listed),
-            *self._lost_rights(name),
+            *self._missing_caps(name),
         ]
         daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
         accesses = mirror_filesystems.accesses(self._client, name, peers)
@@ -176,14 +176,14 @@ class _FactGatherer:
         is_mirrored = partial(mirror_filesystems.is_directory_mirrored, self._ask_mgr, name)
         return list(filter(is_mirrored, ours))
 
-    def _lost_rights(self, name: str) -> Iterator[str]:
+    def _missing_caps(self, name: str) -> Iterator[str]:
         caps = self._caps.get(FS_MIRROR_USER)
         granted = map(str.strip, (caps or {}).get("mds", "").split(","))
         if caps is not None and f"allow rwps fsname={name}" not in granted:
             yield "the user of its token may not write to it"
 
 
-class _Copies:
+class _ReplicationProbes:
     """Collects the probes of mirrored copies, and runs them all at the same time."""
 
     def __init__(self) -> None:
@@ -218,13 +218,15 @@ class _Copies:
         for access, pools in self._peer_pools.items():
             for pool, uuid in pools.items():
                 state = states[f"{mirror_records.POOL}/{pool}"]
-                state.setdefault("peers", {})[uuid] = _part(answers[access], pool)
+                state.setdefault("peers", {})[uuid] = _result_for(answers[access], pool)
         for place in self._places:
-            states[f"{mirror_records.POOL}/{place}"]["copies"] = _part(answers["images"], place)
+            states[f"{mirror_records.POOL}/{place}"]["copies"] = _result_for(
+                answers["images"], place
+            )
 
 
-def _part(answer: Entry, place: str) -> Entry:
-    """Return the answer for one place, or the problem of the whole probe."""
+def _result_for(answer: Entry, place: str) -> Entry:
+    """Return a probe's result for one pool or namespace, or its error if the probe failed."""
     return dict(answer["each"][place]) if "each" in answer else answer
 
 

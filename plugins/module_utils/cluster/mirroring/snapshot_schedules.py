@@ -117,35 +117,39 @@ class Schedules:
     def _add(self, schedule: Entry) -> None:
         matches, interval = matching(schedule, self._listed(schedule)), schedule["interval"]
         if not matches:
-            self._tell("add", schedule, snap_schedule=interval, start=schedule["start"])
+            self._send_command("add", schedule, snap_schedule=interval, start=schedule["start"])
         elif not any(match["active"] for match in matches):
-            self._tell("activate", schedule, repeat=interval, start=matches[0]["start"])
+            self._send_command("activate", schedule, repeat=interval, start=matches[0]["start"])
 
     def _remove(self, schedule: Entry, staying: Sequence[Entry]) -> None:
         for existing in matching(schedule, self._listed(schedule)):
             if not any(matching(other, [existing]) for other in staying):
-                self._tell("remove", schedule, repeat=existing["schedule"], start=existing["start"])
+                self._send_command(
+                    "remove", schedule, repeat=existing["schedule"], start=existing["start"]
+                )
 
     def _set_retention(self, rule: Entry, count: int) -> None:
         before = count_of(rule, self._listed(rule))
         if before == count:
             return
-        self._tell_retention("remove", rule, before)  # Ceph cannot replace a rule
+        self._send_retention_command("remove", rule, before)  # Ceph cannot replace a rule
         try:
-            self._tell_retention("add", rule, count)
+            self._send_retention_command("add", rule, count)
         except CephError:
-            self._tell_retention("add", rule, before)  # or Ceph prunes the snapshots that it kept
+            self._send_retention_command(
+                "add", rule, before
+            )  # or Ceph prunes the snapshots that it kept
             raise
 
-    def _tell_retention(self, verb: str, rule: Entry, count: int) -> None:
+    def _send_retention_command(self, verb: str, rule: Entry, count: int) -> None:
         if count:
             spec = f"{count}{rule['period']}"
-            self._tell(f"retention {verb}", rule, retention_spec_or_period=spec)
+            self._send_command(f"retention {verb}", rule, retention_spec_or_period=spec)
 
     def _listed(self, item: Entry) -> list[Entry]:
         return query(self._session.ask_mgr, self._filesystem, item["path"])
 
-    def _tell(self, verb: str, item: Entry, **arguments: str) -> None:
+    def _send_command(self, verb: str, item: Entry, **arguments: str) -> None:
         self._session.tell_mgr(
             f"{_PREFIX} {verb}", path=item["path"], fs=self._filesystem, **arguments
         )

@@ -56,11 +56,11 @@ class Checks:
     def objection_to_destroying(self, request: Request) -> str:
         if self.osds[request["id"]]["in"]:
             return "it is not out"
-        safe = request["id"] in self._safe
+        safe = request["id"] in self._safe_to_destroy
         if safe and not self._incomplete_states:
             return ""
         if request.get("force"):
-            return self._blocker_of_force or self._blocker_during_recovery(request)
+            return self._forced_removal_blocker or self._blocker_during_recovery(request)
         if safe:
             return f"placement groups are {self._incomplete_states[0]}, and may need its replicas"
         left = self._placement_groups.get(request["id"])
@@ -69,14 +69,16 @@ class Checks:
         return "not safe to destroy until all placement groups are active and clean"
 
     @cached_property
-    def _leaving(self) -> list[Request]:
+    def _removal_requests(self) -> list[Request]:
         osd_requests = (request for key, request in self.requests.items() if key.startswith("osd/"))
         return [request for request in osd_requests if self.old_osd(request)]
 
     @cached_property
-    def _safe(self) -> list[int]:
+    def _safe_to_destroy(self) -> list[int]:
         return (
-            spare_osds.safe_to_destroy(self._client, [request["id"] for request in self._leaving])
+            spare_osds.safe_to_destroy(
+                self._client, [request["id"] for request in self._removal_requests]
+            )
             or []
         )
 
@@ -111,7 +113,7 @@ class Checks:
         return {osd["id"]: osd.get("pgs", 0) for osd in nodes}
 
     @cached_property
-    def _blocker_of_force(self) -> str:
+    def _forced_removal_blocker(self) -> str:
         """Return why a forced removal of OSDs could lose data, or "" if it is safe.
 
         `force` may reduce redundancy, but must never lose data. So each placement group must stay
@@ -126,7 +128,7 @@ class Checks:
                 return f"placement groups are {state}, and it may have their last replica"
         if unfound:
             return "objects are unfound, and it may have their last replica"
-        forced = [request["id"] for request in self._leaving if request.get("force")]
+        forced = [request["id"] for request in self._removal_requests if request.get("force")]
         return stoppable.check_osds(self._client, sorted(forced)).reason
 
     @property
@@ -138,8 +140,9 @@ class Checks:
     def objections_to_stopping(self, request: Request) -> Iterator[str]:
         """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
 
-        The check includes the daemons of all hosts in maintenance, because those hosts may stop
-        at any moment. Raise CephError if Ceph does not answer, because that is no refusal.
+        The check includes the daemons of all hosts in maintenance, because those hosts may stop at
+        any moment. Raise CephError if Ceph does not answer, so that a missing answer is not
+        reported as a refusal.
         """
         others = self.maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):

@@ -24,9 +24,10 @@ class Crush:
         self._sites: dict[tuple[int, int], dict[int, int]] = {}
 
     def domain(self, osd: int, rules: Iterable[int]) -> frozenset[int]:
-        """Return the OSDs of the smallest failure domain that these rules put around `osd`.
+        """Return all OSDs in the same failure domain as `osd`.
 
-        Without rules, that is its host. An OSD outside such buckets is a domain of its own.
+        If the CRUSH `rules` have different failure domains, use the smallest. Without rules, use
+        the host. An OSD that is in no bucket of such a type is alone in its domain.
         """
         types = {name for rule in rules for name in _separated_types(self._steps[rule])} or {"host"}
         node = self._nodes.get(osd)

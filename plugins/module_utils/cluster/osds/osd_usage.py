@@ -1,4 +1,4 @@
-"""Reads how full each OSD is, so that the plan can tell whether a drain has room."""
+"""Reads how full each OSD is, so that the planner can check whether drained data will fit."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ _MALFORMED_ANSWER = (AttributeError, KeyError, TypeError)
 def query(client: CephClient, df: Any, mgrs: Any) -> dict[str, dict[str, int]] | None:  # noqa: ANN401 - JSON
     """Map the id of each OSD to its size and its used bytes. Return {} if no mgr answers.
 
-    Return None, and do not ask, while all pools are nearly empty. The mgr of a new cluster restarts
-    for each of its modules, and the question would wait for it.
+    Skip the query and return None while all pools are nearly empty. The mgr of a new cluster
+    restarts for each of its modules, and the question would wait for it.
     """
     if not _has_data(df):
         return None
@@ -38,10 +38,10 @@ def _has_data(df: Any) -> bool:  # noqa: ANN401 - JSON
 
 
 def parse(nodes: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, int]]:
-    """Convert the nodes of `osd df`.
+    """Convert the nodes of `osd df` to sizes and used bytes, by OSD id.
 
-    Ceph shows no bytes for an OSD that is out. What such an OSD must still hand over is estimated
-    from its placement groups, at the mean size that they have in its device class.
+    Ceph reports 0 bytes for an OSD that is out. We estimate its remaining data as its number of
+    placement groups times the mean size of a placement group in its device class.
     """
     kib: Counter[str] = Counter()
     groups: Counter[str] = Counter()

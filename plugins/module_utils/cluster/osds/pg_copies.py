@@ -28,7 +28,7 @@ _MAY_LACK_OBJECTS = frozenset(("degraded", "recovering", "recovery_wait"))
 
 
 class Danger(Enum):
-    """Why a PG forbids a stop. In a message, the value follows the names of the PGs."""
+    """Why a PG blocks stopping an OSD. In a message, the value follows the names of the PGs."""
 
     UNKNOWN = "of unknown state"
     NO_POOL = "without a pool"
@@ -40,7 +40,7 @@ class Danger(Enum):
 
 @dataclass(frozen=True)
 class _PlacementGroup:
-    """A PG as it last reported, in `epoch`. `copies` are the OSDs that have all its objects."""
+    """A PG's last report, from `epoch`. `copies` are the OSDs that have all its objects."""
 
     pool: int
     states: frozenset[str]
@@ -54,7 +54,7 @@ def boot_epochs(osd_map: Mapping[str, Any]) -> dict[int, int]:
 
 
 class Copies:
-    """Where the copies of PGs are. It knows only the PGs whose reports were added."""
+    """Tracks which OSDs have a copy of each PG. It covers only the PGs passed to `add`."""
 
     def __init__(self, osd_map: Mapping[str, Any], crush: failure_domains.Crush) -> None:
         self.up_since = boot_epochs(osd_map)
@@ -78,7 +78,7 @@ class Copies:
         return self._crush.domain(osd, {self._pools[pool]["crush_rule"] for pool in pools})
 
     def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, Danger]:
-        """Return the PGs of `osd` that forbid it to stop together with the OSDs in `stopping`."""
+        """Return the PGs that make it unsafe to stop `osd` together with the OSDs in `stopping`."""
         stopped = {osd, *stopping}
         groups = self._groups_on[osd].items()
         return {name: danger for name, group in groups if (danger := self._danger(group, stopped))}

@@ -1,9 +1,11 @@
 """Chooses OSDs that may stop together, and checks OSDs right before they stop.
 
-Two checks must say yes: our own count of the copies of each placement group (PG), and
-`ceph osd ok-to-stop` for exactly these OSDs. Ceph's answer alone is not enough. It knows nothing
-of stretch mode, and in 20.2.4 it checks a PG only if the last of its OSDs stops. Nor may Ceph
-choose the batch (`--max`): that blocks the mgr for one walk over all PGs for each candidate.
+Two checks must pass: our own count of the copies of each placement group (PG), and `ceph osd
+ok-to-stop` for exactly these OSDs. Ceph's check alone is not enough: it ignores stretch mode, and
+in 20.2.4 it checks a PG only if the last of its OSDs stops.
+
+We also do not let Ceph choose the batch (`--max`). That would block the mgr while it scans all PGs
+once for each candidate.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
     from ...shared.gate_facts import OkToStopFacts
 
-_SHOWN = 5
+_MAX_PGS_SHOWN = 5
 _MOST_UNDERSIZED = 5000
 """How many undersized PGs we list at once. Each takes 2.5 kB, and the mgr is blocked meanwhile."""
 
@@ -70,8 +72,8 @@ def check_until_ok(
 ) -> list[OkToStopFacts]:
     """Search `osds`, in their order, for a batch inside one failure domain that may stop.
 
-    Return the refusals on the way, and last the answer with the batch if there is one. The search
-    ends early after the timeout, or if Ceph does not answer.
+    Return one result for each OSD that was checked. If a batch was found, it is in the last result.
+    The search ends early after the timeout, or if Ceph does not answer.
     """
     answers: dict[int, Answer] = {}
     until = time.monotonic() + timeout
@@ -87,11 +89,12 @@ def check_until_ok(
 def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
     """Check whether exactly these OSDs may stop together.
 
-    OSDs that still run on a host in maintenance stop with them: it may go off at any moment.
+    Running OSDs on a host in maintenance count as stopping too, because that host may be shut down
+    at any moment.
     """
     try:
         check = _Check(client)
-        away = [osd for osd in _in_maintenance(client) if osd not in osds and check.is_up(osd)]
+        away = [osd for osd in _osds_in_maintenance(client) if osd not in osds and check.is_up(osd)]
         answer = check.check_copies_and_ask_ceph([*osds, *away])
     except _NO_ANSWER as error:
         return _unanswered(osds[0], error)
@@ -113,7 +116,7 @@ def pg_counts(client: CephClient) -> dict[str, int]:
 
 
 class _Check:
-    """Checks OSDs against the maps of one moment. It reads only the PGs that it needs."""
+    """Checks OSDs against one snapshot of the cluster maps. PGs are read only on demand."""
 
     def __init__(self, client: CephClient, osd_map: Mapping[str, Any] | None = None) -> None:
         self._client = client
@@ -130,13 +133,13 @@ class _Check:
         for osd in osds:
             self._read(osd)
             dangers.update(self._copies.dangers(osd, osds))
-        return _refusal(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
+        return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
     def search(self, waiting: Sequence[int], max_osds: int, until: float) -> Iterator[Answer]:
         self._read_undersized()
         for index, osd in enumerate(waiting):
             if dangers := self._dangers(osd, ()):
-                answer = _refusal(osd, dangers)
+                answer = _negative_answer(osd, dangers)
             else:
                 answer = self._ask_ok_to_stop(
                     self._batch(osd, waiting[index + 1 :], max_osds, until)
@@ -166,9 +169,9 @@ class _Check:
         return answer if answer.ok or len(batch) == 1 else _ask_ceph(self._client, batch[:1])
 
     def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, Danger]:
-        """Return the PGs that forbid `osd` to stop together with `stopping`.
+        """Return the PGs that make it unsafe to stop `osd` together with `stopping`.
 
-        The OSD's PGs are read only if none of the PGs that are known already forbids the stop.
+        Skip reading the OSD's PGs if a PG that was read earlier already blocks the stop.
         """
         if not self._copies.dangers(osd, stopping):
             self._read(osd)
@@ -196,7 +199,7 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
     return list(listing.get("pg_stats", ()))
 
 
-def _in_maintenance(client: CephClient) -> list[int]:
+def _osds_in_maintenance(client: CephClient) -> list[int]:
     requests = intents.read_all(client).values()
     hosts = (request for request in requests if request.get("goal") == "maintenance")
     return sorted({osd for host in hosts for osd in host.get("osds", ())})
@@ -215,14 +218,16 @@ def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
         if report["ok_to_stop"] is True and set(osds) <= set(report["osds"]):
             return Answer(osds[0], ok=True, osds=tuple(osds))
     listed = reversed(_CEPHS_DANGERS.items())  # a PG can be in two lists; the first says more
-    return _refusal(osds[0], {pg: danger for key, danger in listed for pg in report.get(key, ())})
+    return _negative_answer(
+        osds[0], {pg: danger for key, danger in listed for pg in report.get(key, ())}
+    )
 
 
-def _refusal(osd: int, dangers: Mapping[str, Danger]) -> Answer:
+def _negative_answer(osd: int, dangers: Mapping[str, Danger]) -> Answer:
     for danger in Danger:
         if pgs := [pg for pg in dangers if dangers[pg] is danger]:
-            more = f" and {len(pgs) - _SHOWN} more" if len(pgs) > _SHOWN else ""
-            reason = f"pg {', '.join(pgs[:_SHOWN])}{more} {danger.value}"
+            more = f" and {len(pgs) - _MAX_PGS_SHOWN} more" if len(pgs) > _MAX_PGS_SHOWN else ""
+            reason = f"pg {', '.join(pgs[:_MAX_PGS_SHOWN])}{more} {danger.value}"
             return Answer(osd, ok=False, reason=reason)
     return Answer(osd, ok=False, reason="Ceph says that it is not ok to stop")
 

@@ -52,7 +52,7 @@ def _check_words(*parts: str) -> None:
 
 
 def with_root(text: str, name: str, root: str) -> str:
-    """Let a rule in the text of a CRUSH map take another root. It keeps its id and its pools."""
+    """Change a rule's root in the text of a CRUSH map. Its id and its pools do not change."""
     _check_words(root)
     before, heading, rest = text.partition(f"\nrule {name} {{")
     rule, brace, after = rest.partition("}")

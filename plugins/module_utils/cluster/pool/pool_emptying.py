@@ -1,7 +1,7 @@
 """Deletes the RBD images in a pool, even while clients use them.
 
-A snapshot that has a clone stays, and so does the snapshot's image. Deleting them would
-destroy the data of the clone, which may be in another pool.
+A snapshot that has a clone is not deleted, and neither is its image. Deleting them would destroy
+the data of the clone, which may be in another pool.
 """
 
 from __future__ import annotations

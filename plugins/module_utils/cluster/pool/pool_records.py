@@ -1,6 +1,7 @@
-"""Keeps a record of each of our pools: its id, and the earlier values of its settings.
+"""Stores the id and the original settings of each pool that we manage, as a config-key entry.
 
-The owner tag is lost with its pool. Only this config-key entry tells a lost pool from a new one.
+A pool's owner tag disappears when the pool is deleted. So only this entry ("record") shows whether
+a missing pool was deleted or has never existed.
 """
 
 from __future__ import annotations
@@ -16,7 +17,13 @@ if TYPE_CHECKING:
     Pool = Mapping[str, Any]
     Records = Mapping[str, Mapping[str, Any]]
 
-_LASTING = ("pg_num", "pgp_num", "hashpspool", "allow_ec_overwrites", "allow_ec_optimizations")
+_NEVER_RESTORED = (
+    "pg_num",
+    "pgp_num",
+    "hashpspool",
+    "allow_ec_overwrites",
+    "allow_ec_optimizations",
+)
 """The settings that are never restored: Ceph forbids it, or all data would move for nothing."""
 
 
@@ -27,7 +34,7 @@ def key(pool: str) -> str:
 def before_changes(
     stored: Records, wanted: Iterable[Pool], existing: Mapping[str, Pool]
 ) -> Records:
-    """Return all records as they must be before the pools are made or changed."""
+    """Return the records to store before the `wanted` pools are created or changed."""
     records = dict(stored)
     for pool in wanted:
         present = existing.get(pool["name"])
@@ -40,7 +47,10 @@ def before_changes(
 
 
 def after_changes(stored: Records, done: Iterable[Pool], existing: Mapping[str, Pool]) -> Records:
-    """Return the records of the pools that are `done`, and of all others with an owner tag."""
+    """Return the records to store after the changes.
+
+    They cover the pools that were set up (`done`), and all other pools that have an owner tag.
+    """
     released = {pool["name"]: pool["released"] for pool in done}
     return {
         _scope(name): {
@@ -63,6 +73,8 @@ def _valid_record(stored: Records, pool: Pool) -> Mapping[str, Any]:
 
 def _settings(pool: Pool) -> dict[str, object]:
     return {
-        **{name: value for name, value in pool["parameters"].items() if name not in _LASTING},
+        **{
+            name: value for name, value in pool["parameters"].items() if name not in _NEVER_RESTORED
+        },
         **{name: pool[name] for name in POOL_QUOTAS if pool[name] is not None},
     }

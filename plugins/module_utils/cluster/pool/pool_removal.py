@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _SECONDS = 60.0
 NAMED = 5
 _DATA = "rbd_data."
-_KNOWN = ("rbd_", "csi.")
+_RBD_AND_CSI_PREFIXES = ("rbd_", "csi.")
 """Name prefixes of the RADOS objects that `rbd` and the CSI drivers create.
 
 Even a pool without images has a few of these objects.
@@ -84,7 +84,7 @@ def describe_remaining_objects(pool: str) -> str:
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
     if count := sum(name.startswith(_DATA) for name in listed):  # a purge would take these too
         return f"{pluralize(count, 'object')} of images that are listed in other pools"
-    if others := sum(not name.startswith(_KNOWN) for name in listed):
+    if others := sum(not name.startswith(_RBD_AND_CSI_PREFIXES) for name in listed):
         objects = pluralize(others, "object that is", "objects that are")
         remedy = f"orchestrator rados -- purge {shlex.quote(pool)} --yes-i-really-really-mean-it"
         return (

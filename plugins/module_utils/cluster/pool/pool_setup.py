@@ -78,7 +78,8 @@ def commands(
 def _sort_key(command: Command) -> int:
     """Return -1 for a command that must come first, 1 for one that must come last, and else 0.
 
-    A parameter that forbids other changes is cleared before them, or set after them.
+    Some parameters, such as `nosizechange`, block other changes. They must be cleared before those
+    changes, and set after them.
     """
     name = command.arguments.get("var")
     if name not in {"nosizechange", "nopgchange", "pg_num_min", "pg_num_max"}:
@@ -101,19 +102,21 @@ def _has_our_rule_or_profile(existing: Pool) -> bool:
 
 def _creation_commands(wanted: Pool, existing_rules: Collection[str]) -> Iterator[Command]:
     name = wanted["name"]
-    sure = {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
+    confirmation = (
+        {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
+    )
     given = _creation_arguments(wanted["parameters"])
     if wanted["data_chunks"]:
         profile = f"{name}_ecprofile"
         values = {"name": profile, "profile": _profile(wanted), "force": True}
         yield Command("osd erasure-code-profile set", values)
         kind = {"pool_type": "erasure", "erasure_code_profile": profile}
-        yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+        yield Command("osd pool create", {"pool": name, **kind, **given, **confirmation})
         return
     if name not in existing_rules:
         yield _new_rule(name, wanted)
     kind = {"pool_type": "replicated", "rule": name, "size": wanted["size"]}
-    yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+    yield Command("osd pool create", {"pool": name, **kind, **given, **confirmation})
 
 
 def _creation_arguments(parameters: Mapping[str, Any]) -> dict[str, Any]:
@@ -153,12 +156,12 @@ def _new_rule(name: str, wanted: Pool) -> Command:
     if wanted["steps"]:
         return Command(TEXT_RULE, {"name": name, "steps": wanted["steps"]})
     place = {"name": name, "root": wanted["root"], "type": wanted["failure_domain"]}
-    only = {"class": wanted["device_class"]} if wanted["device_class"] else {}
-    return Command("osd crush rule create-replicated", {**place, **only})
+    device_class = {"class": wanted["device_class"]} if wanted["device_class"] else {}
+    return Command("osd crush rule create-replicated", {**place, **device_class})
 
 
-def _pool_set_command(pool: str, name: str, value: str, **sure: bool) -> Command:
-    return Command("osd pool set", {"pool": pool, "var": name, "val": value, **sure})
+def _pool_set_command(pool: str, name: str, value: str, **confirmation: bool) -> Command:
+    return Command("osd pool set", {"pool": pool, "var": name, "val": value, **confirmation})
 
 
 def _size_commands(wanted: Pool, existing: Pool | None) -> Iterator[Command]:
@@ -167,8 +170,8 @@ def _size_commands(wanted: Pool, existing: Pool | None) -> Iterator[Command]:
         and not (wanted["data_chunks"] or existing["erasure_coded"])
         and existing["size"] != wanted["size"]
     ):
-        sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
-        yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **sure)
+        confirmation = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
+        yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **confirmation)
 
 
 def _rule_commands(
@@ -201,8 +204,10 @@ def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
     if application == RBD:
         yield Command(INIT, {"pool": pool})
     elif application:
-        sure = {"yes_i_really_mean_it": True}
-        yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
+        confirmation = {"yes_i_really_mean_it": True}
+        yield Command(
+            "osd pool application enable", {"pool": pool, "app": application, **confirmation}
+        )
 
 
 def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[Command]:

@@ -37,7 +37,8 @@ def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command
     if after == enabled:
         return
     place = {"who": "mgr", "name": RBD_STATS_OPTION}
-    # Also an empty list, because a running mgr does not notice that an option is removed.
+    # Set the option even if the list is empty, because a running mgr does not notice when an option
+    # is removed.
     yield Command("config set", {**place, "value": ",".join(sorted(after))})
     if not after:
         yield Command("config rm", place)

@@ -1,4 +1,4 @@
-"""Lists the RADOS namespaces of the pools in which we manage some, with one read for each pool."""
+"""Lists the RADOS namespaces of each pool in which we manage at least one namespace."""
 
 from __future__ import annotations
 
@@ -14,13 +14,19 @@ if TYPE_CHECKING:
 
 _RECORDS = f"{made_objects.PREFIX}CephBlockPoolRadosNamespace/"
 _OBJECT, _KEY_PREFIX = "rbd_namespace", "name_"
-"""Where librbd keeps the list. `rbd namespace ls` would cost a process for each pool."""
+"""The RADOS object and omap key prefix under which librbd lists a pool's namespaces.
+
+We read the object directly, because `rbd namespace ls` would start a process for each pool.
+"""
 _PAGE = 1000
 _SECONDS = "3"
 
 
 def query(client: ceph_client.CephClient, records: object) -> dict[str, list[str] | None]:
-    """Map each pool to its namespaces, or to None if it did not answer."""
+    """Map each pool to its namespaces, or to None if the pool could not be read.
+
+    `records` is the dump of the config-key entries for the resources that we manage.
+    """
     keys = records if isinstance(records, dict) else ()
     pools = sorted({key[len(_RECORDS) :].split("/")[0] for key in keys if key.startswith(_RECORDS)})
     try:

@@ -1,6 +1,7 @@
-"""Remembers which options in the mons came from a store's manifest, so that they leave with it.
+"""Tracks the config options that an object store's manifest has set for its gateways.
 
-What an admin or Rook has set for the same gateways is not in the record, and stays.
+The list is a config-key entry ("record"). With it, an option can be unset when the manifest drops
+it. Options that an admin or Rook has set are not in the list, so we never unset them.
 """
 
 from __future__ import annotations
@@ -23,9 +24,10 @@ SECRETS = "GatewaySecrets"
 def keep(
     client: CephClient, store: str, options: Sequence[str], *, check: bool, kind: str = KIND
 ) -> Iterator[str]:
-    """Unset what is no longer in `options`, and yield the commands. Each is `SECTION/NAME`.
+    """Unset the options that are no longer in `options`, and store the new list.
 
-    Call this before the options are set. Then the record also covers an edit that fails halfway.
+    Each option has the form `SECTION/NAME`. Yield the commands that unset options. Call this before
+    setting the options, so that the list is complete even if setting them fails halfway.
     """
     record = config_keys.get(client, f"{made_objects.PREFIX}{kind}/{store}")
     recorded = set(str(record or "").strip('"').split())
@@ -40,7 +42,7 @@ def keep(
 
 
 def forget(client: CephClient, store: str) -> None:
-    """Remove the records of a store that is gone, and the secrets of its gateways."""
+    """Unset the secret options of a deleted object store, and delete both of its option lists."""
     list(keep(client, store, (), check=False, kind=SECRETS))
     for kind in (KIND, SECRETS):
         made_objects.delete_record(client, kind, store)

@@ -49,14 +49,14 @@ def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) ->
 def commands(wanted: Mapping[str, Any], existing: ExistingSites) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
 
-    A zone or zone group that somebody removed gets its former id from the period: buckets name
-    their zone group by its id, and only the period's master zone may commit. The last command
-    commits the period, if that is needed.
+    A zone or zone group that somebody deleted is recreated with its former id, taken from the
+    period. The id matters: buckets refer to their zone group by id, and only the period's master
+    zone may commit. The last command commits the period, if that is needed.
     """
     name, committed = wanted["name"], existing.committed
     default = ("--default",) if wanted["default"] else ()
     if committed:
-        yield from _restoration(name, existing, committed, default)
+        yield from _restore_commands(name, existing, committed, default)
         return
     if name not in existing.realms:
         yield ("realm", "create", *default)
@@ -68,7 +68,7 @@ def commands(wanted: Mapping[str, Any], existing: ExistingSites) -> Iterator[tup
     yield COMMIT
 
 
-def _restoration(
+def _restore_commands(
     name: str, existing: ExistingSites, group: Mapping[str, Any], default: Sequence[str]
 ) -> Iterator[tuple[str, ...]]:
     if name not in existing.groups:
@@ -135,7 +135,7 @@ def meta_pool(user: Mapping[str, Any]) -> str:
     """Return the name of the pool that must exist before RGW users or buckets are created.
 
     Normally this is `<store>.rgw.meta`. For a multisite zone it is `.rgw.root`, because we cannot
-    predict the names of the zone's own pools. An external store needs none.
+    predict the names of the zone's own pools. For an external store, return "".
     """
     if user.get("external"):
         return ""

@@ -17,11 +17,14 @@ STANDARD = "STANDARD"
 UNKNOWN = "no user info saved"
 """If a user does not exist, the output of `radosgw-admin user info` has these words."""
 SENT_TO_MASTER = "SentToMaster"
-"""The record of when a store's users were last changed in the master zone, and not in its own."""
+"""The kind of config-key entry that says when we last changed a store's users.
+
+It is written only if the change was sent to the master zone instead of the store's own zone.
+"""
 
 
 def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Words]:
-    """List the command that gives a new key to a user who has lost the last one."""
+    """Yield the command that creates an S3 key, if the user exists but has no active key."""
     if existing and not any(key.get("active", True) for key in existing.get("keys") or ()):
         yield (
             "key",
@@ -39,17 +42,18 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
     Ceph generates the user's keys, so no command contains a key.
     """
     uid = f"--uid={wanted['name']}"
-    plain = _basic_options(wanted)
+    basic_options = _basic_options(wanted)
     if existing is None:
-        values = (f"--{name}={value}" for name, value in plain.items())
+        values = (f"--{name}={value}" for name, value in basic_options.items())
         account = [f"--account-id={wanted['account_id']}"] if wanted.get("account_id") else []
         yield ("user", "create", uid, *values, *account, *_placement_options(wanted, {}))
-    # Ceph may refuse a type of caps or a display name. Nothing is taken away before that.
+    # Add caps first and remove caps last. If Ceph rejects a cap type or the display name, the user
+    # has then lost no access.
     yield from _caps_commands("add", uid, wanted["caps"], _caps(existing))
     if existing:
         changed = [
             f"--{name}={value}"
-            for name, value in plain.items()
+            for name, value in basic_options.items()
             if _current_value(existing, name) != value
         ]
         if changed := [*changed, *_placement_options(wanted, existing)]:
@@ -60,10 +64,10 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
 
 def differences(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> list[str]:
     """Describe how the existing user differs from the manifest. The texts contain no keys."""
-    plain = _basic_options(wanted).items()
+    basic_options = _basic_options(wanted).items()
     changes = [
         f"{name} {value} instead of {_current_value(existing, name)}"
-        for name, value in plain
+        for name, value in basic_options
         if _current_value(existing, name) != value
     ]
     if options := _placement_options(wanted, existing):

@@ -1,4 +1,4 @@
-"""Finds the gateways whose realm has further zones. An upgrade must keep their sync working."""
+"""Finds the gateways in realms with several zones. An upgrade must not break their sync."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ if TYPE_CHECKING:
 
 
 def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict[str, str] | None:  # noqa: ANN401 - JSON
-    """Map the id of each such gateway to its zone. Return None if Ceph was not asked.
+    """Map the id of each gateway in a multi-zone realm to its zone.
 
-    `radosgw-admin` is slow, so it runs only near the end of an upgrade: while a gateway has a
-    version that no OSD has.
+    `radosgw-admin` is slow, so this check runs only near the end of an upgrade, while a gateway
+    runs a version that no OSD runs. At other times, return None.
     """
     listed = versions if isinstance(versions, dict) else {}
     if not set(listed.get("rgw") or ()) - set(listed.get("osd") or ()):
