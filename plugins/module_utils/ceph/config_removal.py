@@ -22,6 +22,6 @@ def remove(client: CephClient, who: str, name: str) -> None:
         with suppress(CephError):  # no module has such an option
             default = client.command("config help", key=name)["default"]
             value = default if isinstance(default, str) else json.dumps(default)
-            if value != "0":  # the mons also say so of a number that has no default
+            if value != "0":  # the mons also report 0 for a number without a default
                 client.command("config set", who=who, name=name, value=value)
     client.command("config rm", who=who, name=name)

@@ -55,7 +55,7 @@ def _send_result(function: Callable[[], Any], channel: child.Channel) -> None:
 
 def _exec_image_python(image: Path, work: bytes, channel: child.Channel) -> None:
     """Replace this child process with the image's Python, which runs the work in `resume`."""
-    work_fd = os.memfd_create("work", 0)  # it may hold keys
+    work_fd = os.memfd_create("work", 0)  # not a file or argument: it may contain keys
     os.pwrite(work_fd, work, 0)
     channel.end.set_inheritable(True)
     sources = Path(__file__).parents[__name__.count(".")]

@@ -234,7 +234,7 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 def placed(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
     """Translate the paths in a description from the daemon's view to the host's view."""
     if host_image.is_of_ceph_ansible(place):
-        return {**entry, "before_start": []}  # its container does that
+        return {**entry, "before_start": []}  # ceph-ansible's container runs these steps itself
     if not place.fsid:
         return entry
     paths = json.dumps({name: entry[name] for name in ("data_dir", "init", "before_start")})

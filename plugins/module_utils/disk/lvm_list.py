@@ -65,9 +65,9 @@ def _has_osd_volume_name(path: str) -> bool:
 
 
 def partition_link(uuid: str) -> str:
-    """Return the partition that a tag such as `ceph.db_uuid` names, or "" if it names a volume.
+    """Return the by-partuuid link for a tag such as `ceph.db_uuid`, or "" if it is an LVM uuid.
 
-    The tag `ceph.db_device` has the partition's kernel name, which may have changed since.
+    The tag `ceph.db_device` is not reliable: it has a kernel name, which may have changed.
     """
     return f"/dev/disk/by-partuuid/{uuid}" if _PARTUUID.fullmatch(uuid) else ""
 
@@ -145,7 +145,10 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
 
 
 def _is_partition(entry: object) -> bool:
-    """Return whether this is a DB or WAL on a partition. The data volume's tags name it too."""
+    """Return whether the entry is a DB or WAL on a partition.
+
+    Such an entry can be skipped, because the tags of the OSD's data volume also name the partition.
+    """
     tags = entry.get("tags") if isinstance(entry, dict) else None
     return isinstance(tags, dict) and "PARTUUID" in tags
 

@@ -26,13 +26,13 @@ def tree() -> list[dict[str, Any]]:
     """List the disks. Each entry also lists the partitions and other devices on this disk."""
     mounts = _mounts()
     nodes = {name: _node(name, mounts) for name in _names()}
-    lower: set[str] = set()
+    nested: set[str] = set()
     for name, node in nodes.items():
         for upper in _partitions_and_holders(name):
             if upper in nodes:
                 node["children"].append(nodes[upper])
-                lower.add(upper)
-    return [node for name, node in nodes.items() if name not in lower]
+                nested.add(upper)
+    return [node for name, node in nodes.items() if name not in nested]
 
 
 def _names() -> list[str]:

@@ -27,7 +27,7 @@ _SECONDS = 2.0
 
 _PROC = Path("/proc")
 _MAX_ANCESTORS = 32
-_SERVER = 2
+_SERVER_FIELD_INDEX = 2
 
 
 class Address(NamedTuple):
@@ -160,7 +160,7 @@ def _ssh_server_address(connection: str) -> str:
     An address like ::ffff:10.1.2.3 is returned as 10.1.2.3, to match the kernel's address list.
     """
     try:
-        address = ipaddress.ip_address(connection.split()[_SERVER])
+        address = ipaddress.ip_address(connection.split()[_SERVER_FIELD_INDEX])
     except (ValueError, IndexError):
         return ""
     return str(getattr(address, "ipv4_mapped", None) or address)

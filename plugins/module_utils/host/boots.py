@@ -10,7 +10,7 @@ _ROOT = Path("/")
 
 
 def ticks() -> str:
-    """Return when init started. In a container, only this changes with a reboot."""
+    """Return the start time of PID 1. It identifies a boot even if the host is a container."""
     with suppress(OSError, IndexError):
         return (_ROOT / "proc/1/stat").read_text().rpartition(")")[2].split()[19]
     return ""
@@ -19,7 +19,8 @@ def ticks() -> str:
 def wants_reboot() -> bool:
     """Return whether the host needs a reboot.
 
-    Debian and its relatives create a file for that. A kernel installed since the boot counts too.
+    That is the case if /run/reboot-required exists, as on Debian and Ubuntu, or if a kernel was
+    installed after the last boot.
     """
     with suppress(OSError):
         if (_ROOT / "run/reboot-required").exists():

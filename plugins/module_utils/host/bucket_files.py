@@ -35,7 +35,7 @@ def public_variables(binding: Mapping[str, Any]) -> dict[str, str]:
 
 
 def digest(binding: Mapping[str, Any], access_key: str, secret_key: str) -> str:
-    """Return the digest of a claim's file with these keys."""
+    """Return the digest that a claim's environment file has with the given S3 keys."""
     return owned.digest(content(key_variables(access_key, secret_key) | public_variables(binding)))
 
 

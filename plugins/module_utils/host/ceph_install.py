@@ -37,8 +37,8 @@ def programs(source: Programs) -> list[str]:
 def conf_facts(errors: list[str]) -> dict[str, Any]:
     """Return facts from ceph.conf, such as `fsid` and `mon_host`.
 
-    If the file exists but cannot be read, `present` is still true. Before a take-over from
-    cephadm, the facts include what the containers have in their own files.
+    If the file exists but cannot be read, `present` is still true. Until a cephadm cluster is
+    adopted, options from the containers' own `config` files are included too.
     """
     try:
         text = _decode_conf(CONF.read_bytes())

@@ -1,7 +1,7 @@
 """Merges the `config` files of cephadm's containers into the host's ceph.conf, and undoes that.
 
-cephadm gives each daemon a copy that it keeps up to date. Here that file is a link to the host's
-ceph.conf, so a container reads what a daemon from packages would read.
+cephadm gives each daemon its own copy of ceph.conf, named `config`. We replace each copy with a
+symlink to the host's ceph.conf, so that containers and packaged daemons read the same file.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ _SHARED = ("fsid", "mon_host")
 
 
 def paths() -> list[Path]:
-    of_shell = layout.DATA / layout.fsid() / "config/ceph.conf"
-    return [*(place.folder / "config" for place in layout.containers()), of_shell]
+    cephadm_shell_conf = layout.DATA / layout.fsid() / "config/ceph.conf"
+    return [*(place.folder / "config" for place in layout.containers()), cephadm_shell_conf]
 
 
 def is_copy(path: Path) -> bool:
@@ -29,7 +29,7 @@ def is_copy(path: Path) -> bool:
 
 
 def _copies() -> Iterator[tuple[Path, str]]:
-    """Yield each copy, with the section in ceph.conf that only its daemon reads."""
+    """Yield each `config` that is still a copy, with its daemon's section name in ceph.conf."""
     for place in layout.containers():
         if is_copy(path := place.folder / "config"):
             users = ceph_conf.parse(layout.text_of(place.folder / "keyring"))
@@ -38,7 +38,7 @@ def _copies() -> Iterator[tuple[Path, str]]:
 
 
 def options_for(entity: str, text: str) -> dict[str, str]:
-    """Return what a daemon reads in a ceph.conf, except for the cluster's name and address."""
+    """Return the options that a daemon gets from a ceph.conf, except `fsid` and `mon_host`."""
     sections = ceph_conf.parse(text)
     return {
         name: value
@@ -53,18 +53,20 @@ def merged(text: str) -> str:
     for path, entity in _copies():
         copy = layout.text_of(path)
         theirs, ours = (ceph_conf.parse(conf).get("global", {}) for conf in (copy, text))
-        more = {
+        additions = {
             "global": {name: theirs[name] for name in _SHARED if name in theirs.keys() - ours},
             entity: dict(
                 sorted(options_for(entity, copy).items() - options_for(entity, text).items())
             ),
         }
-        text = ceph_conf.edit(text, {section: more[section] for section in more if more[section]})
+        text = ceph_conf.edit(
+            text, {section: additions[section] for section in additions if additions[section]}
+        )
     return text
 
 
 def conflicts() -> Iterator[str]:
-    """Yield the reasons why a shared ceph.conf would change a daemon's option or show a secret."""
+    """Yield the reasons against merging: it would change a daemon's options or expose a secret."""
     shared = layout.text_of(layout.CONF)
     for path, entity in _copies():
         own_options = options_for(entity, layout.text_of(path))
@@ -78,7 +80,7 @@ def conflicts() -> Iterator[str]:
 
 
 def join() -> list[str]:
-    """Replace the copies by links, and return what was done."""
+    """Merge the copies into ceph.conf, and replace them with symlinks. Return the actions."""
     copies = list(filter(is_copy, paths())) if layout.fsid() else []
     if copies:
         text = merged(managed_file.read(str(layout.CONF)))
@@ -96,7 +98,7 @@ def link(path: Path) -> None:
 
 
 def split_into_copies() -> list[str]:
-    """Replace the links by copies, because cephadm overwrites the host's file."""
+    """Replace the symlinks with copies again, because cephadm overwrites the host's ceph.conf."""
     links, text = [path for path in paths() if path.is_symlink()], layout.text_of(layout.CONF)
     for path in links:
         managed_file.write(managed_file.ManagedFile(str(path), text, 0o600, "ceph"))

@@ -1,6 +1,7 @@
 """Finds the Ceph ports that firewalld or ufw blocks, and opens them.
 
-firewalld is active by default on RHEL and related distributions. ufw counts as one more zone.
+firewalld is active by default on RHEL and related distributions. The rules of ufw are treated like
+an additional firewalld zone.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from . import ufw
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Sequence
 
-_RUNS = Path("/run/systemd/units/invocation:firewalld.service")
+_FIREWALLD_RUNNING_MARKER = Path("/run/systemd/units/invocation:firewalld.service")
 _SERVICES = {
     "ceph-mon": daemon_types.MON_PORTS,
     "ceph": daemon_types.OTHER_PORTS,
@@ -26,14 +27,14 @@ _SERVICES = {
 }
 """Maps a firewalld service, such as `ceph-mon` or `https`, to its ports."""
 
-_HIGHEST = 65535
+_MAX_PORT = 65535
 _SECONDS = 20.0
 _HEAD = re.compile(r"(\S+) \(([^)]*)\)")
 _PORTS = re.compile(r"(\d+)(?:-(\d+))?/tcp")
 
 
 def is_running() -> bool:
-    return _RUNS.is_symlink()
+    return _FIREWALLD_RUNNING_MARKER.is_symlink()
 
 
 def running() -> list[str]:
@@ -70,14 +71,14 @@ def open_ports(ports: Sequence[str]) -> None:
     """Open `ports` in each active zone that blocks them, both at runtime and permanently."""
     for zone, words in _zones().items():
         lacking = [f"--add-port={port}" for port in ports if not _is_open(port, words)]
-        for lasting in ([], ["--permanent"]) if lacking else ():
-            program.run(["firewall-cmd", f"--zone={zone}", *lasting, *lacking], _SECONDS)
+        for permanent_option in ([], ["--permanent"]) if lacking else ():
+            program.run(["firewall-cmd", f"--zone={zone}", *permanent_option, *lacking], _SECONDS)
     if ports and ufw.is_enabled():
         _open_in_ufw(ports)
 
 
 def _open_in_ufw(ports: Sequence[str]) -> None:
-    """Open the ports in ufw. Raise HostError if an earlier `deny` rule of the admin still wins."""
+    """Open the ports in ufw. Raise HostError if an earlier `deny` rule still blocks them."""
     before = ufw.allowed()
     lacking = [port for port in ports if not _is_open(port, before)]
     for port in lacking:
@@ -91,7 +92,7 @@ def _open_in_ufw(ports: Sequence[str]) -> None:
 
 
 def allow_protocol(name: str, peers: Collection[str]) -> None:
-    """Let in an IP protocol, such as VRRP, from these addresses alone."""
+    """Allow an IP protocol, such as VRRP, only from the addresses in `peers`."""
     if ufw.is_enabled():
         ufw.allow_protocol(name, peers)
     rules = [
@@ -100,15 +101,15 @@ def allow_protocol(name: str, peers: Collection[str]) -> None:
         for peer in peers
     ]
     for zone in _zones() if rules else ():
-        for lasting in ([], ["--permanent"]):
-            program.run(["firewall-cmd", f"--zone={zone}", *lasting, *rules], _SECONDS)
+        for permanent_option in ([], ["--permanent"]):
+            program.run(["firewall-cmd", f"--zone={zone}", *permanent_option, *rules], _SECONDS)
 
 
 def _zones() -> dict[str, list[str]]:
     """Map each active zone to the ports and services that it opens.
 
-    The default zone has each interface that no other zone has. Before firewalld 2, that alone does
-    not make it "active", so it is used if no zone is active.
+    Interfaces without a zone belong to the default zone, but firewalld before version 2 does not
+    list that zone as "active". So we use the default zone if no zone is active.
     """
     if not is_running():
         return {}
@@ -159,8 +160,8 @@ def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
         if first < low:
             yield first, low - 1
         first = max(first, high + 1)
-    if first <= _HIGHEST:
-        yield first, _HIGHEST
+    if first <= _MAX_PORT:
+        yield first, _MAX_PORT
 
 
 def _range(port: str) -> tuple[int, int]:

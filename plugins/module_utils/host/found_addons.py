@@ -1,4 +1,4 @@
-"""Finds the programs that we run beside Ceph, such as haproxy, and asks whether they serve."""
+"""Gathers facts about add-ons (services beside Ceph, such as haproxy), and probes them."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ def names() -> list[str]:
 
 
 def stored(name: str) -> dict[str, Any]:
+    """Return the content of the add-on's state file, or {} if it cannot be read."""
     with suppress(OSError, ValueError, TypeError):
         return {**json.loads(records.path_of(KIND, name).read_bytes())}
     return {}
@@ -44,7 +45,7 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
 
 def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
-    record, more = records.read(KIND, name), stored(name)
+    record, state_file = records.read(KIND, name), stored(name)
     return {
         "name": name,
         "active": state.active,
@@ -54,14 +55,14 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
         "record": record.text,
         "described": record.described,
         "drifted": [*record.drifted(), *missing_programs(name)],
-        "peers": more.get("peers", {}),
-        "ports": more.get("ports", []),
-        "not_serving": problem(more.get("probe", "")) if state.active == "active" else "",
+        "peers": state_file.get("peers", {}),
+        "ports": state_file.get("ports", []),
+        "not_serving": problem(state_file.get("probe", "")) if state.active == "active" else "",
     }
 
 
 def missing_programs(name: str) -> list[str]:
-    """Report the add-on's programs that were uninstalled. They keep running until they restart."""
+    """List the add-on's programs that were uninstalled. The add-on fails at its next restart."""
     with suppress(OSError):
         lines = (unit_states.ETC / unit(name)).read_text("utf-8", "replace").splitlines()
         paths = (
@@ -72,7 +73,7 @@ def missing_programs(name: str) -> list[str]:
 
 
 def problem(url: str) -> str:
-    """Return why the answer at this URL is not that of a working server, or ""."""
+    """Probe the server at `url`. Return the problem, or "" if the server works."""
     if not url:
         return ""
     parts = urlsplit(url)

@@ -61,7 +61,9 @@ def _has_program(program: str) -> bool:
 def _service(name: str, unit: Mapping[str, str]) -> Service:
     record = records.read(_KIND, name)
     keyring = name == "crash" and CRASH_KEYRING.is_file()
-    others = keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
+    keyring_is_not_ours = (
+        keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
+    )
     return Service(
         name=name,
         installed=unit.get("LoadState") == "loaded" or _has_program(name),
@@ -75,6 +77,6 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         drifted=record.drifted(),
         stays=[
             *([UNITS[name]] if record.was_on else []),
-            *([str(CRASH_KEYRING)] if others else []),
+            *([str(CRASH_KEYRING)] if keyring_is_not_ours else []),
         ],
     )

@@ -1,4 +1,4 @@
-"""Finds the TCP ports of this host on which something listens, and who that is."""
+"""Finds the listening TCP ports of this host, and the programs that own them."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ PROC = Path("/proc")
 PORTS = (3300, 6789)
 _LISTENS = "0A"
 _WORD = 8
-_FIRST_FILES = 256
-"""How many open files of an OSD are read. It has thousands, and opens its ports early."""
-_NOBODY = ("", "")
+_MAX_OSD_DESCRIPTORS = 256
+"""How many of an OSD's file descriptors we check. It has thousands, but its sockets come early."""
+_UNKNOWN_OWNER = ("", "")
 
 
 @dataclass(frozen=True, order=True)
 class HeldPort:
-    """An entry of `held_ports` in the result of ceph_host_info, which documents the fields."""
+    """A port that a program uses. The module ceph_host_info documents it under `held_ports`."""
 
     port: int
     address: str = ""
@@ -64,7 +64,7 @@ def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
     sockets = sorted(row for name in ("tcp", "tcp6") for row in _sockets(name) if row[1] in ports)
     owners = _owners({inode for _address, _port, inode in sockets}) if sockets else {}
     for address, port, inode in sockets:
-        yield HeldPort(port, address, *owners.get(inode, _NOBODY))
+        yield HeldPort(port, address, *owners.get(inode, _UNKNOWN_OWNER))
 
 
 def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
@@ -93,7 +93,9 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()
-            links = islice(_links(process / "fd"), _FIRST_FILES if program == "ceph-osd" else None)
+            links = islice(
+                _links(process / "fd"), _MAX_OSD_DESCRIPTORS if program == "ceph-osd" else None
+            )
             if open_inodes := {wanted[link] for link in links if link in wanted}:
                 owners.update(dict.fromkeys(open_inodes, (program, _daemon_name(process, units))))
         if len(owners) == len(wanted):

@@ -1,4 +1,4 @@
-"""Asks a gateway or an NFS server of this host what a client would ask, without credentials."""
+"""Probes an RGW or an NFS server by sending it a request without credentials."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _NULL_REPLY = struct.pack(">7I", _LAST_FRAGMENT | 24, _XID, 1, 0, 0, 0, 0)
 
 
 def gateway_problem(address: str, port: int, *, tls: bool) -> str:
-    """Return why the answer at this port is not that of a working gateway, or ""."""
+    """Probe the RGW at this port. Return the problem, or "" if it works."""
     try:
         with closing(_connection(address, port, tls=tls)) as connection:
             connection.request("HEAD", "/")
@@ -27,7 +27,8 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
         return f"port {port} gives no answer in HTTP{'S' if tls else ''} ({type(error).__name__})"
     if not (answer.getheader("x-amz-request-id") or answer.getheader("x-trans-id")):
         return f"the answer on port {port} is not that of an RGW"
-    # Any refusal shows that the gateway works, and 503 asks clients to slow down.
+    # Only 500 is a failure. Errors such as 403 show that the gateway works, and 503 just asks
+    # clients to slow down.
     broken = answer.status == HTTPStatus.INTERNAL_SERVER_ERROR
     return f"port {port} answers with the HTTP status {answer.status}" if broken else ""
 
@@ -35,14 +36,15 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
 def _connection(address: str, port: int, *, tls: bool) -> http.client.HTTPConnection:
     if not tls:
         return http.client.HTTPConnection(address, port, timeout=_SECONDS)
-    # The certificate is for the name that clients use, and the request has no secret.
+    # Skip verification: the certificate is issued for the clients' DNS name, not for this address,
+    # and the request contains no secret.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     return http.client.HTTPSConnection(address, port, timeout=_SECONDS, context=context)
 
 
 def nfs_problem(address: str, port: int) -> str:
-    """Return why the answer at this port is not that of an NFS server, or ""."""
+    """Probe the NFS server at this port. Return the problem, or "" if it works."""
     try:
         with socket.create_connection((address, port), _SECONDS) as connection:
             connection.sendall(_NULL_CALL)

@@ -1,4 +1,4 @@
-"""Finds the programs of a distribution that would get in Ceph's way."""
+"""Detects OS features that can interfere with Ceph: needrestart, SELinux and LVM's devices file."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ _OSD_UUID = re.compile(r"ceph\.osd_fsid=([0-9a-f-]{36})")
 
 
 def collect(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[str, Any]:
-    enforces = _switch("enforce") == "1"
+    enforces = _selinux_switch("enforce") == "1"
     return {
         "needrestart": _NEEDRESTART.exists(),
         "selinux": enforces,
-        "limits_haproxy": enforces and _switch("booleans/haproxy_connect_any") == "0",
+        "limits_haproxy": enforces and _selinux_switch("booleans/haproxy_connect_any") == "0",
         "ignored_groups": _ignored_groups(disks, errors),
     }
 
 
-def _switch(name: str) -> str:
+def _selinux_switch(name: str) -> str:
     """Return `0` or `1`, or "" if SELinux is off or its policy has no such switch."""
     try:
         return (_SELINUX / name).read_text("ascii")[:1]
@@ -43,8 +43,8 @@ def _ignored_groups(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[st
 
     Such a group is not active, so its disk shows no volumes.
     """
-    idle = any(disk.filesystem == "LVM2_member" and not disk.children for disk in disks)
-    if not (idle and _LVM_DEVICES.exists()):
+    has_inactive_pv = any(disk.filesystem == "LVM2_member" and not disk.children for disk in disks)
+    if not (has_inactive_pv and _LVM_DEVICES.exists()):
         return {}
     try:
         visible, every = _osds_by_group(), _osds_by_group("--devicesfile", "")

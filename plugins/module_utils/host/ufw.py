@@ -32,8 +32,8 @@ def allowed() -> list[str]:
 def parse(status: str) -> list[str]:
     """Return the TCP ports that ufw opens for everybody, as ranges such as `22-22/tcp`.
 
-    The first rule that names a port decides. Rules for one source, address or interface do not
-    count, because they may not be those of Ceph's hosts.
+    The first rule that matches a port wins. Rules limited to a source, address or interface are
+    ignored, because they may not cover the other Ceph hosts.
     """
     undecided, opened = set(_ALL), set()
     for ports, accepts in _rules(status):
@@ -72,9 +72,9 @@ def allow(port: str) -> None:
 
 
 def allow_protocol(name: str, peers: Iterable[str]) -> None:
-    """Let in an IP protocol from the peers.
+    """Allow an IP protocol from the peers.
 
-    Before 0.36.2, ufw knows no VRRP. Then it must let in all that the peers send.
+    ufw before 0.36.2 does not support VRRP. With such a version, allow all traffic from the peers.
     """
     for peer in peers:
         try:

@@ -20,13 +20,16 @@ from ..ceph.ceph_client import CephError
 from ..common import child, host_image, layout
 from . import store_problem
 
-_ASK_SECONDS = 10.0  # a mon with a slow disk answers late
+_SOCKET_TIMEOUT_SECONDS = 10.0  # a mon with a slow disk answers late
 _EXTRACT_SECONDS = 30.0  # after a power cut the tool first replays the store's log
 NO_COMPACTION = (
     "--mon-rocksdb-options=disable_auto_compactions=true,compression=kNoCompression,"
     "level_compaction_dynamic_level_bytes=true"
 )
-"""After an offline task, ceph-mon exits with its store open. A running compaction then crashes."""
+"""Disables RocksDB's compaction for offline tasks.
+
+After such a task, ceph-mon exits without closing its store, and crashes if a compaction is running.
+"""
 _USER = "ceph"
 _TIME = "%Y-%m-%dT%H:%M:%S.%f%z"
 _BARE_ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:\d+(?:/\d+)?$")
@@ -49,7 +52,7 @@ class Member:
 
     @property
     def vector(self) -> str:
-        """Return all addresses as `mon_host` has them."""
+        """Return all addresses of the mon in the syntax of `mon_host`."""
         return f"[{','.join(address.partition('/')[0] for address in self.addrs)}]"
 
 
@@ -104,7 +107,7 @@ def socket_of(mon_id: str) -> Path:
 def read_from_socket(mon_id: str) -> MonView:
     """Read `mon_status` from a mon's admin socket. Raise CephError if the mon does not answer."""
     status = admin_socket.send_command(
-        str(socket_of(mon_id)), {"prefix": "mon_status"}, _ASK_SECONDS
+        str(socket_of(mon_id)), {"prefix": "mon_status"}, _SOCKET_TIMEOUT_SECONDS
     )
     try:
         return parse_status(status)
@@ -162,7 +165,7 @@ def read_from_store(mon_id: str) -> MonView:
     if (stored := host_image.record()) and (
         place.folder.stat().st_uid != user or (place.fsid and stored.get("packages"))
     ):
-        return MonView()  # it is on its way into or out of a container, and its start mends that
+        return MonView()  # it is moving into or out of a container; its next start fixes that
     folder = Path(tempfile.mkdtemp(prefix="ceph-monmap-"))
     try:
         shutil.chown(folder, user, group)

@@ -47,7 +47,7 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
 def as_document(listed: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return an entry of `nfs export ls` in a form that `nfs export apply` accepts.
 
-    Older mgrs list a single security type as a text, and would then refuse its first letter.
+    Older mgrs list a single security type as a string, but accept only a list as input.
     """
     types = listed.get("sectype")
     return {**listed, "sectype": [types]} if isinstance(types, str) else listed
@@ -99,7 +99,7 @@ def _rule(holder: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
-    """Return the export above this one, and the directory of it in which this one appears.
+    """Return the parent of a nested export, and the directory in it that is the mount point.
 
     Ganesha does not create that directory, and does not start without it.
     """
@@ -140,11 +140,11 @@ def parse(blocks: Iterable[str], auth_list: Mapping[str, Any]) -> dict[str, Mapp
 
 def _export(block: Mapping[str, Any], users: Listed) -> dict[str, Any]:
     fsal = block.get("fsal", [{}])[0]
-    user, key = f"client.{_word(fsal, 'user_id')}", _word(fsal, "secret_access_key")
+    user, key = f"client.{_value_of(fsal, 'user_id')}", _value_of(fsal, "secret_access_key")
     return {
-        "pseudo": _word(block, "pseudo"),
-        "path": _word(block, "path"),
-        "fsal": {"fs_name": _word(fsal, "filesystem")},
+        "pseudo": _value_of(block, "pseudo"),
+        "path": _value_of(block, "path"),
+        "fsal": {"fs_name": _value_of(fsal, "filesystem")},
         "protocols": [int(word) for word in block.get("protocols", ["4"]) if word.isdigit()],
         "sectype": block.get("sectype", []),
         **_given_rights(block),
@@ -164,17 +164,17 @@ def _caps_suffice(caps: Mapping[str, str], block: Mapping[str, Any]) -> bool:
     The caps that the mgr gives differ between releases, so only the access is compared.
     """
     rules = (block, *block.get("client", ()))
-    writes = any(_word(rule, "access_type").lower() == "rw" for rule in rules)
+    writes = any(_value_of(rule, "access_type").lower() == "rw" for rule in rules)
     granted = (caps.get(service, "") for service in ("mds", "osd"))
     needed = "allow rw" if writes else "allow r"
     return "mon" in caps and all(needed in cap or "allow *" in cap for cap in granted)
 
 
 def _given_rights(block: Mapping[str, Any]) -> dict[str, str]:
-    return {name: _word(block, name) or "none" for name in ("access_type", "squash")}
+    return {name: _value_of(block, name) or "none" for name in ("access_type", "squash")}
 
 
-def _word(block: Mapping[str, Any], name: str) -> str:
+def _value_of(block: Mapping[str, Any], name: str) -> str:
     return " ".join(block.get(name, ()))
 
 

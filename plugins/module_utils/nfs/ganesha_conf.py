@@ -22,17 +22,21 @@ def url(cluster: str, name: str) -> str:
 
 
 def node_of(server_id: str, role: str) -> str:
-    """Return the name by which the MDS and the records of locks know a server."""
+    """Return the node id that identifies a server to the MDS and in the NFS recovery data."""
     return f"{cluster_of(server_id)}.{ACTIVE}" if role == ACTIVE else server_id
 
 
 def render(server_id: str, port: int, role: str = "") -> str:
     """Return a server's ganesha.conf. Behind a virtual IP, `role` is ACTIVE or STANDBY.
 
-    The active server always has the same node name, so clients and the MDS see a failover as a
-    restart. A standby must not mount, or the MDS would wait for it when it is lost. Nor may it
-    answer a client, whose file handles it would call stale. Neither role may wait for the grace
-    period of a lost server.
+    The active server always has the same node id, so clients and the MDS see a failover as a
+    restart.
+
+    A standby has no exports: if it mounted CephFS and then died, the MDS would wait for it. It also
+    listens only on localhost, because it would report a client's file handles as stale.
+
+    Each node has its own grace database, so that no server waits for the grace period of a dead
+    server.
     """
     cluster, node = cluster_of(server_id), node_of(server_id, role)
     exports = url(cluster, common_object(cluster))

@@ -63,16 +63,17 @@ InaccessiblePaths=-/run/dbus -/run/rpcbind.sock
 [Install]
 WantedBy=ceph.target
 """
-_CHOICE = """\
+_ACTIVE_OR_STANDBY = """\
 # It stands by, unless keepalived says in this file that the host has the virtual address.
 Environment=CONF=ganesha.conf NODE={id}
 EnvironmentFile=-/run/ceph-keepalived.nfs.{cluster}/active
 """
-_JOIN = (
+_JOIN_GRACE_DB = (
     "/usr/bin/ganesha-rados-grace --userid nfs-ganesha.{id} --pool {pool} --ns {cluster} "
     "--oid grace.${{NODE}} add ${{NODE}}"
 )
-# The same signal after the start as in _UNIT.
+# The systemd drop-in for a containerized server. Like `_UNIT`, it sends SIGHUP after the start, so
+# that the server retries exports that it could not mount.
 _CONTAINER = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
 [Service]
@@ -99,8 +100,8 @@ def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[Manag
     roles, conf, choice = {"ganesha.conf": ""}, "ganesha.conf", ""
     if settings.get("mode") == "failover":
         roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
-        conf, choice = "${CONF}", _filled(_CHOICE, place)
-        choice += "" if place.fsid else f"ExecStartPre=-{_filled(_JOIN, place)}\n"
+        conf, choice = "${CONF}", _fill_template(_ACTIVE_OR_STANDBY, place)
+        choice += "" if place.fsid else f"ExecStartPre=-{_fill_template(_JOIN_GRACE_DB, place)}\n"
     unit = (_CONTAINER if place.fsid else _UNIT).format(
         id=place.id,
         program=PROGRAM,
@@ -120,17 +121,20 @@ def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[Manag
 
 
 def start_lines(place: Place, settings: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return what the script of a server's container needs: its arguments, and a step before."""
+    """Return the shell lines that an NFS server adds to its container's start script.
+
+    They set Ganesha's arguments and, in failover mode, add the server to the grace database.
+    """
     words = ("-F", "-p", f"/run/ceph/{place.name}.pid", "-L", "STDERR", "-N", _level(settings))
     arguments = f'arguments=({shlex.join(words)} -f "{place.inside}/${{CONF:-ganesha.conf}}")'
     in_image = (
         f'{image_view.PROGRAM} "$(< {place.folder}/unit.image)" {place.folder}:{place.inside}'
     )
-    join = f"{in_image} {_filled(_JOIN, place)} || true"
+    join = f"{in_image} {_fill_template(_JOIN_GRACE_DB, place)} || true"
     return (arguments, join) if settings.get("mode") == "failover" else (arguments,)
 
 
-def _filled(text: str, place: Place) -> str:
+def _fill_template(text: str, place: Place) -> str:
     cluster = ganesha_conf.cluster_of(place.id)
     return text.format(id=place.id, cluster=cluster, pool=ganesha_conf.POOL)
 

@@ -1,4 +1,4 @@
-"""Keeps the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
+"""Manages the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
 
 We write the grace database ourselves, because the tool `ganesha-rados-grace` is missing on the
 mons' hosts and in the operator's image. Ganesha's manual `ganesha-rados-cluster-design` describes
@@ -30,7 +30,7 @@ _MAX_SERVERS = 1024
 _MAX_BYTES = 1 << 24
 _EXPORT_LINE = re.compile(rb'^%url "?rados://[^/\n]+/[^/\n]+/(export-\d+)"?\n*', re.MULTILINE)
 _TRIES = 10
-_OTHER_VERSION = (errno.ERANGE, errno.EOVERFLOW)
+_VERSION_CONFLICT_ERRNOS = (errno.ERANGE, errno.EOVERFLOW)
 
 
 class Namespace:
@@ -55,20 +55,22 @@ class Namespace:
                     change.write_full(content)
 
     def export_blocks(self) -> tuple[list[str], bool]:
-        """Return the text of each export that servers read, and whether no object is missing."""
+        """Return the text of each listed export, and whether all the expected objects exist."""
         index = self.index()
         blocks = [self._read(name.decode()) for name in _EXPORT_LINE.findall(index or b"")]
         texts = [block.decode("utf-8", "replace") for block in blocks if block]
         return texts, None not in (index, *blocks)
 
     def index(self) -> bytes | None:
-        """Return the list of exports. It has a line `%url` for each."""
+        """Return the index object, which has one `%url` line for each export."""
         return self._read(self._common)
 
     def mend_index(self, complete: bytes | None = None) -> None:
-        """Drop the lines whose export is gone, because no server can start with such a line.
+        """Remove index lines whose export object is missing.
 
-        `complete` is an earlier text of the list, if the present one was cut off.
+        Such a line stops servers from starting.
+
+        If the index was truncated, pass its earlier content as `complete`.
         """
         _retry(lambda: self._mend_index(complete))
 
@@ -183,7 +185,7 @@ def _retry(write: Callable[[], None]) -> None:
         try:
             write()
         except Exception as error:  # noqa: PERF203 - rados has no own class for these errors
-            if abs(getattr(error, "errno", 0) or 0) not in _OTHER_VERSION:
+            if abs(getattr(error, "errno", 0) or 0) not in _VERSION_CONFLICT_ERRNOS:
                 raise
         else:
             return

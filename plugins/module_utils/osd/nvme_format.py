@@ -1,7 +1,7 @@
-"""Keeps ceph-volume from erasing the other namespaces of an NVMe drive.
+"""Prevents ceph-volume from erasing the other namespaces of an NVMe drive.
 
-Newer versions run `nvme format --force` on a namespace before they make a raw OSD there. Some
-controllers can only format all their namespaces together, and nvme-cli then does that.
+Newer versions run `nvme format --force` on a namespace before they create a raw OSD on it. Some
+controllers can only format all their namespaces together, and nvme-cli then erases them all.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _ALL_NAMESPACES = 1  # a bit of the controller's Format NVM Attributes
 
 
 def check(device: str) -> None:
-    """Raise HostError if a raw OSD on this device could cost other devices their content."""
+    """Raise HostError if creating a raw OSD on this device could erase other namespaces."""
     if (others := _other_namespaces(device)) and _may_format_all(device):
         raise HostError(
             f"ceph-volume would run `nvme format`, which on this drive can erase "
@@ -37,7 +37,7 @@ def _other_namespaces(device: str) -> list[str]:
 
 
 def _may_format_all(device: str) -> bool:
-    """Return whether ceph-volume would format the device, and so all namespaces of its drive.
+    """Return whether ceph-volume's `nvme format` would erase all namespaces of the drive.
 
     The check runs where ceph-volume runs, which may be in an image. If it fails, assume yes.
     """

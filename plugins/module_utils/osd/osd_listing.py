@@ -31,15 +31,19 @@ def collect(
     rotating = {blank.resolve(device.path) for device in block_devices if device.rotational}
     running = SUPERVISOR.running("osd", (str(osd["id"]) for osd in listed))
     for osd in listed:
-        below = [blank.resolve(path) for path in (osd["path"], *osd.pop("below"))]
-        entry: Mapping[str, Any] = next((wanted[path] for path in below if path in wanted), {})
+        underlying_devices = [blank.resolve(path) for path in (osd["path"], *osd.pop("below"))]
+        entry: Mapping[str, Any] = next(
+            (wanted[path] for path in underlying_devices if path in wanted), {}
+        )
         osd.update(
             device_class=entry.get("device_class") or "",
             initial_weight=entry.get("initial_weight") or "",
             primary_affinity=entry.get("primary_affinity") or "",
-            rotational=bool(rotating.intersection(below)),
-            device_type=_disk_type(below, rotates=bool(rotating.intersection(below))),
-            new=bool(new.intersection(below)),
+            rotational=bool(rotating.intersection(underlying_devices)),
+            device_type=_disk_type(
+                underlying_devices, rotates=bool(rotating.intersection(underlying_devices))
+            ),
+            new=bool(new.intersection(underlying_devices)),
             running=str(osd["id"]) in running and _folder_uuid(osd) == osd["uuid"],
         )
     return listed
@@ -71,8 +75,8 @@ def osds(
         if osd and osd["fsid"] == fsid and osd["id"] >= 0 and not device.holders:
             path = device.by_id or device.path
             uuid = osd["uuid"]
-            made = _osd_layout(volumes.get(uuid))
-            listed[uuid] = {"id": osd["id"], "uuid": uuid, "path": path, **made}
+            disk_layout = _osd_layout(volumes.get(uuid))
+            listed[uuid] = {"id": osd["id"], "uuid": uuid, "path": path, **disk_layout}
     return sorted(listed.values(), key=lambda osd: int(osd["id"]))
 
 

@@ -1,7 +1,7 @@
 """Decides whether a partition still holds the database or WAL of an OSD.
 
-The LVM tags of the OSD's data volume name it by its PARTUUID. They prove nothing, because a
-partition keeps that id when an admin uses it for something else. Only its content is proof.
+The LVM tags of the OSD's data volume refer to the partition by its PARTUUID. That is no proof,
+because the PARTUUID remains when an admin reuses the partition. So we check its content.
 """
 
 from __future__ import annotations
@@ -33,10 +33,11 @@ def has_database_label(partition: Device, devices: Sequence[Device], uuid: str) 
 
 
 def is_proven(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
-    """Return whether the content of a partition that the OSD's tags name is still the OSD's.
+    """Return whether a partition provably still belongs to the OSD with this uuid.
 
-    The passphrase cannot be tried on a closed partition: Ceph deleted it with the OSD. But newer
-    releases of ceph-volume write the OSD's uuid into the LUKS header, and `luksFormat` clears it.
+    A closed LUKS partition cannot be opened to check, because Ceph deleted the passphrase with the
+    OSD. But newer releases of ceph-volume write the OSD's uuid into the LUKS header, and
+    `luksFormat` would have cleared it.
     """
     if partition.error:
         return False
@@ -48,7 +49,7 @@ def is_proven(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
 def unproven_partitions(
     links: Collection[str], devices: Sequence[Device], uuid: str
 ) -> dict[str, str]:
-    """Map each of the links whose partition may hold somebody else's data to the reason."""
+    """Map each partition in `links` that may contain foreign data to a message for the user."""
     return {
         link: (
             f"nothing proves that its content ({content}) still belongs to the OSD {uuid}. "

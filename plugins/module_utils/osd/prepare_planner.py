@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _SECONDS = 120.0
 _KEYS = {"db": "metadata_device", "wal": "wal_device"}
 _NAMES = {"db": "metadata device", "wal": "WAL device"}
-_REMEDIES = {"db": "databaseSizeMB", "wal": "walSizeMB"}
+_SIZE_FIELDS = {"db": "databaseSizeMB", "wal": "walSizeMB"}
 _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 
@@ -166,7 +166,7 @@ class PreparePlanner:
                 kind, inspection, count, slots=slots, size=_size(entry, kind, inspection)
             )
         except HostError as error:
-            remedy = f"set a smaller {_REMEDIES[kind]}, or name another device"
+            remedy = f"set a smaller {_SIZE_FIELDS[kind]}, or name another device"
             raise HostError(f"{named}: {error}; {remedy}") from None
 
     def _check_shared_device(

@@ -1,7 +1,7 @@
 """Completes or cleans up an OSD preparation that failed or was interrupted.
 
-`prepare_verdict` decides what to do, and this module does it. The cleanup itself is safe
-to interrupt, because its steps run in this order:
+`prepare_cleanup` decides what to do, and this module does it. The cleanup itself is safe to
+interrupt, because its steps run in this order:
 
 1. Purge the OSD id from Ceph.
 2. Wipe the backup copies of the BlueStore label.

@@ -68,7 +68,7 @@ def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
 
 
 def clear_head(disk: str) -> None:
-    """Make a device blank that held LVM or LUKS. Raise HostError if it is in use."""
+    """Zero the start of a device that held LVM or LUKS. Raise HostError if it is in use."""
     try:
         descriptor = os.open(disk, os.O_WRONLY | os.O_EXCL | os.O_CLOEXEC)
         try:

@@ -3,6 +3,8 @@
 We run apt with separate package lists, sources and pins in a cache folder. So the host's
 apt configuration does not change, and somebody else's `apt upgrade` does not see the
 repository of the next Ceph release.
+
+The "named" repository is the Ceph repository that the inventory specifies.
 """
 
 from __future__ import annotations
@@ -50,28 +52,31 @@ class Apt:
 
     def installed(self) -> dict[str, str]:
         """Return the version of each installed package that is built from Ceph's source."""
-        return {row[2]: row[3] for row in self._present() if row[0] == "ceph"}
+        return {row[2]: row[3] for row in self._installed_rows() if row[0] == "ceph"}
 
     def installed_of(self, names: Sequence[str]) -> dict[str, str]:
-        return {row[2]: row[3] for row in self._present() if row[2] in names} if names else {}
+        return (
+            {row[2]: row[3] for row in self._installed_rows() if row[2] in names} if names else {}
+        )
 
-    def _present(self) -> list[list[str]]:
+    def _installed_rows(self) -> list[list[str]]:
         rows = self._query("source:Package", "db:Status-Status", "Package", "Version")
         return [row for row in rows if row[1] not in ("not-installed", "config-files")]
 
     def refresh(self) -> str:
         """Run `apt-get update`. Return the error text, or "" on success.
 
-        If one of the host's repositories fails, the others can still be used. If the named one
-        fails, raise RepositoryError: the host would silently get its distribution's Ceph.
+        If one of the host's repositories fails, the others can still be used. If the inventory's
+        Ceph repository fails, raise RepositoryError, because the host would otherwise silently get
+        its distribution's Ceph.
         """
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
         self._write("sources.list", "")
         self._write("preferences", "")
         if self._repository:
             source = self._source(self._repository)
-            self._read_alone(source)
-            if not self._host_lists_named():  # apt refuses one repository with two keys
+            self._update_ceph_repository(source)
+            if not self._host_has_ceph_repository():  # apt refuses one repository with two keys
                 self._write("sources.list", source)
         return self._update()
 
@@ -82,14 +87,14 @@ class Apt:
             return _errors(error)
         return ""
 
-    def _read_alone(self, source: str) -> None:
-        """Fetch the index of one repository, so that an error can only be its own."""
+    def _update_ceph_repository(self, source: str) -> None:
+        """Fetch only the Ceph repository's index, so that any error clearly comes from it."""
         (self._cache / "named.list").write_text(source)
         if error := self._update(*self._only_our_repository, "--no-list-cleanup"):
             raise repository.RepositoryError(error)
 
-    def _host_lists_named(self) -> bool:
-        """Return whether the host's own sources have the named repository, with whatever key."""
+    def _host_has_ceph_repository(self) -> bool:
+        """Return whether the host's own apt sources already list the Ceph repository."""
         form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
         listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
         ours = self._apt(*listing, *self._only_our_repository).splitlines()
@@ -166,13 +171,13 @@ class Apt:
                 f"apt-get install: {program.last_output_lines(error.output)}"
             ) from error
 
-    def _source(self, named: repository.Repository) -> str:
-        trust = "[trusted=yes] " if named.trusted else ""
-        if named.key:
-            trust = f"[signed-by={self._fetch_key(named.key)}] "
-        suite = named.suite or ("./" if named.is_folder else _codename())
-        component = "" if suite.endswith("/") else named.component
-        return f"deb {trust}{named.url} {suite} {component}\n"
+    def _source(self, ceph_repository: repository.Repository) -> str:
+        trust = "[trusted=yes] " if ceph_repository.trusted else ""
+        if ceph_repository.key:
+            trust = f"[signed-by={self._fetch_key(ceph_repository.key)}] "
+        suite = ceph_repository.suite or ("./" if ceph_repository.is_folder else _codename())
+        component = "" if suite.endswith("/") else ceph_repository.component
+        return f"deb {trust}{ceph_repository.url} {suite} {component}\n"
 
     def _fetch_key(self, url: str) -> Path:
         path = self._cache / "key"

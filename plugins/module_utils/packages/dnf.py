@@ -1,4 +1,4 @@
-"""Finds and installs Ceph's packages with dnf. The host's configuration stays as it is."""
+"""Finds and installs Ceph's packages with dnf, without changing the host's dnf configuration."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from . import repository
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-_NAMED = "ceph-orchestrator"
+_REPOSITORY_ID = "ceph-orchestrator"
 _NO_RESTARTS = {"SYSTEMD_OFFLINE": "1"}
 """Environment variables that keep systemctl from starting or stopping units.
 
@@ -24,7 +24,7 @@ class Dnf:
     """The package manager of Red Hat and its relatives."""
 
     def __init__(self, source: repository.Repository | None, seconds: float) -> None:
-        self._named, self._seconds = source, seconds
+        self._repository, self._seconds = source, seconds
 
     def installed(self) -> dict[str, str]:
         """Return the version of each installed package that is built from Ceph's source."""
@@ -42,11 +42,11 @@ class Dnf:
         """Refresh the repository metadata and return "".
 
         Raise HostError if a repository fails, because dnf then cannot use the other repositories
-        either. For the named repository, it is a RepositoryError.
+        either. If the inventory's Ceph repository fails, the error is a RepositoryError.
         """
-        if self._named:
+        if self._repository:
             try:
-                self._dnf("makecache", "--refresh", f"--repo={_NAMED}-*")
+                self._dnf("makecache", "--refresh", f"--repo={_REPOSITORY_ID}-*")
             except HostError as error:
                 raise repository.RepositoryError(str(error)) from error
         self._dnf("makecache", "--refresh")
@@ -63,7 +63,8 @@ class Dnf:
         try:
             self._dnf("install", "--assumeno", *_specs(wanted))
         except HostError as error:
-            # dnf has no dry run, and the same exit code for a declined and an impossible one.
+            # dnf has no dry run, so we answer "no" to its prompt. It then exits with the same code
+            # as for an impossible installation, and only the message differs.
             if "Operation aborted" not in str(error):
                 raise
 
@@ -97,12 +98,12 @@ class Dnf:
             raise HostError(f"dnf {verb}: {program.last_output_lines(error.output)}") from error
 
     def _sources(self) -> Iterator[str]:
-        named = self._named
+        named = self._repository
         if named is None:
             return
         urls = {named.url.replace("{arch}", arch) for arch in ("$basearch", "noarch")}
         for number, url in enumerate(sorted(urls)):
-            name = f"{_NAMED}-{number}"
+            name = f"{_REPOSITORY_ID}-{number}"
             yield f"--repofrompath={name},{url}"
             yield f"--setopt={name}.skip_if_unavailable=False"
             yield f"--setopt={name}.gpgcheck={bool(named.key) or not named.trusted}"

@@ -1,4 +1,9 @@
-"""Pulls Ceph's image, checks that it can be used, and removes images that nothing uses any more."""
+"""Pulls Ceph's image, checks that it can be used, and removes images that are no longer used.
+
+The host's state file (`host_image.record()`) has `image` (in use), `pulled` (downloaded but not yet
+in use), `aliases` (other names of the image in use), `known` (images that we may remove once they
+are unused) and `packages` (set if the host has switched to packages).
+"""
 
 from __future__ import annotations
 
@@ -21,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 _SECONDS = 120.0
-_OF_CEPHADM = Path("/etc/ceph/podman-auth.json")
+_CEPHADM_AUTH_FILE = Path("/etc/ceph/podman-auth.json")
 _INIT = Path("/usr/libexec/podman/catatonit")
 _TAG = re.compile(r":v?(\d\d(?:\.\d+){0,2})(?:[-@]|$)")
 _PROCESSORS = {"x86_64": "amd64", "aarch64": "arm64"}
@@ -33,19 +38,22 @@ def lacking_packages() -> list[str]:
     """List the packages that this host lacks for containers.
 
     ceph-volume uses the host's LVM. Debian's container engines only recommend the other packages.
-    Whether Docker's client has a package of its own shows once the daemon is installed.
+    Docker's client may be a separate package. We can detect that only after dockerd is installed.
     """
-    has, is_debian = Programs().path_of, installation.manager_name() == "apt"
-    engine = has(layout.engine())
-    of_podman = {"podman": engine, "catatonit": not is_debian or has("catatonit") or _INIT.exists()}
-    of_docker = {
-        "docker.io" if is_debian else "docker-ce": engine or has("dockerd"),
-        "docker-cli": engine or not has("dockerd"),
+    path_of, is_debian = Programs().path_of, installation.manager_name() == "apt"
+    engine = path_of(layout.engine())
+    podman_packages = {
+        "podman": engine,
+        "catatonit": not is_debian or path_of("catatonit") or _INIT.exists(),
+    }
+    docker_packages = {
+        "docker.io" if is_debian else "docker-ce": engine or path_of("dockerd"),
+        "docker-cli": engine or not path_of("dockerd"),
     }
     present = {
-        **(of_docker if layout.engine() == layout.DOCKER else of_podman),
-        "lvm2": has("lvcreate"),
-        "ca-certificates": not is_debian or engine or has("update-ca-certificates"),
+        **(docker_packages if layout.engine() == layout.DOCKER else podman_packages),
+        "lvm2": path_of("lvcreate"),
+        "ca-certificates": not is_debian or engine or path_of("update-ca-certificates"),
     }
     return [package for package in present if not present[package]]
 
@@ -95,7 +103,7 @@ def _digest(source: str, details: Mapping[str, Any]) -> str:
 
 def _download(source: str, login: Mapping[str, str], seconds: float) -> None:
     with tempfile.TemporaryDirectory(dir="/run") as folder:
-        file = Path(folder, "config.json") if login else _OF_CEPHADM
+        file = Path(folder, "config.json") if login else _CEPHADM_AUTH_FILE
         if login:
             pair = base64.b64encode(f"{login['username']}:{login['password']}".encode()).decode()
             file.write_text(json.dumps({"auths": {source.partition("/")[0]: {"auth": pair}}}))
@@ -155,7 +163,7 @@ def _failure(root: Path, *command: str) -> str:
 
 
 def use(image: Mapping[str, Any]) -> None:
-    """Make `image` the host's image. Containers that have it under another name need no restart."""
+    """Make `image` the host's image. Containers that run it under another name need no restart."""
     stored, same = host_image.record(), _inspect(image["digest"])["Id"]
     names = {place.image for place in layout.containers() if place.image}
     is_take_over = "image" not in stored and image["name"] == host_image.name()
@@ -166,32 +174,33 @@ def use(image: Mapping[str, Any]) -> None:
 
 
 def store(**fields: object) -> None:
+    """Update fields of the host's state file for images. An empty value deletes its field."""
     fields["engine"] = layout.engine().replace(layout.PODMAN, "")
-    whole = {name: value for name, value in {**host_image.record(), **fields}.items() if value}
-    text = json.dumps(whole, indent=1, sort_keys=True) + "\n"
+    state = {name: value for name, value in {**host_image.record(), **fields}.items() if value}
+    text = json.dumps(state, indent=1, sort_keys=True) + "\n"
     managed_file.write(managed_file.ManagedFile(str(image_view.RECORD), text))
 
 
-def _used() -> set[str]:
-    stored, places = host_image.record(), layout.containers()
-    has_left = stored.get("packages") and not places
-    current = () if has_left else filter(None, map(stored.get, ("image", "pulled")))
-    return {*(image["digest"] for image in current), *(place.image for place in places)} - {""}
+def _images_in_use() -> set[str]:
+    stored, containers = host_image.record(), layout.containers()
+    switched_to_packages = stored.get("packages") and not containers
+    current = () if switched_to_packages else filter(None, map(stored.get, ("image", "pulled")))
+    return {*(image["digest"] for image in current), *(place.image for place in containers)} - {""}
 
 
 def unused() -> list[str]:
-    """List the images of Ceph that this host once had for the cluster, and needs no longer."""
-    return sorted({*host_image.record().get("known", ())} - _used())
+    """List the Ceph images that this host used for the cluster earlier and no longer needs."""
+    return sorted({*host_image.record().get("known", ())} - _images_in_use())
 
 
 def remove_unused() -> None:
-    needed, to_remove = {_inspect(name).get("Id") for name in _used()}, unused()
+    needed, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused()
     for name in to_remove:
         details = _inspect(name)
         if details and details["Id"] not in needed:
             tags = (tag for tag in details["RepoTags"] or () if repository(tag) == repository(name))
             with suppress(OSError):
                 image_view.unmount(name, layout.engine())
-            with suppress(HostError):  # a container of somebody else keeps it
+            with suppress(HostError):  # somebody else's container still uses the image
                 program.run([layout.engine(), "rmi", *tags, details["Id"]], _SECONDS)
     store(known=[name for name in host_image.record().get("known", ()) if name not in to_remove])

@@ -61,8 +61,8 @@ def manager_name() -> str:
 def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
     """Return the available and installed versions of Ceph's packages, and any error text.
 
-    This refreshes the repository metadata. If the query has `resolve`, such as `20` or "" for all,
-    the installation of each version that begins so is tried in a dry run.
+    This refreshes the repository metadata. If the query has `resolve`, also simulate installing
+    each version with that prefix, such as `20`. The prefix "" selects all versions.
     """
     try:
         with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
@@ -70,7 +70,7 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
             versions = _versions(manager, query["names"], installed) if query["names"] else {}
             names = query.get("others") or ()
             others, present = _newest(manager, names), manager.installed_of(names)
-            tried = [version for version in versions if _is_to_resolve(version, query)]
+            tried = [version for version in versions if _needs_dry_run(version, query)]
             lacking = {name: full for name, full in others.items() if name not in present}
             conflicts = {
                 version: _conflict(manager, query["names"], version, versions[version], lacking)
@@ -92,8 +92,8 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
     }
 
 
-def _is_to_resolve(version: str, query: Mapping[str, Any]) -> bool:
-    # After an interruption, no dry run succeeds until the repair.
+def _needs_dry_run(version: str, query: Mapping[str, Any]) -> bool:
+    # After an interrupted installation, every dry run fails until it is repaired.
     if "resolve" not in query or _unfinished():
         return False
     return not query["resolve"] or f"{version}.".startswith(f"{query['resolve']}.")
@@ -187,7 +187,9 @@ def ensure(
     if check and not interrupted:
         manager.resolve(wanted)
     if not check:
-        unused = sorted({*_record().get("new_units", ()), *(_unknown_units() if lacking else ())})
+        unused = sorted(
+            {*_record().get("new_units", ()), *(_units_not_yet_installed() if lacking else ())}
+        )
         if interrupted:
             manager.repair(wanted)
         manager.download(wanted)
@@ -206,7 +208,7 @@ def lacking_of(names: Sequence[str]) -> list[str]:
 
 
 def add(names: Sequence[str]) -> None:
-    """Install packages of the host's own repositories."""
+    """Install packages from the host's own repositories."""
     with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
         manager.refresh()
         wanted = _others_to_install(manager, names)
@@ -215,16 +217,18 @@ def add(names: Sequence[str]) -> None:
 
 
 def add_unstarted(names: Sequence[str], source: object, release: str) -> None:
-    """Install more packages, and leave Ceph as it is.
+    """Install additional packages without changing the installed Ceph version.
 
-    Their own units are not started, because they would take our ports.
+    The packages' own systemd units are not started, because they would occupy our ports.
     """
     units = [f"{name}.service" for name in names if not name.startswith("ceph-")]
     with locked_package_manager(source, release, _QUERY_SECONDS) as manager:
         manager.refresh()
         ceph = manager.installed_of(["ceph-common"])
-        fitting = {name: full for name, full in manager.offered(names) if full in ceph.values()}
-        wanted = {**ceph, **_others_to_install(manager, names), **fitting}
+        matching_ceph_version = {
+            name: full for name, full in manager.offered(names) if full in ceph.values()
+        }
+        wanted = {**ceph, **_others_to_install(manager, names), **matching_ceph_version}
         manager.download(wanted)
         systemctl.run("mask", units)
         try:
@@ -259,7 +263,7 @@ def _packages_to_install(
             f"{', '.join(versions) or 'none'}). {refresh_error}".strip()
         )
     builds = {offered[name] for name in names}
-    if len(builds) > 1:  # the installed build has left the repositories
+    if len(builds) > 1:  # the repositories no longer have the installed build
         offered = _versions(manager, [*names, *installed], {})[version]
     return {name: offered[name] for name in (*names, *installed) if name in offered}
 
@@ -271,7 +275,7 @@ def _others_to_install(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict
     return offered
 
 
-def _unknown_units() -> list[str]:
+def _units_not_yet_installed() -> list[str]:
     """List the systemd units in `_UNUSED_UNITS` that are not installed on this host yet.
 
     Our package installation may add these units. We can then safely disable them, because nobody

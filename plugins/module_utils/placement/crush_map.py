@@ -1,6 +1,6 @@
-"""Edits a copy of the CRUSH map, and maps PGs to OSDs with it. Ceph's crushtool does both.
+"""Edits a copy of the CRUSH map, and maps PGs to OSDs with it, using Ceph's crushtool.
 
-osdmaptool has the same CRUSH, but it knows no OSD that is yet to come and no other size of a pool.
+osdmaptool is not used, because it cannot simulate new OSDs or a different pool size.
 """
 
 from __future__ import annotations
@@ -30,14 +30,16 @@ _PLACES = re.compile(r"\[[\d,]*\]")
 
 
 class CrushMap:
-    """A compiled map. Each edit returns a new one."""
+    """A compiled CRUSH map. The `with_...` methods return an edited copy."""
 
     def __init__(self, compiled: bytes) -> None:
         self.compiled = compiled
 
     @cached_property
     def dump(self) -> Json:
-        return dict(json.JSONDecoder().raw_decode(_ask(self.compiled, "--dump").lstrip())[0])
+        return dict(
+            json.JSONDecoder().raw_decode(_run_crushtool(self.compiled, "--dump").lstrip())[0]
+        )
 
     @cached_property
     def buckets(self) -> dict[int, Json]:
@@ -71,7 +73,7 @@ class CrushMap:
         return {**osds, **{bucket["name"]: number for number, bucket in self.buckets.items()}}
 
     def above(self, item: int) -> list[Json]:
-        """List the buckets that hold an item, the nearest first."""
+        """List the ancestor buckets of an item, starting with its parent."""
         parent = self.parents.get(item)
         return [parent, *self.above(parent["id"])] if parent else []
 
@@ -108,10 +110,12 @@ class CrushMap:
 
     def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
         verb = "--update-item" if osd in self.parents else "--add-item"
-        return self._edited(verb, str(osd), str(weight), f"osd.{osd}", *_words(location))
+        return self._edited(
+            verb, str(osd), str(weight), f"osd.{osd}", *_location_arguments(location)
+        )
 
     def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
-        return self._edited("--move", name, *_words(location))
+        return self._edited("--move", name, *_location_arguments(location))
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
         return from_text(crush_text.with_rule(self._text(), name, steps))
@@ -119,7 +123,8 @@ class CrushMap:
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
         """Return the map with other device classes for these OSDs.
 
-        `order` is that of the cluster's classes. It decides which ids new shadows get.
+        `order` lists the device classes in the cluster's order, which determines the ids of new
+        shadow buckets.
         """
         classes = {**self.classes, **changed}
         rank = [*order, *classes.values()].index
@@ -130,10 +135,10 @@ class CrushMap:
         return from_text(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
-        """Return the OSDs for some PGs of a pool, without upmaps."""
+        """Return the OSDs that CRUSH chooses for each PG number in `seeds`, ignoring upmaps."""
         hashed = "hashpspool" in pool["flags_names"]
         first = seeds.start + (0 if hashed else pool["pool"])
-        text = _ask(
+        text = _run_crushtool(
             self.compiled,
             *("--test", "--show-mappings", f"--rule={pool['crush_rule']}"),
             *(f"--num-rep={pool['size']}", f"--min-x={first}", f"--max-x={first + len(seeds) - 1}"),
@@ -146,7 +151,7 @@ class CrushMap:
         return CrushMap(_convert(self.compiled, "-i", *words))
 
     def _text(self) -> str:
-        """Decompile the map. crushtool rounds the weights, and that alone would move some PGs."""
+        """Decompile the map with exact weights. crushtool rounds them, which would move PGs."""
 
         def exact(item: re.Match[str]) -> str:
             return f"\titem {item[1]} weight {weight_text(self.weights[self.ids[item[1]]])}"
@@ -155,11 +160,11 @@ class CrushMap:
 
 
 def weight_text(weight: int) -> str:
-    """Write a weight so that crushtool reads exactly that."""
+    """Format a weight so that crushtool parses it back to exactly the same value."""
     return f"{(weight + 0.25) / ONE:.9f}"
 
 
-def _words(location: Mapping[str, str]) -> list[str]:
+def _location_arguments(location: Mapping[str, str]) -> list[str]:
     return [word for pair in location.items() for word in ("--loc", *pair)]
 
 
@@ -169,11 +174,11 @@ def from_text(text: str) -> CrushMap:
 
 def _convert(content: bytes, verb: str, *words: str) -> bytes:
     with tempfile.NamedTemporaryFile() as result:
-        _ask(content, *words, "-o", result.name, verb=verb)
+        _run_crushtool(content, *words, "-o", result.name, verb=verb)
         return Path(result.name).read_bytes() or content  # it writes no map that is unchanged
 
 
-def _ask(content: bytes, *words: str, verb: str = "-i") -> str:
+def _run_crushtool(content: bytes, *words: str, verb: str = "-i") -> str:
     with tempfile.NamedTemporaryFile() as given:
         Path(given.name).write_bytes(content)
         return program.run([crush_text.PROGRAM, verb, given.name, *words], _SECONDS)

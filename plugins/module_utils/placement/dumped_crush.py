@@ -1,4 +1,7 @@
-"""A CRUSH map that is known from its JSON, as in `ceph report`. crushtool compiles only text."""
+"""Rebuilds a CRUSH map from its JSON dump, as found in `ceph report`.
+
+crushtool cannot read JSON, so the dump is converted to the text format first.
+"""
 
 from __future__ import annotations
 
@@ -62,14 +65,14 @@ class DumpedCrush(CrushMap):
     def _height(self, item: int) -> int:
         """Return the number of levels below an item.
 
-        A bucket must be defined before those that hold it.
+        A bucket must be defined before its parent.
         """
         children = self.buckets[item]["items"] if item < 0 else ()
         return max((1 + self._height(child["id"]) for child in children), default=0)
 
     def _bucket(self, bucket: Json) -> Iterator[str]:
         yield from (f"{bucket['type_name']} {bucket['name']} {{", f"id {bucket['id']}")
-        for kind in self._shadow_classes:  # the places depend on the ids of the shadows too
+        for kind in self._shadow_classes:  # the ids of shadow buckets affect PG placement too
             if shadow := self.ids.get(f"{bucket['name']}~{kind}"):
                 yield f"id {shadow} class {kind}"
         yield from (f"alg {bucket['alg']}", "hash 0")

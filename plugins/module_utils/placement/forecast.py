@@ -1,4 +1,8 @@
-"""Says what edits of Ceph's maps do to the data, and which of them would do harm."""
+"""Predicts how much data would move after edits of the CRUSH or OSD map, and finds harmful edits.
+
+An edit is harmful if PGs would lose replicas, or an OSD would become too full. `places` lists the
+OSDs of each PG, by pool. A "seed" is a PG's number within its pool.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,7 @@ if TYPE_CHECKING:
 
 
 class Fill:
-    """How full each OSD is once the PGs have reached `places`."""
+    """How full each OSD will be once the PGs have moved to the OSDs in `places`."""
 
     def __init__(self, maps: Maps, sizes: Mapping[int, int], places: Places) -> None:
         self._maps, self._sizes, self._places = maps, sizes, places
@@ -50,9 +54,10 @@ class Fill:
 
 
 class Forecast:
-    """Compares the end of the edits with the end of what Ceph is moving already.
+    """Compares the final data placement with and without the edits.
 
-    `sent` has the PGs of each pool that throttled rebalancing has already remapped.
+    Both sides assume that backfill in progress has finished. `sent` lists, by pool, the PGs that
+    throttled rebalancing has already remapped.
     """
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
@@ -70,14 +75,14 @@ class Forecast:
 
     def _compare(self, number: int, pool: Pool) -> dict[str, Any]:
         size = self._future.pools[number]["size"]
-        moved = copied = read = short = lacking = 0
+        moved = copied = read = undersized_pgs = lost_replicas = 0
         for pg, osds in zip(pool.pgs, self.places[number]):
             if osds == pg.up and size == len(osds) and HOLE not in osds:
                 continue
             missing = size - len(osds) + osds.count(HOLE)
-            short += missing > 0
+            undersized_pgs += missing > 0
             copies_before = len(pg.up) - pg.up.count(HOLE)
-            lacking += (size - len(self._future.up_osds(osds))) - (
+            lost_replicas += (size - len(self._future.up_osds(osds))) - (
                 pool.entry["size"] - copies_before
             )
             if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
@@ -91,21 +96,21 @@ class Forecast:
             "moved_pgs": moved,
             "moved_bytes": copied,
             "recovered_bytes": read,
-            "short_pgs": short,
-            "lost_places": lacking,
+            "short_pgs": undersized_pgs,
+            "lost_places": lost_replicas,
             "room_before": before,
             # The missing replicas will need their capacity again.
-            "room_after": min(before, after) if short else after,
+            "room_after": min(before, after) if undersized_pgs else after,
         }
 
     def overfull(self) -> list[int]:
-        """List the OSDs that get data, and would pass `backfillfull`. The fullest comes first."""
+        """List the OSDs that receive data and would reach `backfillfull`, the fullest first."""
         shares, limit = self._after.shares, self._maps.dump["backfillfull_ratio"]
         overfull = (osd for osd in self._receivers if shares.get(osd, 0) >= limit)
         return sorted(overfull, key=shares.__getitem__, reverse=True)
 
     def harms(self) -> Iterator[str]:
-        """Say what would be wrong afterwards, and worse than without the edits."""
+        """Yield a message for each problem that the edits would cause or make worse."""
         for pool in self._pools:
             if pool["short_pgs"] and pool["lost_places"] > 0:
                 pgs = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
@@ -120,9 +125,9 @@ class Forecast:
             yield f"osd.{osd} would be {share:.0%} full, and Ceph stops moving data at {limit:.0%}"
 
     def _restores_replicas(self) -> bool:
-        """Return whether missing replicas come back, and only new OSDs get too full.
+        """Return whether the edits restore missing replicas, and only new OSDs get too full.
 
-        A new disk that is too small for all missing replicas still takes some.
+        That is not harmful: a new disk helps even if it is too small for all missing replicas.
         """
         are_new = self._maps.sizes.keys().isdisjoint(self.overfull())
         return are_new and sum(pool["lost_places"] for pool in self._pools) < 0
@@ -149,10 +154,11 @@ class Forecast:
 def answer(
     maps: Maps, edits: Sequence[Json], begun: Sequence[Json] = (), sent: Seeds | None = None
 ) -> dict[str, Any]:
-    """Return the forecast's figures, and the harm of each `key` whose edits should not be made.
+    """Return the forecast's figures, and a message for each group of harmful edits.
 
-    If all edits together do harm, they are tried in their order. So a drain that has no room does
-    not block a new disk. `begun` has the edits that throttled rebalancing has yet to make.
+    Edits are grouped by their `key`. If all edits together are harmful, the groups are tested one
+    after another. So a drain without enough capacity does not block adding a disk. `begun` has the
+    edits that throttled rebalancing has not applied yet.
     """
     forecast, harms = Forecast(maps, [*begun, *edits], sent), {}
     keys = dict.fromkeys(edit["key"] for edit in edits) if any(forecast.harms()) else {}

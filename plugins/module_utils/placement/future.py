@@ -1,4 +1,4 @@
-"""Maps every PG to its OSDs (its places) after some edits of Ceph's maps.
+"""Computes the OSDs of every PG (its "places") after simulated edits of the CRUSH and OSD maps.
 
 The option `question` of the module ceph_host_info describes the fields of an edit.
 """
@@ -22,18 +22,18 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 _SEEDS_AT_ONCE = 16384
-_MAX_PROCESSES = 4  # this host has a mon
+_MAX_PROCESSES = 4  # leave CPU time for the mon on this host
 
 
 class Future:
-    """The maps after the edits. Nothing is changed in the cluster."""
+    """A simulation of the cluster's maps after the edits. The cluster itself is not changed."""
 
     def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:
         self.maps, self.crush, self.sizes = maps, maps.crush, dict(maps.sizes)
         self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
         self.down = {number for number, osd in maps.osds.items() if not osd["up"]}
-        free = (osd for osd in count() if osd not in maps.osds)  # the mons take the lowest
+        free = (osd for osd in count() if osd not in maps.osds)  # the mons assign the lowest id
         edits = [
             {**edit, "osd": next(free)} if "size" in edit and "osd" not in edit else edit
             for edit in edits
@@ -77,7 +77,7 @@ class Future:
         return {rule["rule_name"]: number for number, rule in self.crush.rules.items()}
 
     @cached_property
-    def _raw(self) -> dict[int, list[list[int]]]:
+    def _crush_mappings(self) -> dict[int, list[list[int]]]:
         from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few facts need it
 
         if self.maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
@@ -96,22 +96,24 @@ class Future:
         return raw
 
     def places(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:
-        """List the OSDs of each PG, also those that are down.
+        """List the OSDs of each PG in the pool, including OSDs that are down.
 
-        The PGs in `without` are taken to have no entry of `pg-upmap`.
+        Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
-        entry, raw = self.pools[pool], self._raw[pool]
+        entry, raw = self.pools[pool], self._crush_mappings[pool]
         places = raw + [raw[_parent(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])]
-        named, swaps = (
+        full_upmaps, swaps = (
             upmaps.pg_upmaps(self.maps.dump, pool),
             upmaps.pg_upmap_items(self.maps.dump, pool),
         )
-        named = {seed: osds for seed, osds in named.items() if seed not in without}
-        if named or swaps:
+        full_upmaps = {seed: osds for seed, osds in full_upmaps.items() if seed not in without}
+        if full_upmaps or swaps:
             out = [osd for osd, weight in self.reweights.items() if not weight]
             validator = upmaps.Validator(self.crush, entry, out)
-            for seed in {*named, *swaps}:
-                places[seed] = validator.places(places[seed], named.get(seed), swaps.get(seed, ()))
+            for seed in {*full_upmaps, *swaps}:
+                places[seed] = validator.places(
+                    places[seed], full_upmaps.get(seed), swaps.get(seed, ())
+                )
         return places
 
     def up_osds(self, osds: Sequence[int]) -> list[int]:
@@ -119,9 +121,9 @@ class Future:
 
 
 def _parent(seed: int, placed: int) -> int:
-    """Return the seed by which CRUSH places a PG.
+    """Return the PG number (seed) that CRUSH uses to place a PG.
 
-    While pgp_num is below pg_num, a PG stays with the one that it was split from.
+    While pgp_num is below pg_num, a PG has the same OSDs as the PG that it was split from.
     """
     mask = (1 << (placed - 1).bit_length()) - 1
     return seed & mask if seed & mask < placed else seed & (mask >> 1)

@@ -1,4 +1,4 @@
-"""Says what the loss of OSDs does to the PGs, and whether Ceph would heal."""
+"""Predicts which PGs become inactive or lose data if OSDs fail, and whether Ceph would recover."""
 
 from __future__ import annotations
 
@@ -23,15 +23,18 @@ OPTIONS = {
     "mon_osd_down_out_subtree_limit": "rack",
     "mon_osd_min_in_ratio": "0.75",
 }
-"""They decide whether the mons mark a dead OSD out. The values are Ceph's defaults."""
+"""The options that decide whether the mons mark a dead OSD out, with Ceph's defaults."""
 
-_PGS_FOR_EACH_LEVEL = 300_000
-_PGS_LIKE_ONE_START = 3_000
-"""Each forecast of recovery must map all PGs, and start crushtool once for each pool."""
+_PG_BUDGET_PER_BUCKET_TYPE = 300_000
+_CRUSHTOOL_START_COST = 3_000
+"""The cost of starting crushtool, expressed as a number of PGs to map.
+
+Each recovery forecast maps all PGs, and starts crushtool once for each pool.
+"""
 
 
 class Losses:
-    """Evaluates losses by the replicas that exist now, so a degraded PG survives less."""
+    """Simulates failures against the current replicas, so a degraded PG tolerates fewer."""
 
     def __init__(self, maps: Maps, options: Mapping[str, str]) -> None:
         self._maps, self._options = maps, options
@@ -61,20 +64,20 @@ class Losses:
         return self.each(question["each"], question.get("healings"))
 
     def together(self, names: Sequence[str]) -> dict[str, Any]:
-        """Answer for the loss of these OSDs and CRUSH buckets at once."""
+        """Simulate that the named OSDs and CRUSH buckets all fail at the same time."""
         crush = self._maps.crush
         osds = {osd for name in crush.ids.keys() & names for osd in crush.osds_in(crush.ids[name])}
-        healing, figures = self._healing(osds)
+        healing, figures = self._forecast_recovery(osds)
         return {**figures, "losses": [{"name": "", **self._damage(osds), "healing": healing}]}
 
     def each(self, levels: Collection[str], limit: int | None = None) -> dict[str, Any]:
-        """Answer for every single OSD or bucket of these types.
+        """Simulate the failure of each OSD or bucket of the given types, one at a time.
 
         In a large cluster, recovery (`healing`) is forecast only for the worst losses. `limit` is
         their maximum number for each type.
         """
         crush, losses = self._maps.crush, []
-        cost = sum(len(pool.pgs) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
+        cost = sum(len(pool.pgs) + _CRUSHTOOL_START_COST for pool in self._maps.pools.values())
         for level in levels:
             candidates = [
                 (item, {"name": name, **self._damage(set(crush.osds_in(item)))})
@@ -82,13 +85,15 @@ class Losses:
                 if "~" not in name
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
             ]
-            candidates.sort(key=lambda pair: self._rank(*pair), reverse=True)
-            for item, loss in candidates[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))][:limit]:
-                loss["healing"] = self._healing(set(crush.osds_in(item)))[0]
+            candidates.sort(key=lambda pair: self._severity(*pair), reverse=True)
+            for item, loss in candidates[: max(1, _PG_BUDGET_PER_BUCKET_TYPE // (cost or 1))][
+                :limit
+            ]:
+                loss["healing"] = self._forecast_recovery(set(crush.osds_in(item)))[0]
             losses += [loss for __, loss in candidates]
         return {"losses": losses}
 
-    def _rank(self, item: int, loss: Json) -> tuple[int, int, float]:
+    def _severity(self, item: int, loss: Json) -> tuple[int, int, float]:
         maps, lost_osds = self._maps, set(self._maps.crush.osds_in(item))
         parent = maps.crush.parents.get(item)
         used: Counter[str] = Counter()
@@ -120,9 +125,11 @@ class Losses:
                 may_lose.add(pool.name)
                 continue
             shards = [shard for shard, osd in enumerate(pg.acting) if osd not in unavailable]
-            left = [pg.acting[shard] for shard in shards]
+            surviving_osds = [pg.acting[shard] for shard in shards]
             recovering += "recover" in pg.state
-            is_active = self._is_active(pool, left, sites.get(number)) and code.can_peer(shards)
+            is_active = self._is_active(pool, surviving_osds, sites.get(number)) and code.can_peer(
+                shards
+            )
             if is_active is None:
                 may_stop.add(pool.name)
             elif not is_active:
@@ -142,17 +149,19 @@ class Losses:
             "may_lose": sorted(may_lose),
         }
 
-    def _is_active(self, pool: Pool, left: Sequence[int], sites: Collection[int] | None) -> bool:
-        enough = bool(len(left) >= pool.entry["min_size"])
+    def _is_active(
+        self, pool: Pool, surviving_osds: Sequence[int], sites: Collection[int] | None
+    ) -> bool:
+        enough = bool(len(surviving_osds) >= pool.entry["min_size"])
         if sites is None:
             return enough
         if len(sites) == 1 and self._maps.dump["stretch_mode"]["stretch_mode_enabled"]:
-            return bool(left)  # the mons lower min_size when a whole site has gone
-        spanned = {self._sites[pool.entry["pool"]].get(osd) for osd in left}
+            return bool(surviving_osds)  # the mons lower min_size when a whole site has gone
+        spanned = {self._sites[pool.entry["pool"]].get(osd) for osd in surviving_osds}
         return enough and len(spanned) >= pool.entry["peering_crush_bucket_count"]
 
-    def _healing(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
-        """Forecast the backfill once these OSDs are out. Only this needs crushtool.
+    def _forecast_recovery(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
+        """Forecast the backfill after these OSDs are marked out. Only this step needs crushtool.
 
         Return its summary, and the figures of all pools and OSDs.
         """
@@ -164,7 +173,7 @@ class Losses:
         figures = forecast.figures()
         staying = (osd for osd in figures["osds"] if osd["after"] is not None)
         return {
-            "held_by": next(self._reasons_to_stay_in(osds), ""),
+            "held_by": next(self._recovery_blockers(osds), ""),
             "short_pgs": {
                 pool["name"]: pool["short_pgs"] for pool in figures["pools"] if pool["short_pgs"]
             },
@@ -174,14 +183,14 @@ class Losses:
             "fullest": max(staying, key=lambda osd: osd["after"], default=None),
         }, figures
 
-    def _reasons_to_stay_in(self, lost: set[int]) -> Iterator[str]:
+    def _recovery_blockers(self, lost: set[int]) -> Iterator[str]:
         dump, crush = self._maps.dump, self._maps.crush
         interval, subtree, ratio = (self._options[name] for name in OPTIONS)
-        inside = {number for number, osd in self._maps.osds.items() if osd["in"]}
-        widest = {
+        in_osds = {number for number, osd in self._maps.osds.items() if osd["in"]}
+        subtree_limit = {
             crush_type["name"]: crush_type["type_id"] for crush_type in crush.dump["types"]
         }.get(subtree)
-        osds, unavailable = lost & inside, lost | self._down
+        osds, unavailable = lost & in_osds, lost | self._down
         if not osds:
             return
         buckets = {bucket["id"]: bucket for osd in osds for bucket in crush.above(osd)}.values()
@@ -198,12 +207,12 @@ class Losses:
             yield "mon_osd_down_out_interval is 0"
         for node in buckets:
             if (
-                widest
-                and node["type_id"] >= widest
+                subtree_limit
+                and node["type_id"] >= subtree_limit
                 and unavailable.issuperset(crush.osds_in(node["id"]))
             ):
                 kind = node["type_name"]
                 yield f"Ceph marks no whole {kind} out (mon_osd_down_out_subtree_limit)"
-        # The mons look at the ratio before they mark an OSD out, not after.
-        if (len(inside - unavailable) + 1) / len(self._maps.osds) < float(ratio):
+        # The mons check the ratio before they mark an OSD out, so one more OSD may be marked out.
+        if (len(in_osds - unavailable) + 1) / len(self._maps.osds) < float(ratio):
             yield f"Ceph keeps {float(ratio):.0%} of the OSDs in (mon_osd_min_in_ratio)"

@@ -1,4 +1,4 @@
-"""Reads Ceph's maps, and where the data of the placement groups (PGs) is now."""
+"""Reads the OSD map, the CRUSH map and the current location of each placement group (PG)."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 HOLE = 2**31 - 1
-"""Stands for a shard that has no OSD."""
+"""Ceph's placeholder in a PG's list of OSDs for a shard that has no OSD."""
 
 _COLUMNS = ("PG", "OBJECTS", "BYTES", "OMAP_BYTES*", "STATE", "UP", "ACTING")
 _PRIMARY = re.compile(r"p-?\d+")
@@ -56,17 +56,21 @@ class Pool:
 
     @property
     def needed(self) -> int:
-        """How many replicas or shards have all the data."""
+        """The number of replicas or shards that are needed to read the data."""
         return self.data_chunks or 1
 
     @cached_property
     def on_disk(self) -> float:
-        """What a byte takes on each of its OSDs, with padding and compression."""
+        """The raw bytes that one stored byte uses on each OSD, after padding and compression."""
         stored = sum(pg.bytes * (len(pg.acting) - pg.acting.count(HOLE)) for pg in self.pgs)
         return self.raw_bytes / stored if self.raw_bytes and stored else 1 / self.needed
 
     def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
-        """List the OSDs that get data. A replica is the same anywhere, but each shard differs."""
+        """List the OSDs that receive data when a PG moves from `before` to `after`.
+
+        For an erasure-coded pool the position matters too, because each position has a different
+        shard.
+        """
         if self.data_chunks and before:
             return [new for old, new in zip(before, after) if new not in (old, HOLE)]
         return [osd for osd in after if osd not in before and osd != HOLE]
@@ -124,7 +128,7 @@ def pg_name(pool: int, seed: int) -> str:
 
 
 def parse_pgs(table: str) -> dict[str, Pg]:
-    """Parse what `ceph pg ls` prints. As JSON it would be ten times as long."""
+    """Parse the plain output of `ceph pg ls`. The JSON output would be ten times as long."""
     heading, *lines = table.splitlines() or [""]
     lines = [line for line in lines if line[:1].isdigit()]
     if not lines:
@@ -134,8 +138,15 @@ def parse_pgs(table: str) -> dict[str, Pg]:
     rows = (pick(line.split(None, last)) for line in lines)
     names, objects, data, omap, states, up, acting = zip(*rows)
     sizes = (max(0, int(first) + int(second)) for first, second in zip(data, omap))
-    return dict(zip(names, map(Pg, map(int, objects), sizes, states, _sets(up), _sets(acting))))
+    return dict(
+        zip(
+            names,
+            map(
+                Pg, map(int, objects), sizes, states, _parse_osd_lists(up), _parse_osd_lists(acting)
+            ),
+        )
+    )
 
 
-def _sets(texts: Iterable[str]) -> list[list[int]]:
+def _parse_osd_lists(texts: Iterable[str]) -> list[list[int]]:
     return list(json.loads(f"[{_PRIMARY.sub('', ','.join(texts))}]".replace("NONE", str(HOLE))))

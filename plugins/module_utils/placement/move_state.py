@@ -1,4 +1,7 @@
-"""Defines the stored state of throttled rebalancing. Each change is stored before it is made."""
+"""Defines the stored state of throttled rebalancing, which is called a "move".
+
+Each change is written to the config-key store before it is applied to the cluster.
+"""
 
 from __future__ import annotations
 
@@ -15,16 +18,19 @@ if TYPE_CHECKING:
 class MoveState:
     """The stored state of a move. The names of its fields are the stored keys.
 
-    Sets of numbers are packed, because an entry of the store holds only 64 KiB.
+    Sets of numbers are stored as bitmaps (`packed`), because an entry holds only 64 KiB.
 
-    - `share`, `hours`: the pace
-    - `known`: the OSDs that are not new, or whose weights are noted
-    - `weights`, `replaced`: the CRUSH weights that new OSDs will get; ids that come in again
+    - `share`: the largest fraction of objects that may be misplaced
+    - `hours`: the daily time window in which data may move
+    - `known`: the OSDs that are not new, or whose target weights are stored
+    - `weights`: the CRUSH weights that new OSDs will get
+    - `replaced`: the ids of replaced OSDs, which will be marked in again
     - `entering`, `entered`: the OSDs that are getting, or have got, their `weight` or `reweight`
     - `has_flag`: whether the move has set `norebalance`
-    - `sent`, `refused`: by pool, the PGs that have our upmap; those whose upmap the mons refused
+    - `sent`: by pool, the PGs that have our upmap
+    - `refused`: by pool, the PGs whose upmap the mons rejected
     - `options`: the former value of each option that the move has set, or None
-    - `most_bytes`: the most that was left to move
+    - `most_bytes`: the highest number of bytes that remained to be moved
     """
 
     share: float = 1.0

@@ -1,4 +1,4 @@
-"""Chooses the PGs that throttled rebalancing moves next. This file changes nothing."""
+"""Chooses the PGs that throttled rebalancing moves next. The cluster is not changed here."""
 
 from __future__ import annotations
 
@@ -20,9 +20,11 @@ if TYPE_CHECKING:
 class PgRemap:
     """The pending remap of one PG.
 
-    - `osds`: where it goes; None if it only needs to lose our upmap
-    - `swaps`: those of its `pg-upmap-items` that can stay; None if all can
+    - `osds`: its target OSDs, or None if removing our upmap is enough
+    - `swaps`: the `pg-upmap-items` pairs to preserve, or None to leave them unchanged
     - `cost`: how many objects become misplaced
+    - `urgent`: it gains a replica, or it is degraded and blocked by a full OSD
+    - `possible`: all OSDs that would receive data are up
     """
 
     pool: int
@@ -39,30 +41,32 @@ class PgRemap:
 
 
 class Pacing:
-    """Finds the remaps that lead from the `present` mapping of PGs to that at the `end`."""
+    """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`."""
 
     def __init__(self, present: Future, end: Future, sent: Seeds, refused: Seeds) -> None:
         self.waiting: list[PgRemap] = []
         self.moving = self.bytes = self.recovered_bytes = self._misplaced = self._replicas = 0
         for pool in present.pools:
-            self._add(pool, present, end, sent.get(pool, ()), refused.get(pool, ()))
+            self._add_pool(pool, present, end, sent.get(pool, ()), refused.get(pool, ()))
 
-    def _add(
+    def _add_pool(
         self, number: int, now: Future, end: Future, sent: Collection[int], refused: Collection[int]
     ) -> None:
         pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
         places = (now.places(number), now.places(number, sent), end.places(number, sent))
         for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
             self._replicas += pg.objects * pool.entry["size"]
-            # The report may be older than the map, or name OSDs that still lack the objects.
-            under_way = len(now.up_osds(pool.arrivals(pg.acting, current)))
+            # A PG's report may be older than the OSD map, or list OSDs that do not have its objects
+            # yet. So compare it with the current mapping, and count a peering or recovering PG as
+            # fully misplaced.
+            copies_in_transit = len(now.up_osds(pool.arrivals(pg.acting, current)))
             if any(word in pg.state for word in ("peering", "activating", "recover")):
-                under_way = pool.entry["size"]
-            self._misplaced += pg.objects * under_way
-            stays = seed in refused or _count(goal) < _count(current)
-            arrivals = [] if stays else pool.arrivals(current, goal)
-            self.moving += bool(under_way and not arrivals) and seed in sent
-            if arrivals or (under_way and seed in sent):
+                copies_in_transit = pool.entry["size"]
+            self._misplaced += pg.objects * copies_in_transit
+            must_not_move = seed in refused or _count_osds(goal) < _count_osds(current)
+            arrivals = [] if must_not_move else pool.arrivals(current, goal)
+            self.moving += bool(copies_in_transit and not arrivals) and seed in sent
+            if arrivals or (copies_in_transit and seed in sent):
                 self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
                 self.recovered_bytes += pg.bytes
             if arrivals:
@@ -85,7 +89,8 @@ class Pacing:
     def next_remaps(self, share: float) -> list[PgRemap]:
         """Choose the PGs to backfill next, so that at most `share` of the objects are misplaced.
 
-        A PG that gains a replica goes at any share. One larger than the share goes alone.
+        An urgent PG, such as one that gains a replica, is always chosen. A PG that exceeds the
+        limit by itself is chosen only if nothing else is misplaced.
         """
         chosen = [remap for remap in self.waiting if remap.urgent]
         misplaced = self._misplaced + sum(remap.cost for remap in chosen)
@@ -97,14 +102,14 @@ class Pacing:
         return chosen
 
 
-def _count(places: Sequence[int]) -> int:
+def _count_osds(places: Sequence[int]) -> int:
     return len(places) - places.count(HOLE)
 
 
 def pinning_upmaps(before: Future, after: Future) -> Iterator[PgRemap]:
-    """Yield the upmaps that keep each PG in its place, unless it would gain a replica."""
+    """Yield the upmaps that pin each PG to its current OSDs, unless it would gain a replica."""
     for number, pool in before.maps.pools.items():
         for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):
             gains = len(after.up_osds(new)) > len(after.up_osds(old))
-            if pool.arrivals(old, new) and _count(old) == pool.entry["size"] and not gains:
+            if pool.arrivals(old, new) and _count_osds(old) == pool.entry["size"] and not gains:
                 yield PgRemap(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)

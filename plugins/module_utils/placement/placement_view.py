@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> dict[str, Any]:
-    """Return `move` while one is stored, and `forecast` if there is a question."""
+    """Return the facts `move` (rebalancing progress) and `forecast` (answer to `question`)."""
     facts = {}
     if is_moving:
         facts["move"] = answer_or_error(lambda: throttled_move.Move(client, check=True).advance())
@@ -50,7 +50,7 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
 
 
 def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
-    gc.disable()  # it would search the lists of all PGs again and again
+    gc.disable()  # the garbage collector would repeatedly scan the lists of all PGs
     try:
         return ask()
     except CephError as error:

@@ -57,7 +57,7 @@ class Exports:
     def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
         """Create, update and remove the given exports. Yield a failure for each that fails."""
         wanted = [export for export in given if export["state"] == "present"]
-        wanted.sort(key=lambda export: export["pseudo_path"])  # an export before those below it
+        wanted.sort(key=lambda export: export["pseudo_path"])  # parents before nested exports
         leaving = [export for export in given if export["state"] == "absent"]
         failures = dict(self._apply_to_each(self._ensure, wanted))
         if lacking := [path for path in failures if path not in self._in_mgr]:
@@ -122,7 +122,7 @@ class Exports:
             self._delete(document["pseudo"])
             self._has_replaced = True
         if not self._in_pool.get(document["pseudo"], {}).get("has_caps", True):
-            with suppress(CephError):  # the mgr takes the mon's "updated caps" for an error
+            with suppress(CephError):  # the mgr treats "updated caps" as an error
                 self._apply(document)
                 return
             self._in_pool = self._read_pool()  # other exports may share the user

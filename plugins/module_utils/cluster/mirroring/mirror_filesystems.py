@@ -96,7 +96,7 @@ class Mirroring:
         No files or snapshots are deleted, in this cluster or in the peer clusters.
         """
         if self._is_enabled():
-            self._peers.remove_all()  # or else they accept no other source
+            self._peers.remove_all()  # otherwise the peers would accept no new source
             self._sync_directories(())
             self._session.tell_mgr(f"{MIRROR} disable", fs_name=self._name)
         self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
@@ -179,7 +179,7 @@ class _Peers(mirror_steps.Peers):
         client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)
         client.command("config-key rm", key=f"{PEER_KEYS}/{self.name}/{uuid}")
         own_identity = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
-        with suppress(HostError):  # the peer's next source is told about a mark that stays
+        with suppress(HostError):  # if the mark remains, the next source reports it
             mirror_access.call(partial(mirror_source.unmark, own_identity, access), _UNMARK_SECONDS)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:

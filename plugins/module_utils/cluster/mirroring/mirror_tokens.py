@@ -78,7 +78,7 @@ def is_reachable(mon_host: str, seconds: float) -> bool:
     """Return whether a mon of the peer accepts a connection. Ceph would wait for five minutes."""
     places = [(six or four, int(port)) for six, four, port in _ADDRESS.findall(mon_host)]
     if not places:
-        return True  # names are left to Ceph
+        return True  # only host names are given; let Ceph resolve them
     threads = ThreadPoolExecutor(len(places))
     attempts = [threads.submit(_accepts, place, seconds) for place in places]
     threads.shutdown(wait=False)

@@ -46,7 +46,7 @@ def _list_all(pools: Sequence[str], cluster: Any) -> dict[str, list[str]]:  # no
             listed[pool] = list(_names(cluster.open_ioctx(pool), rados.ReadOpCtx))
         except rados.Error as error:  # noqa: PERF203 - a pool or its list may not exist
             if abs(getattr(error, "errno", 0) or 0) != errno.ENOENT:
-                break  # OSDs are down, and their repair must not wait for each further pool
+                break  # OSDs are down; more timeouts would only delay their repair
             listed[pool] = []
     return listed
 
