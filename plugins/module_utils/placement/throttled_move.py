@@ -1,8 +1,10 @@
-"""Throttles rebalancing: upmaps let only a few PGs backfill at a time.
+"""Throttles rebalancing by using upmaps, so that only a few PGs backfill at a time.
 
-A new OSD gets its full weight at once, and upmaps pin the PGs to their old OSDs until they may
-move. An OSD that leaves stays in, until upmaps have moved all its PGs away. Ceph ignores an upmap
-as soon as one of its OSDs is out. So it restores lost replicas on all OSDs, even between our runs.
+A new OSD gets its full weight at once, but upmaps pin the PGs to their old OSDs until it is their
+turn to move. An OSD that is being removed remains `in` until upmaps have moved all its PGs away.
+
+This does not delay recovery. Ceph ignores an upmap as soon as one of its OSDs is out, so it
+restores lost replicas even between our runs.
 """
 
 from __future__ import annotations
@@ -38,7 +40,10 @@ _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
 class Move:
-    """One step of throttled rebalancing. With `check`, `done` lists commands, but none is sent."""
+    """Runs one step of throttled rebalancing. `record` is its stored state (see `MoveState`).
+
+    With `check`, the commands are only listed in `done`, and not sent.
+    """
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check, self.maps = client, check, maps.read(client)
@@ -57,7 +62,7 @@ class Move:
             if key.startswith("osd/") and request["goal"] != "keep"
             if self.maps.osds.get(request["id"], {}).get("uuid") == request["uuid"]
         }
-        self._about_to_stop = [
+        self._hosts_about_to_stop = [
             request["host"]
             for request in stored.values()
             if request.get("goal") == "maintenance"
@@ -68,18 +73,18 @@ class Move:
             f"{option['section']}/{option['name']}": option["value"] for option in options
         }
         self.done: list[str] = []
-        self._pending_osds = self._note_new_osds()
+        self._pending_osds = self._record_new_osds()
 
-    def _note_new_osds(self) -> set[int]:
-        """Record the weights that new OSDs will get. Return the OSDs that cannot take data yet."""
+    def _record_new_osds(self) -> set[int]:
+        """Store the target weights of new OSDs. Return the OSDs that cannot receive data yet."""
         record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
         removed = {osd for osd, request in self._requests.items() if request["goal"] == "remove"}
         known = unpacked(record.known) & osds.keys()
-        known -= {osd for osd in removed if not osds[osd]["in"]}  # its id will be given again
+        known -= {osd for osd in removed if not osds[osd]["in"]}  # their ids will be reused
         new = osds.keys() - known - self._requests.keys()
         for osd in new & self.maps.sizes.keys() & weights.keys():
             known.add(osd)
-            # An OSD works out its weight in the same way.
+            # Use the size in TiB, as an OSD does for its own initial weight.
             record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
         record.known = packed(known)
         record.weights = {
@@ -105,8 +110,8 @@ class Move:
 
     @property
     def edits(self) -> list[Json]:
-        """The edits of the CRUSH map and the OSD map that the move has yet to make."""
-        return [*self._coming, *self._leaving]
+        """The edits of the CRUSH map and the OSD map that are still pending."""
+        return [*self._coming, *self._removal_edits]
 
     @property
     def _coming(self) -> list[Json]:
@@ -118,7 +123,7 @@ class Move:
         ]
 
     @property
-    def _leaving(self) -> list[Json]:
+    def _removal_edits(self) -> list[Json]:
         osds = self.maps.osds
         return [
             {"osd": osd, "reweight": 0, **({"weight": 0} if request["goal"] == "remove" else {})}
@@ -127,12 +132,12 @@ class Move:
         ]
 
     @property
-    def _ready_to_leave(self) -> list[Json]:
-        """The edits for the OSDs that may leave now. After `undo`, only new OSDs may."""
+    def _allowed_removal_edits(self) -> list[Json]:
+        """The edits that take OSDs out now. After `undo`, only newly added OSDs are taken out."""
         new = {*self.record.weights, *self.record.entered}
         return [
             edit
-            for edit in self._leaving
+            for edit in self._removal_edits
             if self.requested_state != "undo" or str(edit["osd"]) in new
         ]
 
@@ -141,7 +146,10 @@ class Move:
         return _seeds(self.record.sent)
 
     def hold(self, replaced: Sequence[int]) -> None:
-        """Let the OSDs that are made from now on start without data."""
+        """Make OSDs that are created from now on start with no weight, so that they get no data.
+
+        `replaced` lists the ids that replacement OSDs will reuse.
+        """
         self._require_upmaps()
         if not any(name.endswith("/osd_crush_initial_weight") for name in self._options):
             self._override_option(_INITIAL_WEIGHT)
@@ -150,23 +158,26 @@ class Move:
             if is_destroyed or not self.maps.osds[osd]["in"]:
                 self.record.replaced = sorted({*self.record.replaced, osd})
                 self._send("osd reweight", id=osd, weight=_MIN_REWEIGHT)
-            if is_destroyed:  # a new OSD comes in with the reweight that its id went out with
+            if is_destroyed:  # a new OSD inherits the reweight that its id had when marked out
                 self._send("osd out", ids=[str(osd)])
         self._save()
 
     def advance(self) -> dict[str, Any]:
         """Take the next step of the rebalancing, and return the progress."""
         self._require_upmaps()
-        coming, leaving = self._coming, self._ready_to_leave
-        is_entering = bool(coming or self.record.entering or self.record.has_flag)
-        target_edits = _without(self.record.entered) if self.requested_state == "undo" else coming
+        additions, removals = self._coming, self._allowed_removal_edits
+        is_entering = bool(additions or self.record.entering or self.record.has_flag)
+        target_edits = (
+            _zero_weight_edits(self.record.entered) if self.requested_state == "undo" else additions
+        )
         present = Future(self.maps)
-        end = Future(self.maps, [*target_edits, *leaving]) if target_edits or leaving else present
+        end = Future(self.maps, [*target_edits, *removals]) if target_edits or removals else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
         is_time = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
-        # A PG that is sent may serve with fewer replicas for a while, and then cannot spare one.
-        is_paused = not is_time or self.requested_state == "pause" or self._about_to_stop
+        # A remapped PG may have fewer replicas for a while. So pause if a host is about to stop for
+        # maintenance, because the PG could not lose another replica.
+        is_paused = not is_time or self.requested_state == "pause" or self._hosts_about_to_stop
         remaps = pacing.next_remaps(0 if is_paused else self.record.share)
         taken_in = map(int, (*self.record.entering, *self.record.entered))
         progress = {
@@ -180,16 +191,16 @@ class Move:
             "most_bytes": self.record.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
             "is_time": is_time,
-            "maintenances": self._about_to_stop,
+            "maintenances": self._hosts_about_to_stop,
         }
         if remaps or (self.record.sent and (pacing.waiting or pacing.moving)):
-            self._override_option(_BALANCER)  # it would send the PGs back
+            self._override_option(_BALANCER)  # the balancer would undo our upmaps
         if is_entering:
-            self._take_in(coming)
+            self._add_osds(additions)
         elif remaps:
             self._dispatch(remaps)
         elif not (pacing.waiting or pacing.moving):
-            self._apply(leaving, Future(self.maps, leaving) if target_edits else end)
+            self._apply(removals, Future(self.maps, removals) if target_edits else end)
             self._finish()
         elif not self._check:
             self._save()
@@ -199,25 +210,27 @@ class Move:
         if why := upmap_blocker(self.maps.dump):
             raise CephError(errno.EPERM, why)
 
-    def _take_in(self, coming: Sequence[Json]) -> None:
+    def _add_osds(self, additions: Sequence[Json]) -> None:
         """Give new OSDs their weights, and pin the PGs to their present OSDs with upmaps.
 
-        The mons drop an upmap that changes nothing, so the weights must come first. For these
-        seconds `norebalance` is set. It does not hold back a PG that lacks a replica.
+        The mons drop an upmap that changes nothing, so the weights must be set first. In between,
+        `norebalance` keeps data from moving. That flag does not block the recovery of degraded PGs.
         """
-        record, coming_ids = self.record, {str(edit["osd"]) for edit in coming}
-        weighed = {osd: field for osd, field in record.entering.items() if osd not in coming_ids}
-        after = Future(self.maps, coming)
-        kept = list(pinning_upmaps(Future(self.maps, _without(weighed)), after))
-        for edit in coming:
+        record, coming_ids = self.record, {str(edit["osd"]) for edit in additions}
+        already_weighted = {
+            osd: field for osd, field in record.entering.items() if osd not in coming_ids
+        }
+        after = Future(self.maps, additions)
+        pins = list(pinning_upmaps(Future(self.maps, _zero_weight_edits(already_weighted)), after))
+        for edit in additions:
             record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
-        if kept:
+        if pins:
             self._override_option(_BALANCER)
-        if kept and _FLAG not in self.maps.dump["flags_set"]:
+        if pins and _FLAG not in self.maps.dump["flags_set"]:
             record.has_flag = True
             self._send("osd set", key=_FLAG)
-        self._apply(coming, after)
-        self._dispatch(kept)
+        self._apply(additions, after)
+        self._dispatch(pins)
         if record.has_flag:
             self._send("osd unset", key=_FLAG)
         record.entered.update(record.entering)
@@ -230,10 +243,10 @@ class Move:
         swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
         self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
         if not self._check:
-            kept = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
+            accepted = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
             _add_pgs(
                 self.record.refused,
-                [remap for remap in remaps if remap.osds and remap.name not in kept],
+                [remap for remap in remaps if remap.osds and remap.name not in accepted],
             )
             self._save()
 
@@ -247,7 +260,10 @@ class Move:
         self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in new])
 
     def _finish(self) -> None:
-        """Remove our upmaps, restore the options, and delete the record, as far as each is done."""
+        """Remove our upmaps, restore the options, and delete the stored state.
+
+        A step is skipped while it is still needed, for example for OSDs that are not ready yet.
+        """
         if (
             self.requested_state == "undo" and self.record.entered
         ):  # the upmaps keep these OSDs empty
@@ -276,12 +292,14 @@ class Move:
             self._set(option, _OUR_VALUES[option])
 
     def _restore_option(self, option: str) -> None:
-        # The balancer is on if a run was killed in here.
+        # "true" counts as our value too, because a killed run may already have sent `balancer on`
+        # below.
         is_ours = self._options.get(option) in (_OUR_VALUES[option], "true")
         if option in self.record.options and is_ours:
             if option == _BALANCER:
-                # A running mgr does not notice that an option is removed. And `on` alone does
-                # nothing if the balancer has slept through the whole move.
+                # A running mgr does not notice when an option is removed, so use commands. Send
+                # `off` first: `on` has no effect if the balancer was asleep and never saw that it
+                # was disabled.
                 self._send("balancer off", target="mgr")
                 self._send("balancer on", target="mgr")
             self._set(option, self.record.options[option])
@@ -295,7 +313,7 @@ class Move:
             self._send("config set", who=who, name=name, value=value, force=True)
 
     def _save(self) -> None:
-        if self._has_requested_state and not self._saved:  # it came too late for an earlier move
+        if self._has_requested_state and not self._saved:  # left over from an earlier move
             self._forget(MOVE_REQUEST)
         if asdict(self.record) != self._saved:
             self._saved = asdict(self.record)
@@ -328,7 +346,7 @@ class Move:
 
 
 def upmap_blocker(dump: Json) -> str:
-    """Return why this cluster cannot have upmaps, or "". Release names sort alphabetically."""
+    """Return why this cluster cannot use upmaps, or "". Release names sort alphabetically."""
     oldest = dump["require_min_compat_client"]
     if oldest >= "luminous" and oldest != "unknown":
         return ""
@@ -338,8 +356,8 @@ def upmap_blocker(dump: Json) -> str:
     )
 
 
-def _without(osds: Mapping[str, str]) -> list[Json]:
-    """Return the edits that take these OSDs' weights away again."""
+def _zero_weight_edits(osds: Mapping[str, str]) -> list[Json]:
+    """Return the edits that reset the `weight` or `reweight` of these OSDs to 0."""
     return [{"osd": int(osd), field: 0} for osd, field in osds.items()]
 
 

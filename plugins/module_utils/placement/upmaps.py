@@ -1,4 +1,4 @@
-"""Applies the exceptions to CRUSH that the OSD map lists, as far as the mons would keep them."""
+"""Simulates upmaps, the exceptions to CRUSH in the OSD map, and how the mons validate them."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def pg_upmaps(dump: Json, pool: int) -> dict[int, list[int]]:
-    """Return the entries of `pg-upmap`, which name all OSDs of a PG."""
+    """Return the pool's `pg-upmap` entries by PG number. Each lists all OSDs of its PG."""
     return {seed: entry["osds"] for seed, entry in _of_pool(dump["pg_upmap"], pool).items()}
 
 
@@ -72,7 +72,11 @@ class Validator:
         self._size, self._out = pool["size"], frozenset(out)
 
     def places(self, raw: list[int], named: Sequence[int] | None, swaps: Pairs) -> list[int]:
-        """Return the OSDs of a PG for which CRUSH has chosen `raw`."""
+        """Return a PG's OSDs after its upmaps are applied. Invalid upmaps are ignored.
+
+        `raw` is CRUSH's choice, `named` the `pg-upmap` entry, and `swaps` the `pg-upmap-items`
+        entry.
+        """
         if named and (len(named) != self._size or self._out.intersection(named)):
             return raw
         kept = [(old, new) for old, new in swaps if old in raw and new not in self._out]

@@ -1,4 +1,4 @@
-"""Recreates the CephFS filesystems of a rebuilt mon store from their pools."""
+"""Recreates the CephFS filesystems in a rebuilt mon store, based on their existing pools."""
 
 from __future__ import annotations
 
@@ -18,13 +18,15 @@ def restore(
     saved: Sequence[Mapping[str, Any]],
     several_ranks: Collection[str],
 ) -> Iterator[str]:
-    """Recreate each filesystem, and yield notes.
+    """Recreate each filesystem, and yield messages for the user.
 
-    The pools say which filesystems exist; a backup adds their ids and settings.
+    The pools' application metadata shows which filesystems existed. `saved` has their ids and
+    settings, if there is a backup.
     """
     by_pool = {filesystem["mdsmap"]["metadata_pool"]: filesystem for filesystem in saved}
     tagged = [pool for pool in pools if _filesystem_of(pool, "metadata")]
-    # Ceph gives a filesystem without an id the next one after all others.
+    # Restore filesystems with a known id first. Ceph gives the others the next free id, in the
+    # order of their pools.
     for pool in sorted(tagged, key=lambda pool: (pool["pool"] not in by_pool, pool["pool"])):
         name, old = _filesystem_of(pool, "metadata"), by_pool.get(pool["pool"], {})
         mdsmap = old.get("mdsmap", {})
@@ -32,10 +34,11 @@ def restore(
         ordered = sorted(pools, key=lambda other: (other["pool"] not in first, other["pool"]))
         data = [other["pool_name"] for other in ordered if _filesystem_of(other, "data") == name]
         if name in several_ranks or len(mdsmap.get("in", ())) > 1:
-            # --recover knows only rank 0. A new rank 1 would overwrite the old one's journal.
+            # --recover restores only rank 0. A new rank 1 would overwrite the journal of the old
+            # rank 1.
             yield f"filesystem {name} had several active MDS, and is left to you; its pools stay"
         elif data:
-            _make(client, name, pool["pool_name"], data, old)
+            _recreate(client, name, pool["pool_name"], data, old)
             if not old:
                 number = client.command("fs get", fs_name=name)["id"]
                 yield f"filesystem {name} is in no backup; by its age, it has got the id {number}"
@@ -45,7 +48,7 @@ def _filesystem_of(pool: Mapping[str, Any], use: str) -> str:
     return str(pool["application_metadata"].get("cephfs", {}).get(use, ""))
 
 
-def _make(
+def _recreate(
     client: CephClient, name: str, metadata: str, data: Sequence[str], old: Mapping[str, Any]
 ) -> None:
     client.command(

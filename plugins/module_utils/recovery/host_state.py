@@ -1,4 +1,7 @@
-"""Finds what a systemd host still has of a cluster: mon stores, OSDs, keys, a begun recovery."""
+"""Gathers what a systemd host can contribute to the recovery of a cluster without mon quorum.
+
+That is its mon stores, OSDs and keys, and the state of an unfinished recovery.
+"""
 
 from __future__ import annotations
 
@@ -22,14 +25,20 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 STATE_FILE = file_paths.RECOVERY
-"""The state file of an unfinished recovery, with its notes. It is on the host of the first mon."""
+"""The state file of an unfinished recovery, on the first mon's host.
+
+It has messages for the user.
+"""
 MAPS = records.FOLDER / "osd-maps"
 _DISKS_AT_ONCE = 4
 
 
 @contextmanager
 def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
-    """Yield an empty folder beside the mons. A killed command's task may still run: wait for it."""
+    """Yield an empty temporary folder next to the mons' data.
+
+    Wait for its lock first, because a task of a killed run may still be using the folder.
+    """
     packaged = any(not mon.fsid for mon in layout.with_folders("mon"))
     parent = parent or layout.DATA / ("mon" if packaged else layout.fsid() or "mon")
     parent = parent if parent.is_dir() else Path("/var/lib")

@@ -1,4 +1,7 @@
-"""The steps of a recovery on a host with systemd. Each can be repeated, and yields notes."""
+"""The steps that recover a cluster without mon quorum, on a host with systemd.
+
+Each step is safe to repeat. Messages for the user are collected in `notes`.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,7 @@ _OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
 
 @dataclass
 class Steps:
-    """One method for each step. The module `ceph_recovery` describes them, and `params`."""
+    """Has one method for each recovery step. `params` are the arguments of `ceph_recovery`."""
 
     params: Mapping[str, Any] = field(repr=False)
     scratch: Path
@@ -40,17 +43,20 @@ class Steps:
     unserved: bool = False
 
     def aside(self) -> None:
+        """Stop and disable the given mons, and rename their data folders."""
         _refuse_quorum()
         for name in self.params["mons"]:
             self._put_aside(name)
 
     def stop(self) -> None:
+        """Stop the daemons other than mons and `kept_osds`, and point ceph.conf at the new mon."""
         _refuse_quorum()
         kept = {SUPERVISOR.unit("osd", str(number)) for number in self.params["kept_osds"]}
-        _stop([unit for unit in _other_units() if unit not in kept])
-        self._point_to_mon()
+        _stop([unit for unit in _non_mon_units() if unit not in kept])
+        self._point_conf_at_mon()
 
     def export(self) -> None:
+        """Write the OSD maps of one OSD to an archive."""
         uuid = self.params["osd"]
         osd = host_state.osd_with(self.params["fsid"], uuid)
         passphrase = self.params["passphrases"].get(uuid, "")
@@ -59,6 +65,7 @@ class Steps:
         host_state.MAPS.chmod(0o644)  # Ansible streams a file only if it needs no sudo for it
 
     def reduce(self) -> None:
+        """Back up a surviving mon's store, make it the only mon in its monmap, and start it."""
         name = self.params["mon"]
         folder, copy = found_daemons.data_dir("mon", name), self.scratch / "copy"
         _refuse_quorum()
@@ -67,7 +74,7 @@ class Steps:
         stores.chown_and_sync(copy)
         saved = copy.rename(removal.aside_path(folder, self.params["fsid"]))
         self.notes.append(f"the store of mon.{name} was copied to {saved}")
-        self._begin(self.notes)
+        self._write_state_file(self.notes)
         try:
             stores.reduce_to_one(folder, name, self.params["addrs"])
         finally:
@@ -75,6 +82,7 @@ class Steps:
         self._start_mon()
 
     def rebuild(self) -> None:
+        """Build a new mon store from the exported OSD maps, and start a mon with it."""
         params, name = self.params, self.params["mon"]
         folder, new = (
             container_setup.place_for("mon", name, params["fsid"]).folder,
@@ -87,7 +95,7 @@ class Steps:
         stores.chown_and_sync(new)
         _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
         _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])
-        self._begin(notes)
+        self._write_state_file(notes)
         self.notes.extend(notes)
         self._put_aside(name)
         folder.parent.mkdir(parents=True, exist_ok=True)
@@ -95,27 +103,31 @@ class Steps:
         self._start_mon()
 
     def networks(self) -> None:
+        """Update the network options in the config database."""
         with cluster.connect(self.params) as client:
             for option in client.command("config dump"):
                 name, who = (
                     option["name"],
                     "/".join(filter(None, (option["section"], option["mask"]))),
                 )
-                value = self._network(name, option["value"])
+                value = self._value_after_move(name, option["value"])
                 if value is None:
                     client.command("config rm", who=who, name=name)
                 elif value != option["value"]:
                     client.command("config set", who=who, name=name, value=value)
 
     def start(self) -> None:
+        """Start the enabled daemons other than mons, if they are stopped."""
         host_state.MAPS.unlink(missing_ok=True)
-        enabled = {name: unit for name, unit in _other_units().items() if unit.enabled}
+        enabled = {name: unit for name, unit in _non_mon_units().items() if unit.enabled}
         idle = [name for name, unit in enabled.items() if unit.active in ("inactive", "failed")]
         systemctl.restart(idle, wait=False)
 
     def serve(self) -> None:
+        """Wait until all PGs are active. Set `unserved` on timeout."""
         with cluster.connect(self.params) as client:
-            # Reports of PGs from before the outage stay in the mon until a mgr has new ones.
+            # Ask the mgr, because the mon still has PG states from before the outage until a mgr
+            # sends new ones.
             def are_pgs_active() -> bool:
                 with suppress(CephError):
                     pg_stat = client.command("pg stat", target="mgr")
@@ -126,10 +138,11 @@ class Steps:
             self.unserved = not _wait(are_pgs_active, self.params["wait"])
 
     def end(self) -> None:
+        """Collect the stored messages, and delete the recovery's state file."""
         self.notes.extend(host_state.unfinished_recovery(self.params["fsid"]).get("notes", ()))
         host_state.STATE_FILE.unlink(missing_ok=True)
 
-    def _begin(self, notes: Sequence[str]) -> None:
+    def _write_state_file(self, notes: Sequence[str]) -> None:
         fsid = self.params["fsid"]
         record = {
             "fsid": fsid,
@@ -149,7 +162,7 @@ class Steps:
 
     def _start_mon(self) -> None:
         name = self.params["mon"]
-        self._point_to_mon()
+        self._point_conf_at_mon()
         unit, began = SUPERVISOR.unit("mon", name), time.time()
         container_setup.ensure([layout.of("mon", name)])
         systemctl.restart([unit])
@@ -157,12 +170,12 @@ class Steps:
         if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.params["wait"]):
             raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
 
-    def _point_to_mon(self) -> None:
+    def _point_conf_at_mon(self) -> None:
         settings = {"global": {"fsid": self.params["fsid"], "mon_host": self.params["addrs"]}}
         removed: dict[str, list[str]] = {}
         for section, options in ceph_conf.parse(managed_file.read(cluster.CONF)).items():
             for name, old in options.items():
-                new = self._network(name, old)
+                new = self._value_after_move(name, old)
                 if section == f"mon.{self.params['mon']}" and name in _OWN_ADDRESS:
                     new = self.params["addrs"] if name == "public_addrv" else self._address
                 if new is None:
@@ -175,8 +188,12 @@ class Steps:
     def _address(self) -> str:
         return monmap.ip_of(self.params["addrs"][1:-1].split(",")[0])
 
-    def _network(self, name: str, value: str) -> str | None:
-        """Return an option's value after a move. No OSD starts outside of its networks."""
+    def _value_after_move(self, name: str, value: str) -> str | None:
+        """Return the value that an option needs after the mon has moved to another network.
+
+        Return None if the option must be removed. An OSD does not start outside its configured
+        networks.
+        """
         wanted = self.params["networks"]
         if name == "public_network" and wanted is not None and not wanted.get(name):
             ranges = [
@@ -202,7 +219,7 @@ def _refuse_quorum() -> None:
                 raise HostError(f"mon.{name} is in a quorum now, so nothing is done here")
 
 
-def _other_units() -> dict[str, unit_states.Unit]:
+def _non_mon_units() -> dict[str, unit_states.Unit]:
     return {
         name: unit
         for name, unit in unit_states.show(unit_states.enabled_names()).items()
@@ -213,18 +230,19 @@ def _other_units() -> dict[str, unit_states.Unit]:
 def _stop(units: Sequence[str]) -> None:
     """Stop units, and kill those that take too long.
 
-    Some daemons wait to report their shutdown to the mons. All of them are made to survive a kill.
+    Some daemons wait to report their shutdown to the mons. Killing is safe, because Ceph's daemons
+    are designed to survive a crash.
     """
 
-    def left() -> list[str]:
+    def still_running() -> list[str]:
         states = systemctl.show(units).items()
         return [name for name, unit in states if unit.active not in ("inactive", "failed")]
 
-    systemctl.run("stop", left(), "--no-block")
-    if not _wait(lambda: not left(), _STOP_SECONDS):
-        with suppress(HostError):  # one has ended meanwhile
-            systemctl.run("kill", left(), "--signal=KILL")
-        systemctl.run("stop", left(), seconds=stores.SECONDS)
+    systemctl.run("stop", still_running(), "--no-block")
+    if not _wait(lambda: not still_running(), _STOP_SECONDS):
+        with suppress(HostError):  # a unit may have stopped in the meantime
+            systemctl.run("kill", still_running(), "--signal=KILL")
+        systemctl.run("stop", still_running(), seconds=stores.SECONDS)
 
 
 def _wait(is_done: Callable[[], bool], seconds: float) -> bool:

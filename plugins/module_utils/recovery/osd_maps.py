@@ -1,8 +1,8 @@
-"""Reads the OSD maps on an OSD's disk. This needs no mon, and not the OSD's folder.
+"""Reads the OSD maps on an OSD's disk. This needs neither a mon nor the OSD's data folder.
 
-`ceph-objectstore-tool --op update-mon-db` keeps only the maps from the highest oldest epoch to
-the highest newest epoch of the OSDs that it reads (rebuild_mondb.cc). So the OSD with the newest
-map has all that a round through every OSD would collect.
+Reading only the OSD with the newest map is enough. Across all OSDs that it reads,
+`ceph-objectstore-tool --op update-mon-db` keeps only the maps from the highest oldest epoch to the
+highest newest epoch (rebuild_mondb.cc), and that OSD has all of these.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ _MAPPED = "ceph-recovery-"
 
 
 def status(number: int, sockets: Path) -> Mapping[str, Any]:
-    """Return what an OSD's process says of itself, or {} if it has none that has read its disk."""
+    """Return `status` from the OSD's admin socket, or {} if the OSD does not answer."""
     with suppress(CephError):
         path = str(sockets / f"ceph-osd.{number}.asok")
         return dict(admin_socket.send_command(path, {"prefix": "status"}, 10))
@@ -48,7 +48,7 @@ def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN
     known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
     try:
         if not runs:
-            with _opened(osd, passphrase) as tool:
+            with _objectstore_tool_for(osd, passphrase) as tool:
                 info = _superblock(tool)
     except (HostError, ValueError) as error:
         return {**known, "problem": str(error).rpartition("\n")[2]}
@@ -77,8 +77,8 @@ def newest_epoch(info: Mapping[str, Any]) -> int:
 
 
 def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path) -> None:
-    """Write the maps of a stopped OSD into an archive. It has no key."""
-    with _opened(osd, passphrase) as tool:
+    """Write the maps of a stopped OSD to an archive. The archive contains no cephx keys."""
+    with _objectstore_tool_for(osd, passphrase) as tool:
         for _pass in range(2):  # after the first time, the store claims all maps from epoch 1
             program.run([*tool, "--op=update-mon-db", f"--mon-store-path={folder}"], stores.SECONDS)
     stores.edit(folder, "rm-prefix", "auth")  # entries without a key
@@ -88,8 +88,11 @@ def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path)
 
 
 @contextmanager
-def _opened(osd: Mapping[str, Any], passphrase: str) -> Iterator[list[str]]:
-    """Yield the tool's command for a temporary folder. BlueStore itself locks the devices."""
+def _objectstore_tool_for(osd: Mapping[str, Any], passphrase: str) -> Iterator[list[str]]:
+    """Create a temporary OSD folder, and yield the `ceph-objectstore-tool` command for it.
+
+    No lock is needed, because BlueStore locks the devices itself.
+    """
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/run")))
         for link, key in _LINKS.items():
@@ -108,7 +111,7 @@ def _decrypt(stack: ExitStack, device: str, passphrase: str) -> str:
     name = next((file.read_text().strip() for file in holders), "")
     if not name and not _cryptsetup(passphrase, device, name := _MAPPED + kernel_name):
         raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
-    if name.startswith(_MAPPED):  # also that of a killed run: with it, the OSD could not start
+    if name.startswith(_MAPPED):  # even if a killed run opened it, or the OSD cannot start
         stack.callback(program.run, ["cryptsetup", "close", name], stores.SECONDS)
     return f"/dev/mapper/{name}"
 

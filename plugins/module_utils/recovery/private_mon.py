@@ -1,4 +1,4 @@
-"""Runs a mon that no daemon and no client can find, to fill or to read its store."""
+"""Runs a temporary mon on localhost, hidden from the cluster, to read or fill its store."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ def free_address() -> str:
 
 @contextmanager
 def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
-    """Run the mon of a store whose monmap has only `addrs`. It dies with this process."""
+    """Run a mon on the store in `folder`, and yield a client for it.
+
+    The store's monmap must contain only `addrs`. The mon is killed when this process exits.
+    """
     log, asok = folder.with_suffix(".log"), folder.with_suffix(".asok")
     mon_options = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}")
     words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *mon_options]

@@ -1,6 +1,6 @@
-"""Makes a whole mon store from OSD maps, keys and a backup, in a folder that nothing uses.
+"""Builds a complete mon store in a new folder, from OSD maps, keyrings and an optional backup.
 
-The OSD maps are the newest source. A backup adds only what they lack.
+The OSD maps are the most recent source. The backup adds only what they lack.
 """
 
 from __future__ import annotations
@@ -31,12 +31,13 @@ _RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
 
 @dataclass(frozen=True)
 class Sources:
-    """All that goes into a store beside the OSD maps.
+    """The inputs for a new mon store, apart from the OSD maps.
 
-    - `epoch`: of the newest map that an OSD has
-    - `backup`: its files; empty if there is none
-    - `host_users`: the users of the keyrings on hosts; that of an OSD has its `uuid`
-    - `caps`, `several_ranks`: what the manifest says of users and filesystems
+    - `epoch`: the newest OSD map epoch on any OSD
+    - `backup`: the backup's files, or {} if there is no backup
+    - `host_users`: the users in the hosts' keyrings. An OSD's user also has the OSD's `uuid`.
+    - `caps`: the caps that the manifest gives each user
+    - `several_ranks`: the filesystems with more than one active MDS in the manifest
     """
 
     fsid: str
@@ -69,7 +70,7 @@ def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> So
 
 
 def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
-    """Return the files of a backup from a store that is too old to be used itself."""
+    """Extract a backup from a mon store that is too outdated to be used directly."""
     stores.snapshot(folder, scratch)
     stores.reduce_to_one(scratch, name, addrs := private_mon.free_address())
     with private_mon.running(scratch, name, addrs) as client:
@@ -79,14 +80,17 @@ def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
 def complete(
     maps: Path, folder: Path, name: str, addrs: str, sources: Sources
 ) -> tuple[Mapping[str, Mapping[str, Any]], list[str]]:
-    """Make the store of a single mon in a new folder. Return its users, and notes."""
+    """Build the store of a single mon in a new folder.
+
+    Return its users, and notes for the admin.
+    """
     folder.mkdir(mode=0o750)
     program.run(["tar", "-xf", str(maps), "-C", str(folder)], stores.SECONDS)
     osdmap = _newest_osdmap(folder, sources)
     chosen = _users(osdmap, sources)
     private = private_mon.free_address()
     _make_startable(folder, ["--addv", name, private], chosen, sources)
-    notes = list(_made_since(osdmap, chosen, sources))
+    notes = list(_notes_on_differences(osdmap, chosen, sources))
     with private_mon.running(folder, name, private) as client:
         for module in sources.saved("modules"):
             _enable_module(client, module)
@@ -126,7 +130,7 @@ def _uuids(osdmap: Mapping[str, Any]) -> dict[str, str]:
 def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[str, Any]]:
     """Choose the cephx users of the new store.
 
-    An OSD's key counts only if it is from the disk that has this id now.
+    OSD ids are reused, so an OSD's key is accepted only if its uuid matches the current OSD map.
     """
     current, at_backup = _uuids(osdmap), _uuids(sources.saved("osds"))
     saved = (
@@ -155,14 +159,16 @@ def _make_startable(
         file.write_text(users.render(listed))
     files = ("--keyring", str(keyring), "--monmap", str(monmap))
     program.run(["ceph-monstore-tool", str(folder), "rebuild", "--", *files], stores.SECONDS)
-    # The tool writes no format. A mon would "upgrade" the caps of later users, and can crash at it.
+    # The tool does not write the format version. Without it, a mon would "upgrade" the caps of
+    # users that are added later, and could crash while doing so.
     stores.edit(folder, "set", "auth", "format_version", "ver", _AUTH_FORMAT)
 
 
 def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
     """Yield monmaptool's options for the cephx ciphers.
 
-    An old type of key for a client, such as a CSI driver, must not weaken the tickets.
+    An old key type that a client still uses, such as a CSI driver, is allowed, but does not
+    determine the cipher of service tickets.
     """
     types = {entity: cephx_keys.type_of(user["key"]) for entity, user in chosen.items()}
     allowed = sorted({*cephx_keys.accepted_types(saved), *types.values()} - {""})
@@ -172,10 +178,10 @@ def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) 
         yield f"--auth-{use}-cipher={name}"
 
 
-def _made_since(
+def _notes_on_differences(
     osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
-    """Yield notes on users that are left out, and on what is newer than the backup."""
+    """Yield notes about omitted users, and about OSDs, pools and keys newer than the backup."""
     for entity in sorted({user["entity"] for user in sources.host_users} - chosen.keys()):
         remedy = f"`ceph auth add {quote(entity)} -i KEYRING mon CAPS osd CAPS` brings it back"
         yield f"user {entity} is left out, as nothing says what it may do. {remedy}"

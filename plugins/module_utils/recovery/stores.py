@@ -45,7 +45,7 @@ def _commit(folder: Path, service: str, number: int, content: bytes) -> None:
 
 
 def snapshot(folder: Path, target: Path) -> None:
-    """Make a store that tools may open, also while its mon runs. It takes hardly any room."""
+    """Copy a store so that tools can open it even while its mon runs. Hard links save space."""
     shutil.copytree(folder, target, copy_function=_link_or_copy)
 
 
@@ -68,15 +68,15 @@ def _run_mon(folder: Path, task: str) -> None:
 
 
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
-    """Make this mon the only one of its monmap. After each command, the store is whole."""
+    """Make this mon the only member of its monmap. The store is valid after every step."""
     _skip_client_ids(folder)
     if version(folder, "paxos", "first_committed") <= 1:
-        # Else a new mon would replay Paxos from its start, which lacks all that is done here.
+        # Otherwise a new mon would replay Paxos from the start, and miss our offline changes.
         edit(folder, "set", "paxos", "first_committed", "ver", "2")
     with tempfile.TemporaryDirectory() as temporary:
         old = extract_monmap(folder, file := f"{temporary}/monmap")
-        # Mons believe the monmap with the higher epoch, and a lost one may have seen more.
-        # --inject-monmap gives its map the epoch that follows the last one of the store.
+        # The monmap with the highest epoch wins, and a lost mon may have a higher epoch than this
+        # store. So skip ahead: --inject-monmap uses the store's last epoch plus one.
         _commit(folder, "monmap", max(old.epoch + 1, _unused_epoch()), Path(file).read_bytes())
         program.run(["monmaptool", *(f"--rm={mon.name}" for mon in old.members), file], SECONDS)
         program.run(["monmaptool", "--addv", name, addrs, file], SECONDS)
@@ -84,20 +84,21 @@ def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
 
 
 def _skip_client_ids(folder: Path) -> None:
-    """Advance the clients' global ids past any that a lost mon can have given out.
+    """Advance the clients' global ids beyond any id that a lost mon may have assigned.
 
-    An OSD takes a write for a repeat, and drops it, if its log has the same client and request.
-    This is an `AuthMonitor::Incremental` of the type GLOBAL_ID, behind its versions and length.
+    With a reused id, an OSD could mistake a new write for a repeated request in its log, and drop
+    it. The bytes encode an `AuthMonitor::Incremental` of the type GLOBAL_ID, after its versions and
+    length.
     """
     increment = struct.pack("<BBBIIQ", 1, 2, 2, 12, 0, int(time.time() * 1000))
     _commit(folder, "auth", version(folder, "auth") + 1, increment)
 
 
 def skip_fsmap_epochs(folder: Path) -> None:
-    """Advance the FSMap's epoch past any that a lost mon can have used.
+    """Advance the FSMap's epoch beyond any epoch that a lost mon may have used.
 
-    To the OSDs, an MDS is its rank and the epoch in which it began.
-    An MDS that gets an old epoch again has its writes dropped, and its journal gets holes.
+    OSDs identify an MDS by its rank and the epoch in which it started. If an MDS reused an old
+    epoch, the OSDs would drop its writes, and its journal would have gaps.
     """
     epoch = _unused_epoch()
     fsmap = bytearray(read(folder, "mdsmap", version(folder, "mdsmap")))
@@ -109,12 +110,12 @@ def skip_fsmap_epochs(folder: Path) -> None:
 def _unused_epoch() -> int:
     """Return an epoch that no map can have reached.
 
-    Mons make at most about one epoch of a map in a second.
+    Use the seconds since 2020, because mons create at most about one epoch of a map per second.
     """
     return int(time.time()) - _YEAR_2020
 
 
 def chown_and_sync(folder: Path) -> None:
-    """Give the store back to the user ceph, as the tools ran as root, and flush it to disk."""
+    """Make `ceph` the store's owner again after the tools ran as root, and flush it to disk."""
     managed_file.chown_tree(folder, "ceph")
     program.run(["sync", "--file-system", f"{folder}/"], SECONDS)

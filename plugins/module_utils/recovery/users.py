@@ -1,4 +1,4 @@
-"""Chooses the users of a rebuilt store, from a backup and from the keyrings on the hosts."""
+"""Chooses the cephx users of a rebuilt mon store, from a backup and from the hosts' keyrings."""
 
 from __future__ import annotations
 
@@ -45,9 +45,9 @@ _CAPS = {
         "osd": "allow rw tag cephfs metadata=*",
     },
 }
-"""The usual caps by name, because a daemon's keyring has none.
+"""The default caps for each name pattern. They are needed because daemon keyrings have no caps.
 
-Daemons that are not listed get new users from the next run.
+Daemons of other types get new users in the next run.
 """
 _SECTION = re.compile(r"^[ \t]*\[([^]\n]+)\]", re.MULTILINE)
 _CAP = re.compile(r'^[ \t]*caps (\w+) ?= ?"(.*)"', re.MULTILINE)
@@ -69,7 +69,10 @@ def choose(
     wanted_caps: Mapping[str, Mapping[str, str]],
     needed: Iterable[str] = (),
 ) -> dict[str, User]:
-    """Give each user its newest key, or a new one if `needed`. Without caps, it is left out."""
+    """Return each user with its newest key. Skip users whose caps are unknown.
+
+    Missing users that are `needed` or `ESSENTIAL` are created with a new key.
+    """
     saved, on_hosts = list(saved), list(on_hosts)
     known = {user["entity"]: user["caps"] for user in (*on_hosts, *saved) if user["caps"]}
     chosen: dict[str, User] = {}
@@ -93,7 +96,7 @@ def _usual_caps(entity: str) -> Mapping[str, str]:
 def _creation_time(key: str) -> tuple[int, ...]:
     """Return when a cephx key was created, or () if it is malformed.
 
-    A key begins with its type, and the seconds and nanoseconds of its making.
+    A key begins with its type, followed by its creation time in seconds and nanoseconds.
     """
     with suppress(ValueError, struct.error):
         return struct.unpack_from("<II", base64.b64decode(key, validate=True), 2)

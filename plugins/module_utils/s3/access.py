@@ -51,7 +51,11 @@ def find_endpoint(
     name, end = store["store"], time.monotonic() + seconds
     api = kubernetes_api.Api(namespace) if namespace else None
     while True:
-        endpoints = _of_service(api, name) if api else _registered(ceph, store.get("zone") or name)
+        endpoints = (
+            _endpoints_of_service(api, name)
+            if api
+            else _endpoints_in_service_map(ceph, store.get("zone") or name)
+        )
         problems = []
         for endpoint in endpoints:
             if not (problem := _probe(endpoint)):
@@ -101,7 +105,7 @@ def _probe(endpoint: Endpoint) -> str:
     return ""
 
 
-def _registered(ceph: CephClient, zone: str) -> list[Endpoint]:
+def _endpoints_in_service_map(ceph: CephClient, zone: str) -> list[Endpoint]:
     return in_service_map(ceph.command("service dump", target="mgr"), zone)
 
 
@@ -112,12 +116,12 @@ def in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
         endpoint
         for daemon in daemons.values()
         if isinstance(daemon, dict) and (daemon.get("metadata") or {}).get("zone_name") == zone
-        for endpoint in _of_daemon(daemon)
+        for endpoint in _endpoints_of_daemon(daemon)
     )
     return _secure_first(list(dict.fromkeys(endpoints)))
 
 
-def _of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
+def _endpoints_of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
     metadata, daemon_address = daemon["metadata"], _ADDRESS.match(str(daemon.get("addr")))
     frontends = " ".join(text for key, text in metadata.items() if key.startswith("frontend_conf"))
     for tls, port, bound, bound_port in _LISTENS.findall(frontends):
@@ -129,7 +133,7 @@ def _of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
             yield Endpoint(address.strip("[]"), number, tls=bool(tls))
 
 
-def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
+def _endpoints_of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
     name = kubernetes_rgw.service_name(store)
     spec = (api.get("Service", name) or {}).get("spec") or {}
     address = spec.get("clusterIP")

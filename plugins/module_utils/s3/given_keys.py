@@ -1,4 +1,4 @@
-"""Reads the keys and passwords that Secrets have for the users and topics of an object store."""
+"""Reads user-provided S3 keys and topic passwords from Secrets."""
 
 from __future__ import annotations
 
@@ -19,7 +19,10 @@ def in_secret(namespace: str, name: str) -> Mapping[str, str]:
 
 
 def value(source: Raw, namespace: str, secrets: Raw) -> str:
-    """Read a Secret of the namespace or, on hosts, one of `secrets`."""
+    """Return the value of the Secret `source["name"]` at `source["key"]`.
+
+    In Kubernetes, read the Secret from `namespace`. On hosts, take it from `secrets`.
+    """
     values = in_secret(namespace, source["name"]) if namespace else secrets.get(source["name"])
     if not values or values.get(source["key"]) in (None, ""):
         raise HostError(f"the Secret {source['name']} has no value for {source['key']}")
@@ -27,7 +30,7 @@ def value(source: Raw, namespace: str, secrets: Raw) -> str:
 
 
 def read(user: Raw, secrets: Raw) -> dict[str, str]:
-    """Return the wanted secret key of each access key."""
+    """Map each access key that the manifest gives the user to its secret key."""
 
     def key(source: Raw) -> str:
         text = value(source, user["namespace"], secrets)

@@ -1,4 +1,4 @@
-"""Decodes what gateways store about zones, users, accounts, buckets, topics and notifications.
+"""Decodes RGW's binary metadata: zones, users, accounts, buckets, topics and notifications.
 
 Each function names the structure in Ceph's sources that it reads.
 """
@@ -25,7 +25,7 @@ def zone_id(data: bytes) -> str:
 
 
 def zone_places(data: bytes, name: str) -> dict[str, Place]:
-    """Decode from RGWZoneParams where the zone keeps its users, buckets, topics and so on."""
+    """Decode RGWZoneParams, and return the pools for the zone's users, buckets, topics etc."""
     zone = Reader(data).structure(18)
     buckets, _control, _gc, log, *_others, users = (_place(zone) for __ in range(10))
     places = {"buckets": buckets, "log": log, "users": users}
@@ -41,7 +41,7 @@ def zone_places(data: bytes, name: str) -> dict[str, Place]:
 
 
 def zone_layout(data: bytes) -> dict[str, str]:
-    """Decode from RGWZoneParams the `POOL:NAMESPACE` of the metadata and of each placement."""
+    """Decode RGWZoneParams, and return `POOL:NAMESPACE` for the metadata and each placement."""
     zone = Reader(data).structure(18)
     layout = {"metadata": ":".join(_place(zone))}
     zone.skip(structures=11)  # nine pools, name, system key
@@ -104,7 +104,7 @@ def user(data: bytes) -> dict[str, Any]:
 
 
 def placement_rule(text: str) -> dict[str, str]:
-    """Split `PLACEMENT/CLASS`, as rgw_placement_rule does. The class STANDARD is left out there."""
+    """Split `PLACEMENT/CLASS`, as rgw_placement_rule does. A missing class means STANDARD."""
     placement, __, storage_class = text.partition("/")
     return {"placement": placement, "storage_class": storage_class or "STANDARD"} if text else {}
 
@@ -155,7 +155,7 @@ def bucket(data: bytes) -> dict[str, Any]:
 
 
 def _retention(info: Reader) -> str:
-    """Decode RGWBucketInfo from after its quota, and return RGWObjectLock's DefaultRetention."""
+    """Decode the rest of RGWBucketInfo after the quota, and return the default retention."""
     info.flag()  # requester pays
     info.skip(texts=1)  # tenant
     info.skip(structures=int(info.flag()))  # website

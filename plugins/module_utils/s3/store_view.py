@@ -1,7 +1,7 @@
 """Gathers facts about our users, accounts, buckets and topics in RGW, without keys or passwords.
 
-An entry is None if Ceph lacks it. It is left out if it exists but is not read this time: a large
-store is read in shares (see `turns`).
+An entry is None if it does not exist in Ceph. An entry is omitted if it was not read this time,
+because only a sample of a large store is read in each run (see `sampling`).
 """
 
 from __future__ import annotations
@@ -28,18 +28,18 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 IN_ONE_TURN = 500
-"""How many of a store's users are read in one fact gathering. The same goes for other kinds."""
+"""The most users of a store that one run reads. The limit also applies to each other kind."""
 SYNC_SECONDS = 300
-"""The time that a change of a user gets to come back from the master zone."""
+"""How long we allow for a change to a user to sync back from the master zone."""
 _UNAVAILABLE_SECONDS = 1.0
-_AT_ONCE = 8
-_NAMED = 5
+_MAX_THREADS = 8
+_MAX_ERRORS_SHOWN = 5
 _NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names": "zone"}
 
 
 @dataclass
-class _Recorded:
-    """The users, buckets and so on that our config-key entries name in one store."""
+class _ManagedNames:
+    """The names of the users, buckets etc. that we manage in one store."""
 
     zone: str = ""
     awaits_sync: bool = False
@@ -55,7 +55,11 @@ def query(
     *,
     thorough: bool,
 ) -> dict[str, Any]:
-    """Return the section `object_stores`. `answers` are those of the mons so far."""
+    """Return the facts section `object_stores`.
+
+    `answers` has the results of earlier Ceph queries, and `made` the config-key entries of the
+    resources that we manage.
+    """
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
         stores = _by_store(made_objects.parse_records(made), claimed)
@@ -73,7 +77,7 @@ def query(
 
 
 def without_other_claims(made: object, only: Iterable[str] | None) -> object:
-    """Return the mons' records without those of the claims that `only` lacks. None keeps all."""
+    """Drop the config-key entries of bucket claims not in `only`. If it is None, drop nothing."""
     if only is None or not isinstance(made, dict):
         return made
     prefix = f"{made_objects.PREFIX}ObjectBucketClaim/"
@@ -83,18 +87,18 @@ def without_other_claims(made: object, only: Iterable[str] | None) -> object:
 
 def _by_store(
     records: Mapping[str, str], claimed: Iterable[tuple[str, str, str]]
-) -> dict[str, _Recorded]:
-    stores: dict[str, _Recorded] = defaultdict(_Recorded)
+) -> dict[str, _ManagedNames]:
+    stores: dict[str, _ManagedNames] = defaultdict(_ManagedNames)
     for name, bucket, user in claimed:
         stores[name].names["buckets"].add(bucket)
         stores[name].names["users"].add(user)
     for key, text in records.items():
-        with suppress(ANY_ERROR):  # a broken record names nothing
+        with suppress(ANY_ERROR):  # skip a malformed record
             _add_record(stores, key, text)
     return {name: store for name, store in stores.items() if store.names}
 
 
-def _add_record(stores: Mapping[str, _Recorded], key: str, text: str) -> None:
+def _add_record(stores: Mapping[str, _ManagedNames], key: str, text: str) -> None:
     kind, store, *path = key.split("/")
     words = text.rpartition("-")[0].split("/")
     if kind == "ZoneStore":
@@ -118,7 +122,7 @@ def _add_record(stores: Mapping[str, _Recorded], key: str, text: str) -> None:
         recorded.claims[key.partition("/")[2]] = binding
 
 
-def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool) -> Raw:
+def _read(stores: Mapping[str, _ManagedNames], connection: object, *, thorough: bool) -> Raw:
     pools = zone_reader.Pools(connection)
     in_root = [name.partition(".") for name in pools.names(zone_reader.ROOT)]
     layouts = {}
@@ -136,17 +140,19 @@ def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool
 
 
 def _read_store(
-    pools: zone_reader.Pools, store: str, recorded: _Recorded, *, thorough: bool
+    pools: zone_reader.Pools, store: str, recorded: _ManagedNames, *, thorough: bool
 ) -> Raw:
     unread: list[Failure] = []
 
-    def read_alone(read: Callable[[str], Raw | None], name: str) -> dict[str, Raw | None]:
+    def read_isolating_errors(
+        read: Callable[[str], Raw | None], name: str
+    ) -> dict[str, Raw | None]:
         """Read one entry. If it cannot be decoded, leave it out, so that it counts as unknown."""
         try:
             return {name: read(name)}
         except ANY_ERROR as error:
             if getattr(error, "errno", None):
-                raise  # the pool does not answer, for the others neither
+                raise  # the pool is unavailable, so all other reads would fail too
             unread.append(Failure(name, error))
             return {}
 
@@ -155,8 +161,8 @@ def _read_store(
         to_read = sampling.current_sample(names, IN_ONE_TURN, thorough=thorough)
         # If all are read now, skip the listing. It may have millions of other names.
         missing = names - zone.names(title) if len(to_read) < len(names) else ()
-        with ThreadPoolExecutor(_AT_ONCE) as threads:
-            parts = threads.map(partial(read_alone, read), to_read)
+        with ThreadPoolExecutor(_MAX_THREADS) as threads:
+            parts = threads.map(partial(read_isolating_errors, read), to_read)
             return {
                 **dict.fromkeys(missing),
                 **{name: part[name] for part in parts for name in part},
@@ -178,7 +184,7 @@ def _read_store(
                 for claim, binding in recorded.claims.items()
                 if (user := users.get(binding["user"])) and _is_revoked(binding, user)
             ],
-            **({"error": report(unread[:_NAMED])["msg"]} if unread else {}),
+            **({"error": report(unread[:_MAX_ERRORS_SHOWN])["msg"]} if unread else {}),
         }
     except (LookupError, ValueError) as error:
         return {"error": str(error)}
@@ -189,6 +195,6 @@ def _without_keys(user: Raw) -> Raw:
 
 
 def _is_revoked(binding: Raw, user: Raw) -> bool:
-    """Return whether the user has lost the keys that the claim's applications were given."""
+    """Return whether the S3 keys that were given to the claim's applications no longer work."""
     valid = {bucket_files.digest(binding, *pair) for pair in user["keys"].items()}
     return binding.get("file") not in valid

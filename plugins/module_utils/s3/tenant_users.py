@@ -1,4 +1,4 @@
-"""Records which namespace an S3 user belongs to, and keeps tenants from the users of others."""
+"""Records which Kubernetes namespace (tenant) owns an S3 user, and prevents foreign takeovers."""
 
 from __future__ import annotations
 
@@ -20,7 +20,8 @@ KIND = "UserNamespace"
 def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
     """Raise ForeignError unless a tenant may take over this existing user.
 
-    It must be an ordinary user whose keys are in the tenant's Secret, as Rook leaves them.
+    It must be an ordinary user whose keys are already in the tenant's Secret, which is the case if
+    Rook created it.
     """
     secret = given_keys.in_secret(user["tenant"], user["proof"])
     pair = secret.get("AccessKey"), secret.get("SecretKey")
@@ -32,6 +33,7 @@ def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
 
 
 def note(client: CephClient, user: Mapping[str, Any]) -> None:
+    """Store which tenant owns the user, or delete that entry if it has no tenant."""
     name = f"{user['store']}/{user['name']}"
     if user.get("tenant"):
         made_objects.write_record(client, KIND, name, user["tenant"])

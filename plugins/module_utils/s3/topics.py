@@ -67,24 +67,24 @@ def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[
 
     `existing` is the output of `radosgw-admin topic get`.
     """
-    present = _present(existing)
+    present = _current_attributes(existing)
     changed = [name for name, value in wanted.items() if present.get(name) != value]
     return [*changed, *(["Policy"] if existing.get("policy") else [])]
 
 
 def without_secrets(existing: Mapping[str, Any]) -> dict[str, str]:
-    """Return the digest of each setting that a manifest can name."""
-    present = _present(existing)
+    """Return the topic's settings that a manifest can specify, each as a digest."""
+    present = _current_attributes(existing)
     texts = {name: present.get(name, "") for name in (*_DEFAULTS, "amqp-exchange", "persistent")}
     texts["opaqueData"] = present["OpaqueData"]
-    with suppress(ValueError):  # what is no URI differs from every manifest
+    with suppress(ValueError):  # an invalid URI is omitted, so it matches no manifest
         uri = urlsplit(present["push-endpoint"])
         texts["uri"] = uri._replace(netloc=uri.netloc.rpartition("@")[2]).geturl()
         texts |= {"user": unquote(uri.username or ""), "password": unquote(uri.password or "")}
     return {name: owned.digest(text) for name, text in texts.items()}
 
 
-def _present(existing: Mapping[str, Any]) -> dict[str, str]:
+def _current_attributes(existing: Mapping[str, Any]) -> dict[str, str]:
     target = existing.get("dest") or {}
     pairs = (
         argument.partition("=") for argument in str(target.get("push_endpoint_args")).split("&")

@@ -1,7 +1,7 @@
 """Reads a zone's users, accounts, buckets and topics from its pools.
 
-`radosgw-admin` lists only names, needs a process for each user's settings, and creates the pools
-that it misses. This reader needs no gateway, and cannot change anything.
+`radosgw-admin` is not used: it lists only names, needs one process per user, and creates missing
+pools. This reader needs no gateway, and cannot change anything.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _TIMER_SLACK = 0.1
 
 
 class Pools:
-    """Reads RADOS objects. A missing pool has none. Every other error is raised."""
+    """Reads RADOS objects. A missing pool counts as empty, and any other error is raised."""
 
     def __init__(self, connection: Any) -> None:  # noqa: ANN401 - rados.Rados
         self._connection = connection
@@ -40,7 +40,8 @@ class Pools:
     def _list(self, place: metadata.Place) -> list[str]:
         """List the objects in a pool's namespace. Raise TimeoutError if the listing was cut off.
 
-        Python's binding ends a listing at an error as if it were whole. Only the delay shows it.
+        After an error, Python's binding silently ends the listing. We detect a timeout by the
+        elapsed time.
         """
         limit = float(self._connection.conf_get("rados_osd_op_timeout"))
         names, answered = [], time.monotonic()
@@ -76,7 +77,7 @@ def _unless_missing(read: Callable[[], _Value]) -> _Value | None:
 
 
 class ZoneReader:
-    """Reads one zone's metadata. A method for one user, bucket or the like may return None."""
+    """Reads one zone's metadata. The methods return None if the user, bucket etc. is missing."""
 
     def __init__(self, pools: Pools, zone: str) -> None:
         named = pools.read(ROOT, f"zone_names.{zone}")
@@ -90,7 +91,7 @@ class ZoneReader:
         return metadata.zone_layout(self._data)
 
     def names(self, section: str) -> set[str]:
-        """List the `users`, `accounts`, `buckets` or `topics`, among other names."""
+        """List the names in one section, such as `users`. Internal objects may be included too."""
         listed = self._pools.names(self._places[section], _PREFIXES[section])
         return listed | set(self._older_topics) if section == "topics" else listed
 

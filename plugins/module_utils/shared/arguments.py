@@ -1,7 +1,7 @@
-"""Makes a value arrive as one argument of a program, whoever starts the program.
+"""Escapes values so that each reaches a program as one unchanged argument.
 
-A plain value stays as it is, because a changed unit or pod restarts its daemon. For a shell, use
-`shlex.quote`.
+There are functions for systemd units and for pods. For a shell, use `shlex.quote`. Values are
+escaped only where needed, because any change of a unit or pod restarts its daemon.
 """
 
 from __future__ import annotations
@@ -14,12 +14,15 @@ _EXPANDED_IN_POD = re.compile(r"\$(?=[$(])")
 
 
 def option(name: str, value: str) -> tuple[str, ...]:
-    """Return an option with its value. Ceph's tools take a separate `-v` for their own option."""
+    """Return the arguments for an option and its value.
+
+    A value such as `-v` is attached with `=`, because Ceph's tools would parse it as an option.
+    """
     return (f"{name}={value}",) if value.startswith("-") else (name, value)
 
 
 def in_pod(value: str) -> str:
-    """Return an argument or a variable's value in which the kubelet expands no `$(NAME)`."""
+    """Escape a pod's argument or variable, so that the kubelet does not expand `$(NAME)`."""
     return _EXPANDED_IN_POD.sub("$$", value)
 
 
@@ -31,7 +34,7 @@ def in_unit(value: str) -> str:
 
 
 def in_unit_command(value: str, *, always_quoted: bool = True) -> str:
-    """Return a word for `ExecStart=` and its like. Only there does systemd expand `$`."""
+    """Quote an argument for `ExecStart=` and similar settings, where systemd also expands `$`."""
     is_bare = not always_quoted and _PLAIN_IN_UNIT.fullmatch(value)
     return value if is_bare else in_unit(value).replace("$", "$$")
 

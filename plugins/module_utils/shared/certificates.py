@@ -1,4 +1,7 @@
-"""Checks the certificates in secrets. It runs on the controller: hosts lack cryptography."""
+"""Checks the TLS certificates in Secrets.
+
+The checks run on the Ansible controller, because hosts lack the package `cryptography`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ _STAMP = "%Y-%m-%dT%H:%M:%SZ"
 
 
 def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
-    """Say of each secret's certificate whom it names, when it ends, and why it is unfit."""
+    """Return the names, the expiry time and any problem of the certificate in each Secret."""
     return {
         str(name): _check_certificate(
             *(str(keys.get("cert") or keys.get(key)) for key in ("tls.crt", "tls.key"))
@@ -31,21 +34,22 @@ def _check_certificate(chain: str, key: str) -> dict[str, Any]:
 
     try:
         leaf = x509.load_pem_x509_certificate(chain.encode())
-        return {**identity(chain), **_fitness(leaf, key)}
+        return {**identity(chain), **_expiry_and_problem(leaf, key)}
     except Exception:  # noqa: BLE001 - cryptography's errors share no class
         return {"expires": "", "problem": "has no certificate in the format PEM"}
 
 
 def first_in(text: str) -> str:
-    """Return the first certificate of a PEM file, or "". Unlike the file's key, it is public."""
+    """Return the first certificate in a PEM file, or "". It is public, unlike the file's key."""
     inside, end, __ = text.partition(_BEGIN)[2].partition(_END)
     return f"{_BEGIN}{inside}{end}\n" if end and "-----" not in inside else ""
 
 
 def identity(chain: str) -> dict[str, Any]:
-    """Return whom the first certificate is for and from. An address is named `IP:ADDRESS`.
+    """Return the subject, issuer, names and expiry time of the chain's first certificate.
 
-    Without a name among the alternatives, clients such as curl take the common name.
+    An IP address is listed as `IP:ADDRESS`. If there is no DNS name among the subject alternative
+    names, use the common name, as clients such as curl do.
     """
     from cryptography import x509  # noqa: PLC0415
 
@@ -64,7 +68,7 @@ def identity(chain: str) -> dict[str, Any]:
     }
 
 
-def _fitness(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 - hosts lack its class
+def _expiry_and_problem(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 - hosts lack its class
     from cryptography import exceptions  # noqa: PLC0415
     from cryptography.hazmat.primitives import serialization  # noqa: PLC0415
 

@@ -1,4 +1,7 @@
-"""Detects secrets that are still encrypted. Anyone who reads the repository knows such a text."""
+"""Detects secrets that were not decrypted.
+
+Ciphertext must not be used as a secret, because anyone with access to the repository can read it.
+"""
 
 from __future__ import annotations
 
@@ -13,15 +16,18 @@ _MARKS = {
     "ENC[PKCS7,": "eyaml",
     "ENC[GPG,": "eyaml",
 }
-"""A mark counts anywhere in a value, because SOPS also encrypts the values inside of a file."""
+"""Maps markers of ciphertext to their tools.
+
+A marker may be anywhere in a value, because SOPS also encrypts single values inside a file.
+"""
 
 
 def problem(text: str) -> str:
-    """Return such as "is still encrypted with SOPS", or "" for a plain text."""
+    """Return a message such as "is still encrypted with SOPS", or "" for plaintext."""
     tool = next((tool for mark, tool in _MARKS.items() if mark in text), "")
     return tool and f"is still encrypted with {tool}"
 
 
 def problem_of_file(text: str) -> str:
-    """Like `problem`, for a file that is encrypted as a whole. Others may hold any text."""
+    """Like `problem`, but only if the whole file is encrypted, so that it starts with a marker."""
     return problem(text) if text.startswith(tuple(_MARKS)) else ""

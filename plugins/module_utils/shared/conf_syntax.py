@@ -22,7 +22,7 @@ _UNQUOTED = re.compile(r"(?:\\.|[^\\#;])*")
 
 
 class ConfSyntaxError(ValueError):
-    """A text cannot stand in ceph.conf. The message has no value, which may be secret."""
+    """A text cannot be written to ceph.conf. The message omits the value, which may be secret."""
 
 
 def value_problem(value: str) -> str:
@@ -33,7 +33,7 @@ def value_problem(value: str) -> str:
 
 
 def name_problem(name: str) -> str:
-    """Return why `name` cannot stand before `=`, or "" if it can. Names have no escapes."""
+    """Return why `name` is not a valid option name, or "". Names cannot be escaped."""
     if not name.strip():
         return "is empty"
     return "" if _NAME.fullmatch(name) else "has a control character or one of = [ # ; \\"
@@ -60,7 +60,7 @@ def option(name: str, value: str, *, quoted: bool = False) -> str:
 
 
 def read_value(written: str) -> str:
-    """Return what Ceph reads from the text behind `=`: no comment, quotes or escapes."""
+    """Parse the text after `=` as Ceph does: remove the comment, quotes and escapes."""
     written = written.lstrip(" \t")
     if quoted := _QUOTED.fullmatch(written):
         return unescape(quoted[1][1:-1])

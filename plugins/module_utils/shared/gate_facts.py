@@ -29,7 +29,7 @@ class _Quorum(TypedDict):
 
 
 class QuorumFacts(_Quorum, total=False):
-    """What one mon's status says. Without the required keys, no fact of the cluster is used."""
+    """The quorum, from one mon's status. If it is missing, all other cluster facts are ignored."""
 
     ciphers: list[str]
     tiebreaker: str
@@ -59,7 +59,10 @@ class MgrFacts(TypedDict):
 
 
 class OkToStopFacts(TypedDict):
-    """Whether `osd` may stop, and with which `osds`. No answer from Ceph is no refusal."""
+    """Whether `osd` may stop, and which `osds` may stop with it.
+
+    `answered` is false if Ceph gave no answer, which is different from a refusal.
+    """
 
     osd: int
     ok: bool
@@ -69,7 +72,7 @@ class OkToStopFacts(TypedDict):
 
 
 class RequestFacts(TypedDict, total=False):
-    """Why an OSD must not be destroyed yet, or how far the maintenance of a host is."""
+    """The state of a stored request to remove an OSD or to put a host into maintenance."""
 
     objection: str
     lacks_noout: bool
@@ -84,7 +87,7 @@ class PgCount(TypedDict):
 
 
 class PgMap(TypedDict, total=False):
-    """The keys of `pgmap` in `ceph status` on which a stop depends. Nobody has validated them."""
+    """The keys of `pgmap` in `ceph status` that the safety checks use. They are not validated."""
 
     num_pgs: int
     pgs_by_state: list[PgCount]

@@ -1,4 +1,4 @@
-"""Writes an IP address so that a port can follow it."""
+"""Puts an IPv6 address in brackets, so that a port can be appended."""
 
 from __future__ import annotations
 

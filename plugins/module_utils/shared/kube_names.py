@@ -13,7 +13,7 @@ import hashlib
 import re
 
 NAME_LIMIT = 253
-"""No object that we read can have a longer name."""
+"""The maximum length of the name of any Kubernetes object that we read."""
 
 OBJECT_LIMIT = 63
 JOB_LIMIT = 53

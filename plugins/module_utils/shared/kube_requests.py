@@ -1,4 +1,4 @@
-"""What the operator and the modules both add to Python's client of Kubernetes."""
+"""Adds timeouts and pagination to Python's Kubernetes client, for the operator and the modules."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ def with_default_timeout(
     lost, the client would wait for 15 minutes. `seconds` are for connecting and for the answer.
     """
 
-    def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
+    def request_with_timeout(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
         limit = named.pop("_request_timeout", None) or seconds
         return request(*arguments, _request_timeout=limit, **named)
 
-    return asked
+    return request_with_timeout
 
 
 def read_all(ask: Callable[..., dict[str, Any]]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""The names and sizes of OSDs' logical volumes. The plan must expect what the host will make."""
+"""The names and sizes of OSDs' logical volumes, shared by the planner and the host modules."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import re
 
 GENERATED_PATH = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
 ENOUGH = 0.99
-"""A volume may be this much of its wanted size, because LVM keeps a little of each device."""
+"""The smallest accepted fraction of a volume's wanted size. LVM reserves part of each device."""
 WAL_MEGABYTES = 2048  # RocksDB keeps at most 1 GiB of log, and needs room to switch it
 
 

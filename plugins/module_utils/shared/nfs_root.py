@@ -1,4 +1,4 @@
-"""The record of an NFS export's directory. The module writes it, and the plan reads it."""
+"""The stored identity of an NFS export's directory. A module writes it for the planner."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ ROOT = "NfsRoot"
 
 
 class Root(NamedTuple):
-    """Our record of the directory that servers have opened for an export.
+    """Identifies the directory that the NFS servers have opened for an export.
 
-    They keep it open, also after another directory or filesystem has got its name.
+    The servers continue to use it even if the directory or filesystem is replaced under the same
+    name.
     """
 
     filesystem_id: int

@@ -18,7 +18,7 @@ def wait_until(
     pause: float,
     done: Callable[[_Answer], object] = bool,
 ) -> _Answer:
-    """Return the first answer that is `done`, or the last one. It asks at least once."""
+    """Call `ask` at least once, until `done(answer)` or the timeout. Return the last answer."""
     deadline = time.monotonic() + seconds
     while not done(answer := ask()) and time.monotonic() < deadline:
         time.sleep(pause)

@@ -15,7 +15,7 @@ UNSET = "unset"
 def differing(wanted: Mapping[str, object], current: Mapping[str, object]) -> dict[str, str]:
     """Return the parameters that must be set, with their wanted values.
 
-    Ceph does not list a parameter that was cleared, which is done with 0 or with `unset`.
+    Setting a parameter to 0 or `unset` clears it, and Ceph then no longer lists it.
     """
     texts = {name: str(value) for name, value in wanted.items()}
     return {

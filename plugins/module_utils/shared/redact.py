@@ -12,13 +12,13 @@ _SECRET_NAME = re.compile(_SUSPICIOUS, re.IGNORECASE)
 _SECRET_LINE = re.compile(
     rf"^(?P<name>(?=[^=#;\n]*{_SUSPICIOUS})[^=\n]*=[^\S\n]*)\S.*$", re.IGNORECASE | re.MULTILINE
 )
-# A gateway's record has all its options on one line, in Python's notation inside a JSON string.
+# An RGW's state file has all its options on one line, as a Python literal inside a JSON string.
 _SECRET_PAIR = re.compile(rf"""({_SUSPICIOUS}[\w.-]{{0,100}}['"]: )['"\\].*""", re.IGNORECASE)
 HIDDEN = "********"
 UNSHOWN = "(secret)"
 """What plans and diffs show for a secret value."""
 
-# The digest of an image follows `@sha256:`, and the serial number of a disk `-` or `eui.`.
+# Do not match image digests (after `@sha256:`) or disk serial numbers (after `-` or `eui.`).
 _DIGEST = re.compile(r"(?:(?<!@)sha256:|(?<![\w:-])(?<!eui\.))[0-9a-f]{16,64}(?![\w-])")
 _SHORT_HASH = re.compile(
     rf'({_SUSPICIOUS}[\w.-]{{0,40}}"?(?:=|: | = )"?)[0-9a-f]{{6}}\b', re.IGNORECASE
@@ -31,7 +31,7 @@ def redact(text: str) -> str:
 
 
 def without_digests(text: str) -> str:
-    """Replace each digest and each hash of settings, with which a reader could test guesses."""
+    """Hide digests and hashes of settings, because they could be used to guess a secret."""
     return _SHORT_HASH.sub(rf"\g<1>{UNSHOWN}", _DIGEST.sub(UNSHOWN, text))
 
 

@@ -1,4 +1,4 @@
-"""Types for what the plan hands to the modules that stop daemons for good, or destroy data.
+"""Types for the arguments of the modules that remove daemons or destroy data.
 
 Read a key with `[]`, or assign the result of `get` to an annotated variable. Otherwise mypy does
 not notice a misspelt key. `tests/contract/test_shared_types.py` compares these types with the
@@ -52,7 +52,7 @@ class _Wipe(TypedDict):
 
 
 class WipedOsd(_Wipe):
-    """An OSD whose devices are wiped for the request `key`. Without `data`, only its DB and WAL."""
+    """An OSD to wipe for the request `key`. If `data` is false, only its DB and WAL are wiped."""
 
     key: str
 

@@ -1,4 +1,4 @@
-"""Sorts Secrets into those that can be used and those that cannot, and makes facts of both."""
+"""Reads the Secrets in the variable `ceph_secrets`, and reports which of them are unusable."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from . import ciphertext
 from .certificates import certificates
 
 ALL = ""
-"""The name under which a problem of all Secrets is noted."""
+"""The key in `unreadable` for a problem that affects all Secrets."""
 _NO_TEXT = (Mapping, list, tuple, set, bytes)
 
 
 class UnreadableError(Exception):
-    """Says why a value cannot be used, in words that have no part of it."""
+    """A value cannot be used. The message never contains any part of the value."""
 
     def __init__(self, problem: str, *, encrypted: bool = False) -> None:
         super().__init__(problem)
@@ -26,10 +26,10 @@ Evaluate = Callable[[Any], Any]
 
 
 class Secrets:
-    """The `values` of the Secrets that are whole, and why the others are `unreadable`.
+    """Splits Secrets into usable ones (`values`) and unusable ones (`unreadable`, with reasons).
 
-    `evaluate` gives what a mapping or a value stands for, or raises UnreadableError. It is not
-    asked about Secrets for whose name `is_wanted` is false.
+    `evaluate` resolves a template to its value, or raises UnreadableError. Secrets for which
+    `is_wanted(name)` is false are skipped.
     """
 
     def __init__(
@@ -44,7 +44,7 @@ class Secrets:
         try:
             entries = self._mapping({} if given is None else given)
         except UnreadableError as error:
-            self._note(ALL, "ceph_secrets", error)
+            self._add_unreadable(ALL, "ceph_secrets", error)
             return
         for name in (name for name in entries if is_wanted(str(name))):
             self._read(name, entries)
@@ -57,7 +57,7 @@ class Secrets:
                 part = f"its key {key}"
                 values[str(key)] = self._text(keys[key])
         except UnreadableError as error:
-            self._note(str(name), part, error)
+            self._add_unreadable(str(name), part, error)
         else:
             self.values[str(name)] = values
 
@@ -71,7 +71,8 @@ class Secrets:
     def _text(self, given: object) -> str:
         """Evaluate one value, and return it as text. Raises UnreadableError.
 
-        A template may give a list or a mapping: until 2.18, Ansible takes JSON for one.
+        A template may give a list or a mapping: until 2.18, Ansible parses text that looks like
+        JSON.
         """
         if isinstance(given, _NO_TEXT):
             raise UnreadableError("is no text")
@@ -85,11 +86,11 @@ class Secrets:
             raise UnreadableError("is no text in UTF-8") from None
         return text
 
-    def _note(self, name: str, part: str, error: UnreadableError) -> None:
+    def _add_unreadable(self, name: str, part: str, error: UnreadableError) -> None:
         self.unreadable[name] = {"problem": f"{part} {error}", "encrypted": error.encrypted}
 
     def facts(self) -> dict[str, Any]:
-        """Return the fields of a host's facts that are about Secrets. They have no value."""
+        """Return the host facts about Secrets. They contain digests, but no secret values."""
         return {
             "secrets": digests(self.values),
             "certificates": certificates(self.values),

@@ -1,4 +1,8 @@
-"""The names under which both sides find things in Ceph. They are stored, so they never change."""
+"""Names that we store in Ceph, shared by the orchestrator and the modules. Never change them.
+
+A "record" is a config-key entry for a resource that we manage. An "intent" is a config-key entry
+for work that takes several runs.
+"""
 
 from __future__ import annotations
 
@@ -16,26 +20,29 @@ VOLATILE_KEYS = (
     "mgr/prometheus/health_history",
     "mgr/telemetry/",
 )
-"""Volatile config-keys, left out of comparisons. A backup with old values is still enough."""
+"""Config-keys that change often. They are ignored when checking whether a backup is current."""
 
 # Intents.
 EARLIER_VALUES = "earlier/"
 AUTOSCALER_INTENT = "upgrade/autoscaler"
-"""The key of the note in the mons that an upgrade has set the flag `noautoscale`."""
+"""The intent that shows that an upgrade has set the flag `noautoscale`."""
 CEPHADM_INTENT = "adoption/cephadm"
 MOVE_INTENT = "move/current"
 MOVE_REQUEST = "move/wish"
-"""An admin's `pause` or `undo`. It has its own key, because it is written during a run."""
+"""An admin's request to `pause` or `undo` throttled rebalancing.
+
+It has its own key, because the admin may write it while a run updates `MOVE_INTENT`.
+"""
 
 # The values of records.
 NEW_MARK = "new"
-"""The record of a resource until its creation has ended. Then a hash of its settings follows."""
+"""A record's value while its resource is being created. Later it is a hash of the settings."""
 TAKEN_PREFIX = "taken-"
-"""Begins the record of a resource that somebody else created, and that we took over."""
+"""The prefix of a record's value if somebody else created the resource and we adopted it."""
 DIGEST_PREFIX = "sha256:"
-"""Begins the digest that stands for a secret value, in records and in the facts."""
+"""The prefix of a digest that replaces a secret value, in records and in the facts."""
 
-# The kinds of records that are no kinds of manifests.
+# Kinds of records that do not correspond to a manifest kind.
 NFS_EXPORT = "NfsExport"
 ZONE_STORE = "ZoneStore"
 """A type of record in the mons. Each such record maps an object store to its zone."""
@@ -61,7 +68,7 @@ RBD_PEER_USER = "client.rbd-mirror-peer"
 """The Ceph user in the peer token. Other clusters use this token to mirror pools."""
 OSD_CLEANER = "client.ceph-orchestrator-osd"
 OBC_USER_PREFIXES = ("obc-", "ceph-user-")
-"""How the names of the users of claims begin. Old releases of Rook use the second."""
+"""The name prefixes of the S3 users of bucket claims. Old releases of Rook use the second."""
 
 # In the mgr.
 ORCH_MODULE = "ceph_orchestrator"

@@ -1,4 +1,4 @@
-"""The fixed names of objects, labels and settings that both sides use. Most are Rook's."""
+"""Fixed names that the orchestrator and the Ansible modules share. Most come from Rook."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ DIGEST_ANNOTATION = "ceph-orchestrator/digest"
 We use the hash to notice if somebody edits the keys. Rook does not write this annotation.
 """
 LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
-"""The annotation that names the buckets which may go although no other zone has their objects."""
+"""The annotation that lists buckets which may be deleted although no other zone has a copy."""
 DELETION_ANNOTATION = "ceph-orchestrator/deletion"
-"""The annotation with which a person says whether a deleted object's data is to stay."""
+"""The annotation with which a user chooses whether a deleted object's data is preserved."""
 REPLACE_OSD = "osd.rook.io/replace"
 DISASTER_PROTECTION = "ceph.rook.io/disaster-protection"
 
@@ -45,7 +45,7 @@ BUCKET_RETENTION = "bucketDefaultRetention"
 LOG_PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
 """Maps each log rotation period that Rook accepts to the matching logrotate keyword."""
 
-# In the facts: who keeps another cluster or a shared ceph.conf on a host.
+# Values in the facts that say who manages another cluster, or a shared ceph.conf, on a host.
 ANOTHER_NAME = "another name"
 PROXMOX = "proxmox"
 

@@ -32,14 +32,14 @@ def format_bytes(count: float) -> str:
 
 
 def format_age(seconds: float) -> str:
-    """Use the largest unit of which there are two, such as `90s`, `5m` or `3d`."""
+    """Format an age, such as `90s`, `5m` or `3d`, in the largest unit that fits at least twice."""
     units = (("d", 86400), ("h", 3600), ("m", 60))
     unit, size = next((pair for pair in units if seconds >= 2 * pair[1]), ("s", 1))
     return f"{int(seconds // size)}{unit}"
 
 
 def format_duration(seconds: float) -> str:
-    """Round a time that is only an estimate."""
+    """Format an estimated duration, rounded to one unit, such as `5 min`."""
     for unit, length in (("days", 86400), ("h", 3600), ("min", 60)):
         if seconds >= 2 * length:
             return f"{seconds / length:.0f} {unit}"

@@ -84,7 +84,7 @@ def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
 def _account_of(account: Raw, root: Raw) -> str:
     """Return the id of the root user's account.
 
-    An older admin API leaves the account out. Then this zone's own copy of the user is read.
+    An older admin API omits the account id. In that case, read the user from the local zone.
     """
     if "account_id" not in root:
         root = user_commands.read_user({**account, "name": account["root_user"]})

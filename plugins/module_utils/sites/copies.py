@@ -1,4 +1,4 @@
-"""Finds the objects of a zone that no other zone has.
+"""Finds the S3 objects of a zone that have not been replicated to any other zone.
 
 Ceph's `sync status` can say "caught up" while an object is missing. So we compare the listings of
 each bucket. This zone is read with `radosgw-admin`, because its gateways may be gone already. Both
@@ -49,13 +49,13 @@ def only_here(local: Iterable[Version], peers: Sequence[Iterable[Version]]) -> I
 
 
 def _without(local: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Version]:
-    ahead = None
+    next_remote = None
     for name, versions in groupby(local, attrgetter("name")):
         copies = {}
-        while (ahead := ahead or next(theirs, None)) and ahead.name <= name:
-            if ahead.name == name:
-                copies[ahead.id] = ahead
-            ahead = None
+        while (next_remote := next_remote or next(theirs, None)) and next_remote.name <= name:
+            if next_remote.name == name:
+                copies[next_remote.id] = next_remote
+            next_remote = None
         for version in versions:
             if not (version.id in copies and copies[version.id].covers(version)):
                 yield version
@@ -63,18 +63,21 @@ def _without(local: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Ve
 
 def list_here(admin: Admin, bucket: str) -> Iterator[Version]:
     """List a bucket of this zone, without delete markers and unfinished uploads."""
-    done, size = "", _PAGE
+    marker, size = "", _PAGE
     while True:
-        page = (f"--max-entries={size}", *([f"--marker={done}"] if done else []))
+        page = (f"--max-entries={size}", *([f"--marker={marker}"] if marker else []))
         entries = admin.query("bucket", "list", f"--bucket={bucket}", *page)
-        versions = [version for version in _parse_index(entries) if version.name > done]
+        versions = [version for version in _parse_index(entries) if version.name > marker]
         if len(entries) < size:
             yield from versions
             return
-        # A marker is only a name, and the last name may have more versions than this page.
-        whole = [version for version in versions if version.name != versions[-1].name]
-        yield from whole
-        done, size = (whole[-1].name, _PAGE) if whole else (done, 2 * size)
+        # The marker is only an object name, and the last name may have more versions on the next
+        # page. So leave that name for the next page.
+        complete_versions = [version for version in versions if version.name != versions[-1].name]
+        yield from complete_versions
+        marker, size = (
+            (complete_versions[-1].name, _PAGE) if complete_versions else (marker, 2 * size)
+        )
 
 
 def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
@@ -93,7 +96,7 @@ def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
 
 
 def list_at(gateway: client.Client, bucket: str) -> Iterator[Version]:
-    """List a bucket of another zone. It is empty if that zone does not know it."""
+    """List a bucket in another zone. Yield nothing if the bucket does not exist there."""
     query = {"versions": "", "encoding-type": "url"}
     while True:
         try:

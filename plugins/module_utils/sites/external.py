@@ -1,7 +1,7 @@
-"""Reaches the admin API of an object store whose gateways run elsewhere.
+"""Connects to the admin API of an external object store, whose gateways we do not run.
 
-Its addresses and keys are stored in the config-key store, so a user or an OBC can be removed when
-the manifest no longer has them.
+Its addresses and keys are saved in the config-key store. So a user or an OBC can still be removed
+after the manifest has dropped these connection details.
 """
 
 from __future__ import annotations
@@ -33,7 +33,10 @@ _TRIAL_SECONDS = 10.0
 
 
 def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]:
-    """Connect to our config-key entries: at the mons, or in a Secret if the cluster is external."""
+    """Connect to the mons, which store our config-key entries.
+
+    For an external Ceph cluster, return a stand-in that stores the entries in a Secret.
+    """
     if namespace := os.environ.get("CEPH_ORCHESTRATOR_RECORDS_IN"):
         return nullcontext(cast("CephClient", RecordSecret(kubernetes_api.Api(namespace))))
     return cluster.connect(parameters)
@@ -46,7 +49,7 @@ def keep(
     given = {use: given_keys.value(source, "", secrets) for use, source in store["login"].items()}
     trusted = "\n".join(access.CERTIFICATE.findall(given.get("trusted", "")))
     connection = {**given, "trusted": trusted, "urls": store["urls"]}
-    _reach(connection)
+    _working_client(connection)
     if not check:
         config_keys.put(ceph, f"{_PREFIX}{store['name']}", connection)
         made_objects.write_record(ceph, EXTERNAL_STORE, store["name"], store["record"])
@@ -63,10 +66,10 @@ def gateway(store: str) -> client.Client:
         connection = config_keys.get(ceph, f"{_PREFIX}{store}")
     if not connection:
         raise HostError(f"no external RGW of object store {store} has answered yet")
-    return _reach(connection)
+    return _working_client(connection)
 
 
-def _reach(connection: Mapping[str, Any]) -> client.Client:
+def _working_client(connection: Mapping[str, Any]) -> client.Client:
     problems, keys = [], Keys(connection["access"], connection["secret"])
     for url in connection["urls"]:
         endpoint = replace(master_zone.parse_url(url), trusted=connection["trusted"])

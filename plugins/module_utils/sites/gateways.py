@@ -1,4 +1,4 @@
-"""Finds a gateway of a zone that answers to the keys of the realm."""
+"""Finds a working gateway of an RGW zone that accepts the realm's keys."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ _TRY_SECONDS = 10.0
 
 
 def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
-    """Return a client for a zone of the period. Raise S3Error if no endpoint leads to it.
+    """Return a client for a zone in the period. Raise S3Error if none of its endpoints works.
 
-    All endpoints are asked at once, so a site that is off costs `seconds` only once.
+    The endpoints are probed in parallel, so an unreachable site costs only one timeout.
     """
     endpoints = [master_zone.parse_url(url) for url in zone["endpoints"]]
     with ThreadPoolExecutor(len(endpoints) or 1) as threads:
@@ -36,7 +36,7 @@ def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
 
 
 def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
-    """Raise S3Error if the other zones reach `zone` now, and would not at these endpoints."""
+    """Raise S3Error if the zone is reachable at its current endpoints, but not at the new ones."""
     member = next((member for member in period.zones if member["id"] == zone["id"]), None)
     keys = realm_keys.parse(zone.get("system_key"))
     if not (member and keys) or period.zones == [member] or {*endpoints} & {*member["endpoints"]}:
@@ -44,7 +44,7 @@ def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[s
     try:
         working = reach(member, keys, _TRY_SECONDS).endpoint.url
     except S3Error:
-        return  # there is nothing to lose
+        return  # it is unreachable already, so the change cannot make it worse
     try:
         reach({**member, "endpoints": endpoints}, keys, _TRY_SECONDS)
     except S3Error as error:

@@ -1,4 +1,4 @@
-"""Refuses to delete the pools of a zone while they may have the only copy of an object."""
+"""Prevents deleting an RGW zone's pools while they may contain the only copy of an object."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _AT_ONCE = 4
 
 
 def refuse(admin: Admin, buckets: Sequence[str]) -> None:
-    """Raise HostError unless other zones are known to have each object of these buckets."""
+    """Raise HostError unless every object in these buckets is known to exist in another zone."""
     if not buckets:
         return
     zone = admin.find("zone", "get")
@@ -31,7 +31,9 @@ def refuse(admin: Admin, buckets: Sequence[str]) -> None:
     if peers:
         indexed = not any(place["val"].get("index_type") for place in zone["placement_pools"])
         with ThreadPoolExecutor(_AT_ONCE) as threads:
-            losses = threads.map(lambda name: _loss(admin, name, peers, indexed=indexed), buckets)
+            losses = threads.map(
+                lambda name: _describe_loss(admin, name, peers, indexed=indexed), buckets
+            )
             at_risk = [f"{name} ({loss})" for name, loss in zip(buckets, losses) if loss]
     else:
         at_risk = list(buckets)
@@ -45,7 +47,7 @@ def refuse(admin: Admin, buckets: Sequence[str]) -> None:
 
 
 def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], list[str]]:
-    """Return a client for each peer that answers, and what is wrong with the others."""
+    """Return a client for each reachable peer zone, and an error message for each other peer."""
     keys = realm_keys.parse(zone.get("system_key"))
     if keys is None:
         return [], ["this zone has no keys to ask them"]
@@ -53,13 +55,13 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
     for peer in Period(admin.find("period", "get") or {}).peers(admin.zonegroup, admin.zone):
         try:
             peers.append(gateways.reach(peer, keys, _PROBE_SECONDS))
-        except HostError as error:  # noqa: PERF203 - another peer may have all
+        except HostError as error:  # noqa: PERF203 - other peers may have the objects
             problems.append(str(error))
     return peers, problems
 
 
-def _loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) -> str:
-    """Say what would be lost with this zone's copy of a bucket. Return "" if nothing."""
+def _describe_loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) -> str:
+    """Describe the objects of a bucket that may exist only in this zone, or return ""."""
     try:
         if not indexed and not any(copies.list_here(admin, bucket)):
             return "it may have no index to compare"

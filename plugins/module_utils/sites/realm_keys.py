@@ -88,7 +88,7 @@ def forget(client: CephClient, realm: str) -> None:
 
 
 def ensure_system_user(admin: Admin, keys: Keys) -> None:
-    """Give the realm's system user these keys. Its older keys stay, because peers may use them."""
+    """Add these keys to the realm's system user. Older keys remain, because peers may use them."""
     uid = f"{admin.realm}-system-user"
     user = admin.find("metadata", "get", f"user:{uid}")
     older = list(user["data"]["keys"]) if user else []

@@ -1,4 +1,4 @@
-"""Gathers facts about the realms and zones that we have set up. Without any, it asks nothing."""
+"""Gathers facts about the RGW realms and zones that we manage."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float) -> dict[str, Any]:
-    """Describe each of our realms. One that cannot be read in time is left out."""
+    """Describe each realm that we manage. Omit a realm that cannot be read in time."""
     try:
         made = (key.partition("/") for key in made_objects.parse_records(records))
         names = [name for kind, __, name in made if kind == REALM]

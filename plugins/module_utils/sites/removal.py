@@ -43,8 +43,8 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
             "them, or delete them first"
         )
     members = [zone["name"] for zone in period.group(admin.zonegroup).get("zones") or ()]
-    alone = members == [admin.zone] or not period.zones
-    if buckets and alone and (left := _buckets(admin, existing_pools)):
+    is_only_zone = members == [admin.zone] or not period.zones
+    if buckets and is_only_zone and (left := _buckets(admin, existing_pools)):
         raise NotEmptyError(f"buckets: [{pool_removal.abbreviate_names(left)}]")
 
 
@@ -56,23 +56,23 @@ def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
 
 
 def remove_zone(admin: Admin, records: SiteEntries, entry: Raw) -> None:
-    """Take the zone out of the period, delete it, and then delete the given pools."""
+    """Remove the zone from the period, delete it, and then delete the given pools."""
     existing_pools = read_pools(records.client)
     refuse_if_needed(admin, existing_pools, buckets=False)
     if entry["pools"]:
-        given_up = set(entry["lose_buckets"])
+        accepted_losses = set(entry["lose_buckets"])
         losses.refuse(
-            admin, [name for name in _buckets(admin, existing_pools) if name not in given_up]
+            admin, [name for name in _buckets(admin, existing_pools) if name not in accepted_losses]
         )
     if zone := admin.find("zone", "get"):
-        _leave(admin, zone)
+        _remove_from_period(admin, zone)
         admin.change("zone", "delete")
     _remove_pools(admin, records.client, entry["pools"], existing_pools)
     records.forget(ZONE, admin.zone)
 
 
-def _leave(admin: Admin, zone: Raw) -> None:
-    """Remove this zone from the realm's period, so that the other zones know that it leaves.
+def _remove_from_period(admin: Admin, zone: Raw) -> None:
+    """Remove this zone from the realm's period, so that the other zones stop syncing with it.
 
     Do nothing for the last zone of a realm.
     """
@@ -158,8 +158,8 @@ def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     existing_pools, root = read_pools(client), RGW_ROOT_POOL
     owner = str(existing_pools[root].get("owner") or "")
     ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]
-    alone = [name for name, pool in existing_pools.items() if "rgw" in pool["applications"]] == [
-        root
-    ]
-    if ours and alone and not any(map(admin.names, ("realm", "zonegroup", "zone"))):
+    is_last_rgw_pool = [
+        name for name, pool in existing_pools.items() if "rgw" in pool["applications"]
+    ] == [root]
+    if ours and is_last_rgw_pool and not any(map(admin.names, ("realm", "zonegroup", "zone"))):
         _remove_pools(admin, client, [root], existing_pools)

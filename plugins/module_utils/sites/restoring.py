@@ -1,7 +1,8 @@
-"""Brings back a realm, a zone group or a zone that somebody deleted with `radosgw-admin`.
+"""Restores a realm, zone group or zone that somebody deleted with `radosgw-admin`.
 
-Buckets and other sites refer to them by id, so a new one of the same name would not do. The period
-survives each of these deletions, and has the ids. Each function returns whether it found them.
+Buckets and other sites refer to these by id, so recreating them under the same name is not enough.
+The period survives such a deletion and still has the ids. Each function returns whether it found
+what to restore.
 """
 
 from __future__ import annotations
@@ -53,7 +54,8 @@ def zone(admin: Admin) -> bool:
     committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
     member = periods.member(committed, admin.zone)
     if member:
-        # `zone delete` took it out of its group, and may have made another zone the master there.
+        # `zone delete` removed the zone from its group, and may have promoted another zone to
+        # master. So restore the group first.
         admin.change("zonegroup", "set", document=committed)
         admin.change("zone", "create", f"--zone-id={member['id']}")
     return bool(member)

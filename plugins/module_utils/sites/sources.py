@@ -1,7 +1,7 @@
-"""Finds out how far a zone has copied the changes of the other zones.
+"""Reports how far an RGW zone has synced the changes of the other zones.
 
-`radosgw-admin sync status` waits for minutes if a zone is off. So it runs only after each zone has
-answered a quick request.
+`radosgw-admin sync status` hangs for minutes if a zone is down. So it runs only if every other zone
+has answered a quick probe.
 """
 
 from __future__ import annotations
@@ -27,9 +27,9 @@ _PROBE_SECONDS = 2.0
 
 
 def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str, Any]]:
-    """Return an entry for the objects of each peer, and one for the metadata of the master."""
+    """Return the data sync status for each peer, and the metadata sync status for the master."""
     peers = period.peers(admin.zonegroup, admin.zone)
-    # An archive or a cloud zone only receives.
+    # Archive and cloud zones only receive data, so they are not sources.
     sources = [(peer, False) for peer in peers if peer.get("tier_type", "") in ("", "rgw")]
     sources += [(period.master, True)] if period.master and not period.is_master(admin.zone) else []
     if not sources:
@@ -51,11 +51,13 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
         for name, answer in answers.items()
         if isinstance(answer, str)
     ]
-    return unreachable or _ask_ceph(admin, [(zone["name"], metadata) for zone, metadata in sources])
+    return unreachable or _read_sync_status(
+        admin, [(zone["name"], metadata) for zone, metadata in sources]
+    )
 
 
 def _probe(zone: Raw, keys: Keys) -> Client | str:
-    """Return a client for the zone, or say why there is none."""
+    """Return a client for the zone, or an error message if the zone is unreachable."""
     try:
         return replace(gateways.reach(zone, keys, _PROBE_SECONDS), seconds=_PROBE_SECONDS)
     except HostError as error:
@@ -73,7 +75,7 @@ def _last_change(local_gateway: Client, source: Raw) -> str:
     return f"{newest.partition('.')[0]}Z" if newest.startswith("2") else ""
 
 
-def _ask_ceph(admin: Admin, sources: list[tuple[str, bool]]) -> list[dict[str, Any]]:
+def _read_sync_status(admin: Admin, sources: list[tuple[str, bool]]) -> list[dict[str, Any]]:
     try:
         of_metadata, of_data = sync_status.parse(admin.run("sync", "status"))
     except HostError:

@@ -1,4 +1,4 @@
-"""Makes the zone of a single object store, with its data in pools that other stores share."""
+"""Sets up the zone of a single-site object store whose data is in shared pools (`sharedPools`)."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ def ensure(
 ) -> None:
     """Create or update the store's realm, zone group and zone, with the shared pools.
 
-    The zone gets its pools before the first commit, which would create Ceph's default pools.
+    Set the zone's pools before the first period commit. Otherwise that commit would create Ceph's
+    default pools.
     """
     existing, layout = object_stores.observe(admin.zone), store["layout"]
     recorder = SiteRecorder(records, STORE_LAYOUT, store)

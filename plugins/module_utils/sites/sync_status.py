@@ -18,11 +18,15 @@ _STATES = {
     "preparing for full sync": "behind",
     "is caught up": "caught up",
 }
-"""Ceph's words for each state. The first match counts: a sync that never began is "caught up"."""
+"""Maps phrases in Ceph's output to our states.
+
+The first match wins. The order matters, because Ceph also calls a sync that never began "caught
+up".
+"""
 
 
 def parse(output: str) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """Return the state of the metadata, and that of the data from each zone."""
+    """Return the metadata sync state, and the data sync state for each source zone."""
     metadata, *sources = _SOURCE.split(output.partition("metadata sync")[2])
     return _progress(metadata), dict(zip(sources[::2], map(_progress, sources[1::2])))
 

@@ -57,7 +57,8 @@ def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
     asked = options.get("--storage-class")
     if not asked or object_users.storage_class(object_stores.parse_json(output)) == asked:
         return output
-    # Up to Ceph 19 the admin API takes the class only inside the placement. Ceph 20 refuses that.
+    # Up to Ceph 19, the admin API accepts a storage class only as `PLACEMENT/CLASS`. Ceph 20
+    # rejects that form, so it is only the fallback.
     rule = f"--placement-id={options['--placement-id']}/{asked}"
     return _run(user, ("user", "modify", f"--uid={options['--uid']}", rule))
 
@@ -86,7 +87,7 @@ def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
 
 
 def goes_to_master(user: Mapping[str, Any]) -> bool:
-    """Return whether another zone makes the changes, so that they arrive only with the sync."""
+    """Return whether changes go to a master in another zone, and arrive here only after a sync."""
     return bool(user.get("zone") and _other_master(user["realm"], user["zonegroup"], user["zone"]))
 
 
@@ -108,7 +109,10 @@ def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 
 
 def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
-    """Replace all S3 keys at once: the old ones stay if Ceph refuses. No key is an argument."""
+    """Replace all S3 keys of the user in one step. If Ceph rejects them, the old keys remain.
+
+    The keys are passed in a document, so that they never appear on a command line.
+    """
     if user["external"] or goes_to_master(user):  # its admin API would log the keys
         raise HostError("only the master zone can set keys; describe the user in its cluster")
     zone = user["zone"] or user["store"]

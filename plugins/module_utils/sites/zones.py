@@ -34,7 +34,7 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | No
     if not group:
         raise HostError(f"its zone group {admin.zonegroup} is not there")
     period = Period(admin.query("period", "get"))
-    _refuse_other_place(admin, period, zone, group)
+    _refuse_name_conflict(admin, period, zone, group)
     keys = given or realm_keys.parse((zone or {}).get("system_key"))
     keys = keys or realm_keys.current(records.client, admin)
     if keys is None:
@@ -47,7 +47,8 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | No
     if zone and period.is_master(admin.zone):
         realm_keys.ensure_system_user(admin, keys)  # before the zone signs with new keys
     if differences or recorder.unfinished:
-        # If the master refuses, nothing has begun, so the earlier manifest needs no master.
+        # Contact the master before marking the change as begun. If that fails, the user can return
+        # to the previous manifest without needing the master.
         group = _newest_group(admin, entry, zone, group, period, keys)
         recorder.begin()
         _apply(admin, entry, zone, group, period, keys)
@@ -73,7 +74,7 @@ def has_joined(admin: Admin) -> bool:
     )
 
 
-def _refuse_other_place(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
+def _refuse_name_conflict(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
     """Raise HostError if another realm, cluster or zone group already uses the zone's name."""
     if zone and zone.get("realm_id") != group["realm_id"]:
         raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
@@ -90,7 +91,7 @@ def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Ite
     known = periods.member(committed_group, entry["name"])
     if not known or known["id"] != zone.get("id"):
         yield f"a place in the zone group {entry['zonegroup']}"
-    elif _lacks(known, entry["endpoints"]):
+    elif _needs_endpoints(known, entry["endpoints"]):
         yield f"endpoints {' '.join(entry['endpoints'])} instead of {' '.join(known['endpoints'])}"
     if known and zone and _lacks_layout(entry, zone, committed_group):
         yield "more placements or storage classes"
@@ -107,7 +108,7 @@ def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
     return changed != (zone, group)
 
 
-def _lacks(thing: Raw, endpoints: Sequence[str]) -> bool:
+def _needs_endpoints(thing: Raw, endpoints: Sequence[str]) -> bool:
     """Return whether a zone or zone group must be updated to have the given endpoints.
 
     An empty `endpoints` means "unknown", and gives False.
@@ -122,7 +123,7 @@ def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
     if period.master and not _is_realm_master(admin, group):
         refresh(admin, period, keys, entry["pull"])
         group = admin.query("zonegroup", "get")
-        _refuse_other_place(admin, period, zone, group)
+        _refuse_name_conflict(admin, period, zone, group)
     return group
 
 
@@ -188,7 +189,7 @@ def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -
     if not known:
         verb = ("zonegroup", "add") if exists else ("zone", "create")
         admin.change(*verb, *endpoint_options, *(["--master"] if is_master else []))
-    elif _lacks(known, endpoints):
+    elif _needs_endpoints(known, endpoints):
         admin.change("zone", "modify", *endpoint_options)
-    if is_master and _lacks(group, endpoints):
+    if is_master and _needs_endpoints(group, endpoints):
         admin.change("zonegroup", "modify", *endpoint_options)

@@ -1,4 +1,4 @@
-"""Knows where Ceph's programs are on a host, and which unit runs a daemon."""
+"""Locates Ceph's programs on a host, and finds the systemd unit of each daemon."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Units:
         return layout.of(kind, daemon_id).unit
 
     def running(self, kind: str, ids: Iterable[str]) -> set[str]:
-        """Return the ids of the daemons that run. Without systemd, as in a pod, none does."""
+        """Return the ids of the running daemons. Without systemd, as in a pod, the set is empty."""
         units = {daemon_id: self.unit(kind, daemon_id) for daemon_id in ids}
         try:
             states = systemctl.show(list(units.values()))
@@ -48,13 +48,13 @@ class Units:
         return f"journalctl -u {self.unit(kind, daemon_id).removesuffix('.service')}"
 
     def version(self, errors: list[str]) -> str:
-        """Return the version that a daemon gets when it is upgraded."""
+        """Return the installed Ceph version, which a daemon runs after it is upgraded."""
         return Programs(host_image.root()).version(errors)
 
 
 @dataclass(frozen=True)
 class Programs:
-    """Ceph's programs: those in the folder of an `image`, or else those of the host's packages."""
+    """Looks up Ceph's programs in the mounted container `image`, or on the host if it is None."""
 
     image: Path | None = None
 
@@ -70,7 +70,8 @@ class Programs:
     def _in_folder(self, folder: Path, name: str) -> str | None:
         """Return the program's path if it is in the folder.
 
-        In an image, a symlink counts even if it leads nowhere on the host, as ceph-osd of Ceph 21.
+        In an image, accept a symlink even if its target is missing on the host. In Ceph 21,
+        ceph-osd is such a link.
         """
         is_link = self.image and (folder / name).is_symlink()
         return str(folder / name) if is_link else shutil.which(name, path=folder)

@@ -122,9 +122,9 @@ def wait_running(
 ) -> dict[str, Unit]:
     """Wait until every unit is running or has failed, or until the timeout expires.
 
-    Return the units that are not running. ExecStartPre commands can be slow, so the timeout
-    starts only after these commands have finished. Nor does the time count in which the former
-    process stops: systemd has its own limit for that.
+    Return the units that are not running. ExecStartPre commands can be slow, so the timeout starts
+    only after these commands have finished. The time for stopping the old process does not count
+    either, because systemd has its own limit for that.
     """
     begun, first = time.monotonic(), dict(read_units(units))
     until, state = begun + timeout, first
@@ -135,8 +135,8 @@ def wait_running(
             unit.sub in _PREPARING or unit.active == "deactivating" for unit in waiting.values()
         ):
             until = min(now, begun + _PREPARING_SECONDS) + timeout
-        hopeless = all(has_failed(unit, first[name]) for name, unit in waiting.items())
-        if hopeless or now > until:
+        all_failed = all(has_failed(unit, first[name]) for name, unit in waiting.items())
+        if all_failed or now > until:
             return waiting
         time.sleep(_PAUSE)
         state = dict(read_units(units))

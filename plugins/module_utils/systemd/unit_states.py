@@ -61,7 +61,7 @@ class Unit:
         return round(time.monotonic() - self.started, 1) if known else -1.0
 
     def resident_bytes(self) -> int:
-        """Return the memory of its process, or 0. systemd's figure would count cached files too."""
+        """Return the daemon's resident memory, or 0. systemd's figure includes the page cache."""
         try:
             pages = [Path(f"/proc/{pid}/statm").read_bytes().split()[1] for pid in self.processes()]
         except OSError:
@@ -69,7 +69,10 @@ class Unit:
         return sum(map(int, pages)) * os.sysconf("SC_PAGE_SIZE")
 
     def processes(self) -> list[str]:
-        """List the daemon's processes. A container has a cgroup beside that of podman's monitor."""
+        """List the daemon's process ids.
+
+        With podman, they are in a sibling of the unit's cgroup.
+        """
         if layout.is_container_unit(self.name) and (pids := _in_docker_once().get(self.name)):
             return pids
         group = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
@@ -78,7 +81,10 @@ class Unit:
 
 
 def in_docker() -> dict[str, list[str]]:
-    """Return the processes of each unit's container. The unit has only Docker's client."""
+    """Map each unit to the process ids of its Docker container.
+
+    They are not in the unit's cgroup, which contains only Docker's client.
+    """
     if layout.engine() != layout.DOCKER:
         return {}
     units = {f"/{place.container}": place.unit for place in layout.containers()}
