@@ -190,7 +190,7 @@ def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
 
 def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
     with found.staying():
-        with found.scan_pods([ONE], disks.jobs.BEGIN) as pods:
+        with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
             assert pods == {ONE: "pod-node-1"}
         assert scan_pods(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
         assert server.made == 2
@@ -203,15 +203,15 @@ def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
 def test_every_look_for_mons_is_a_new_one(server, found):
     with found.staying():
         for made in (1, 2):
-            with found.scan_pods([ONE], disks.jobs.BEGIN):
+            with found.scan_pods([ONE], disks.jobs.MON_SEARCH):
                 assert server.made == made
 
 
 @pytest.mark.parametrize(
     ("purpose", "reason", "waited"),
     [
-        (disks.jobs.BEGIN, "PodInitializing", 900),
-        (disks.jobs.BEGIN, "ErrImagePull", 180),
+        (disks.jobs.MON_SEARCH, "PodInitializing", 900),
+        (disks.jobs.MON_SEARCH, "ErrImagePull", 180),
         (disks.jobs.PREPARE, "PodInitializing", 180),
     ],
 )
@@ -230,7 +230,7 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
 def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
     word = {"terminated": {"message": "done"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": word}]
-    with found.scan_pods([ONE, TWO], disks.jobs.BEGIN) as pods:
+    with found.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
         assert found.mons(pods) == {ONE: (), TWO: ()}
         server.steps = []
         assert found.mons(pods) == {}
@@ -252,7 +252,7 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     server.state = {"waiting": {"reason": "PodInitializing"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
     with found.staying():
-        with found.scan_pods([ONE], disks.jobs.BEGIN) as pods:
+        with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
             assert (found.mons(pods), clock[0]) == ({ONE: ()}, 0)
         server.steps = []
         assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
