@@ -29,7 +29,7 @@ class Entry(NamedTuple):
 
 def option_name(name: str) -> str:
     """Normalize an option name: `mon host` and `mon-host` both become `mon_host`."""
-    return re.sub(r"[\s_-]+", "_", name.strip()).lower()
+    return re.sub(r"\s+|-", "_", name.strip()).lower()
 
 
 def parse(text: str) -> dict[str, dict[str, str]]:
