@@ -131,7 +131,7 @@ kinds.object_stores.spec.StoreHealth:
   readinessProbe: The readiness probe of the pods.
   startupProbe: The startup probe of the pods.
 
-kinds.object_stores.user_spec.ObjectStoreUserSpec:
+kinds.object_stores.s3_users.user_spec.ObjectStoreUserSpec:
   accountRef: The account that the user belongs to.
   capabilities: Administrative permissions for the whole store. Users need none for their own buckets.
   clusterNamespace: The namespace of the store, if it is another one.
@@ -143,19 +143,19 @@ kinds.object_stores.user_spec.ObjectStoreUserSpec:
   quotas: Limits for the user.
   store: The name of the user's CephObjectStore.
 
-kinds.object_stores.user_spec.Account:
+kinds.object_stores.s3_users.user_spec.Account:
   name: The name of a CephObjectStoreAccount.
 
-kinds.object_stores.user_spec.GivenKey:
+kinds.object_stores.s3_users.user_spec.GivenKey:
   accessKeyRef: The Secret and its key that hold the access key.
   secretKeyRef: The Secret and its key that hold the secret key.
 
-kinds.object_stores.user_spec.UserQuotas:
+kinds.object_stores.s3_users.user_spec.UserQuotas:
   maxBuckets: How many buckets the user may own. Without it that is 1000.
   maxObjects: How many objects the user may store. Without it there is no limit.
   maxSize: How much data the user may store, such as `10Gi`. Without it there is no limit.
 
-kinds.object_stores.user_spec.Capabilities:
+kinds.object_stores.s3_users.user_spec.Capabilities:
   accounts: Admin access to accounts.
   amz-cache: Access to the API for caching proxies.
   bilog: Admin access to the logs of bucket indexes.
@@ -175,12 +175,12 @@ kinds.object_stores.user_spec.Capabilities:
   users: Admin access to users, including their keys.
   zone: Admin access to the zone's settings.
 
-kinds.object_stores.account_spec.AccountSpec:
+kinds.object_stores.s3_users.account_spec.AccountSpec:
   accountID: The account's id, which is `RGW` and 17 digits. Without it the account gets one. It cannot change.
   name: The account's name in Ceph. By default it is `metadata.name`.
   rootUser: The user who may do everything in the account.
   store: The name of a CephObjectStore. It cannot change.
 
-kinds.object_stores.account_spec.RootUser:
+kinds.object_stores.s3_users.account_spec.RootUser:
   displayName: The root user's name for people and in policies. By default it is `root-NAME`.
   skipCreate: The account gets no root user. If it already has the one that was made for it, that user is deleted.

@@ -251,7 +251,7 @@ kinds.object_stores.status.SeenKey:
   resourceVersion: The version of the Secret that was read.
   uid: The uid of the Secret.
 
-kinds.object_stores.account_spec.AccountStatus:
+kinds.object_stores.s3_users.account_spec.AccountStatus:
   accountID: The id of the account in the object store.
   observedGeneration: *generation
   phase: *phase

@@ -22,6 +22,7 @@ from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning import firewall, new_daemons
+from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.options import config_hashes
 from orchestrator.planning.proposals import NOTHING, Proposal
@@ -46,7 +47,8 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps for the add-ons, and announce those that new daemons will need."""
-    objects, layout, view = inputs.objects, inputs.layout, inputs.views.in_service
+    objects, layout = inputs.objects, inputs.layout
+    view, _ = foreign_hosts.exclude(inputs.views.with_clients)
     ignored = tuple(_ignored_annotation_notices(objects, view))
     if view.platform.has_services or layout.admin_host is None:
         return Proposal(notices=ignored)

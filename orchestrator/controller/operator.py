@@ -40,7 +40,7 @@ from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
-from orchestrator.model.plan import Plan, Step
+from orchestrator.model.plan import DecommissionStep, Plan, PvcStep, Step
 from orchestrator.reconcile.one_round import World
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError, files
@@ -345,8 +345,12 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
     return Listeners(on_step=_log_step_start, ended=ended)
 
 
+_STEP_NAMES: Mapping[type[Step], str] = {PvcStep: "claim", DecommissionStep: "retirement"}
+"""The values of `step` in the log that are not the name of the step's class."""
+
+
 def _log_step_start(plan: Plan, step: Step) -> None:
-    name = type(step).__name__.removesuffix("Step").lower()
+    name = _STEP_NAMES.get(type(step)) or type(step).__name__.removesuffix("Step").lower()
     structlog.contextvars.bind_contextvars(step=name)
     log.info("step begins", changes=len(step.changes), steps_left=len(plan.steps))
 

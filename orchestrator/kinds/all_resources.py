@@ -33,7 +33,7 @@ def propose(inputs: Inputs) -> Proposal:
     reports that.
     """
     wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
-    view = inputs.views.in_service
+    view = inputs.views.with_clients
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # we don't know what exists, so any advice would be misleading
     waits_for_stretch_mode = stretch.blocks_resources(inputs.spec, view)
@@ -76,7 +76,7 @@ def propose_alone(inputs: Inputs, deleted: Children = ()) -> Proposal:
 
     The proposal also has a separate plan for each resource, from which its status is written.
     """
-    wanted, view = inputs.objects, inputs.views.in_service
+    wanted, view = inputs.objects, inputs.views.with_clients
     planned, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
         remove(child, view) for child in deleted if (remove := kinds[child.key.kind].remove)

@@ -59,7 +59,7 @@ def report_unlisted(inputs: Inputs) -> Proposal:
 
     This covers only resources that we created and that still exist in Ceph.
     """
-    facts = inputs.views.in_service
+    facts = inputs.views.with_clients
     if facts.platform.stores_objects:
         return NOTHING  # in Kubernetes, users delete resources with kubectl
     named = {kind_and_ceph_name(child) for child in inputs.objects.children}
@@ -82,7 +82,7 @@ def _unlisted_notice(labels: Sequence[str]) -> Reason:
 
 def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
     """Propose the step that deletes the given resources."""
-    wanted, facts = inputs.objects, inputs.views.in_service
+    wanted, facts = inputs.objects, inputs.views.with_clients
     if inputs.layout.admin_host is None:
         return NOTHING
     removal_plans = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]

@@ -22,10 +22,12 @@ class View(Facts):
 
     - `upgrade`: the upgrade that is pending or under way
     - `directives`: what an upgrade, a conversion or a maintenance asks of each daemon
+    - `outside_hosts`: the hosts that get no new daemon, because they are not the cluster's
     """
 
     upgrade: Upgrade | None = None
     directives: Directives = field(default_factory=dict)
+    outside_hosts: frozenset[HostName] = frozenset()
 
     @staticmethod
     def of(facts: Facts) -> "View":

@@ -22,16 +22,19 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Views:
-    """Three views of the same facts and decisions. Each omits more than the previous view.
+    """The same facts and decisions, with different hosts and daemons.
 
-    - `inventory`: all hosts. The check whether a daemon may stop (`gate.py`) must count them all.
-    - `usable`: this cluster's hosts. A host that runs another cluster is marked unreachable.
-    - `in_service`: `usable` without decommissioned OSDs and hosts. Most planners use this view.
+    - `inventory`: all hosts, because the gate must count whatever is there
+    - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
+    - `in_service`: `usable` without decommissioned OSDs and hosts; for mons, mgrs and OSDs
+    - `with_clients`: `inventory` without them; for resources. Any host may get a client's keyring,
+      and any unreachable host may have an RGW.
     """
 
     inventory: View
     usable: View
     in_service: View
+    with_clients: View
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

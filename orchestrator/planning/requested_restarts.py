@@ -53,7 +53,7 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the restart of the next daemon that is requested."""
-    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.in_service
+    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.with_clients
     if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
         return NOTHING
     queue, admin_host = in_order(names, facts), layout.admin_host

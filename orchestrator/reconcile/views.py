@@ -59,8 +59,14 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
     usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
     usable, excluded = (usable, ()) if is_deletion else foreign_hosts.exclude(usable)
+    outside = view.hosts.keys() - {name for name, host in usable.hosts.items() if host.reachable}
     views = Views(
-        inventory=view, usable=usable, in_service=in_service.without_decommissioned(usable)
+        inventory=view,
+        usable=usable,
+        in_service=in_service.without_decommissioned(usable),
+        with_clients=replace(
+            in_service.without_decommissioned(view), outside_hosts=frozenset(outside)
+        ),
     )
     if is_deletion:
         place = location.locate_for_deletion(objects.cluster.spec, views)

@@ -69,7 +69,7 @@ FAULTS = [
     (f"{MOVE}._restore_option", answer(None), GENTLE, "add_host run", "balancer"),
     (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
     (
-        *("orchestrator.planning.moves.what_if.LossVerdict.survives", True, THREE),
+        *("orchestrator.planning.moves.what_if.LossResult.survives", True, THREE),
         *("host_fails:2 status", "status promises"),
     ),
     (

@@ -202,7 +202,8 @@ class HostSet:
     def _candidates(self) -> Sequence[Host]:
         used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
         eligible = host_choice.eligible_hosts(self.view, self.wanted.type) if self.grows else ()
-        return [host for host in eligible if host.reachable and host.name not in used]
+        taken = self.view.outside_hosts.union(used)
+        return [host for host in eligible if host.reachable and host.name not in taken]
 
     def _why_unsuitable(self, host: Host) -> Reason | None:
         about = self.wanted.type.about

@@ -84,7 +84,7 @@ def _blocker(text: str, host: Host | None = None) -> Reason:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that disables cephadm's module, while its containers keep working."""
-    facts, layout = inputs.views.in_service, inputs.layout
+    facts, layout = inputs.views.with_clients, inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
     if not hosts or facts.cluster is None:
         return NOTHING

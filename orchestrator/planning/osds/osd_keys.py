@@ -48,9 +48,12 @@ def _has_outdated_key(daemon: Daemon, key: str) -> bool:
     return bool(key and daemon.key_digest) and key != daemon.key_digest
 
 
-def change(host: Host, daemon: Daemon) -> Change:
+def change(host: Host, daemon: Daemon, *, restarts: bool) -> Change:
     holder = (
         "its pod started with" if supervisor.restarts_osd_for_key(host) else "its disk remembers"
     )
     reason = f"its key was changed in Ceph, and {holder} the old one"
-    return Change(action=Action.REPAIR, subject=daemon.subject, host=host.name, reason=reason)
+    stops = daemon.name if restarts else ""
+    return Change(
+        action=Action.REPAIR, subject=daemon.subject, host=host.name, reason=reason, stops=stops
+    )

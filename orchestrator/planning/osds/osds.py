@@ -455,7 +455,9 @@ def _needs(
             continue  # if the manifest omits the host, restart only for an upgrade or redeployment
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
-            yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
+            yield Need(
+                osd=osd, change=osd_keys.change(host, daemon, restarts=stops), restarts=stops
+            )
         elif osd_growth.needs_restart(daemon) and not directive.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif repair and not (repair.conf_only and is_conf_repair_listed):

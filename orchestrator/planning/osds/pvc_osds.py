@@ -137,7 +137,7 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
         return  # Rook created the OSD, and its device set was removed: its placement is unknown
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
         stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
-        change = osd_keys.change(host, daemon)
+        change = osd_keys.change(host, daemon, restarts=stops)
         yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
         return
     repair = needed_repair(

@@ -64,7 +64,7 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
 
 def propose(inputs: Inputs) -> Proposal:
     """Report the restarts that will follow an adoption, and the daemons that are not converted."""
-    hosts, adopted = inputs.views.in_service.hosts.values(), inputs.outlook.taken_over
+    hosts, adopted = inputs.views.with_clients.hosts.values(), inputs.outlook.taken_over
     foreign = [
         (host, daemon, why)
         for host in hosts

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.facts import Conf, DaemonType, Facts, StoredIdentity
+from orchestrator.model.facts import AuthEntity, Conf, DaemonType, Facts, StoredIdentity
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ConfigStep, Plan
 from orchestrator.model.subjects import Noun, Subject
@@ -88,6 +88,32 @@ def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
     changes = (*plan.changes, *plan.later)
     assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {x.subject.noun for x in changes}
     assert [change for change in changes if change.host == stranger.name] == []
+
+
+def with_hosts(*hosts):
+    """Return a healthy cluster whose inventory has groups for its mons and OSDs, and more hosts."""
+    seen = facts.healthy()
+    members = (
+        replace(host, groups=("mons", "osds"), binaries=(*host.binaries, "radosgw"))
+        for host in seen.hosts.values()
+    )
+    users = (AuthEntity(entity="client.rgw.s3.a", caps={}),)
+    return facts.changed(seen, *members, *hosts, cluster=replace(seen.cluster, auth=users))
+
+
+def test_a_gateway_on_an_unreachable_host_without_a_group_is_not_created_again():
+    seen = with_hosts(facts.silent("gateway-a"))
+    plan = planner.plan(new_clusters.objects(cluster(), store()), seen, planner.Memory())
+    assert DaemonType.RGW not in {change.subject.noun for change in plan.changes}
+    assert "NoDaemonLeft" in {reason.code for reason in plan.blocked}
+
+
+def test_the_admins_workstation_gets_a_keyring_that_the_manifest_sends_there():
+    client = new_clusters.document("CephClient", "app", caps={"mon": "allow r"})
+    wanted = new_clusters.objects(cluster(), annotated(client, keyring_hosts="localhost"))
+    seen = with_hosts(empty_host("localhost", hostname="laptop"))
+    plan = planner.plan(wanted, seen, planner.Memory())
+    assert "localhost" in {change.host for change in plan.changes}
 
 
 def test_the_released_entry_gives_the_plan_of_the_product():

@@ -35,7 +35,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
 
     def look(path: str) -> Any:
         plain = {"type": "disk", "size": 1 << 30}
-        return ceph_osd_disk.blank.Look(path, path, **{**plain, **looks.get(path, {})})
+        return ceph_osd_disk.blank.Inspection(path, path, **{**plain, **looks.get(path, {})})
 
     def clear(device: str, owner: Any, way: Any) -> None:
         if device == "/dev/busy":

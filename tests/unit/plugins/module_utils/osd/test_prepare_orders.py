@@ -240,5 +240,5 @@ def test_volumes_that_cannot_be_listed_are_an_error(monkeypatch: pytest.MonkeyPa
 
 @pytest.mark.parametrize(("megabytes", "size"), [(512, 0), (4096, 2 << 30)])
 def test_a_partition_below_the_default_size_of_a_wal_is_used_whole(megabytes, size):
-    partition = prepare_planner.blank.Look("/dev/sdc1", type="part", size=megabytes << 20)
+    partition = prepare_planner.blank.Inspection("/dev/sdc1", type="part", size=megabytes << 20)
     assert prepare_planner._size({}, "wal", partition) == size
