@@ -55,8 +55,6 @@ _PARTS = {
 }
 """The verb and the object for some actions on a part of an OSD or of a pool."""
 
-_DRAIN_SERVICE = "drain."
-
 
 def title(step: Step) -> str:
     """Return what the step is about, such as `mons`."""
@@ -85,12 +83,13 @@ def verb(change: Change, plan: Plan) -> str:
 
 
 def subject(change: Change) -> str:
-    """Return what is changed, for people."""
+    """Return the name of what is changed, as the terminal shows it."""
     if phrase := _phrase_of_part(change):
         return phrase[1].format(change.subject.of)
-    is_service = getattr(change.subject, "noun", None) is Noun.SERVICE
-    if is_service and change.subject.startswith(_DRAIN_SERVICE):
-        return f"haproxy hook of {change.subject.removeprefix(_DRAIN_SERVICE)}"
+    if getattr(change.subject, "noun", None) is Noun.SERVICE:
+        program, _, service = change.subject.name.partition(".")
+        if program == "drain":
+            return f"haproxy hook of {service}"
     return change.subject
 
 
