@@ -194,14 +194,14 @@ class Errors(dict[str, Exception]):
     """The first error of each user that has failed. Later steps skip such a user."""
 
     @contextmanager
-    def alone(self, entity: str) -> Iterator[None]:
+    def isolate(self, entity: str) -> Iterator[None]:
         """Catch an error in the `with` block, and save it as this user's error."""
         try:
             yield
         except ANY_ERROR as error:
             self.setdefault(entity, error)
 
-    def others(self, users: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    def without_failures(self, users: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
         """Return the users that have not failed."""
         return [user for user in users if user["entity"] not in self]
 
@@ -219,7 +219,7 @@ def observe(client: CephClient, entities: Sequence[str], errors: Errors) -> dict
     answers = client.together([("auth get", {"entity": entity}) for entity in entities])
     users = {}
     for entity, answer in zip(entities, answers):
-        with errors.alone(entity):
+        with errors.isolate(entity):
             if not isinstance(answer, CephError):
                 users[entity] = User(dict(answer[0]["caps"]), _newest_key(entity, answer[0]))
             elif answer.errno != errno.ENOENT:
@@ -377,8 +377,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
         current = observe(client, [user["entity"] for user in users], errors)
-        rotated = _due_for_rotation(client, errors.others(users), errors)
-        users = errors.others(users)  # a user that cannot be read must not be treated as absent
+        rotated = _users_to_rotate(client, errors.without_failures(users), errors)
+        users = errors.without_failures(
+            users
+        )  # a user that cannot be read must not be treated as absent
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
         shown = diff(current, changes)
@@ -386,8 +388,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             _allow_ciphers(client, ciphers)
             current = _change_users(client, users, record, current, errors)
             current = _rotate_keys(client, users, rotated, current, errors)
-            for user in errors.others(users):
-                with errors.alone(user["entity"]):
+            for user in errors.without_failures(users):
+                with errors.isolate(user["entity"]):
                     _record_adoption(client, user, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
@@ -416,16 +418,18 @@ def _change_users(
     failed = apply(client, changes) if changes else {}
     errors.update(failed)
     refused = {entity for entity in new & failed.keys() if failed[entity].refused}
-    owned.write(client, noted, without_released_users(noted, errors.others(users), refused))
+    owned.write(
+        client, noted, without_released_users(noted, errors.without_failures(users), refused)
+    )
     return observe(client, [user["entity"] for user in users], errors) if changes else current
 
 
-def _due_for_rotation(
+def _users_to_rotate(
     client: CephClient, users: Sequence[Mapping[str, Any]], errors: Errors
 ) -> list[str]:
     to_rotate = []
     for user in (user for user in users if user["rotated"]):
-        with errors.alone(user["entity"]):
+        with errors.isolate(user["entity"]):
             if key_rotation.is_client_behind(client, user["entity"], user["key_generation"]):
                 to_rotate.append(user["entity"])
     return to_rotate
@@ -439,9 +443,9 @@ def _rotate_keys(
     errors: Errors,
 ) -> dict[str, User]:
     """Rotate the keys of the users in `due`, and store their generations. Return all users."""
-    for user in errors.others(users):
+    for user in errors.without_failures(users):
         entity, generation = user["entity"], user["key_generation"]
-        with errors.alone(entity):
+        with errors.isolate(entity):
             if entity in due:
                 key_rotation.rotate_client(client, entity, user["key_type"])
             if entity in due or (generation and not user["rotated"]):

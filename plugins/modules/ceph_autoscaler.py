@@ -54,25 +54,25 @@ if TYPE_CHECKING:
 FLAG = "noautoscale"
 
 
-class Hold(NamedTuple):
+class PauseState(NamedTuple):
     noautoscale: bool
     ours: bool
 
 
-def observe(client: CephClient) -> Hold:
-    return Hold(
+def observe(client: CephClient) -> PauseState:
+    return PauseState(
         FLAG in client.command("osd dump")["flags_set"],
         AUTOSCALER_INTENT in intents.read_all(client),
     )
 
 
-def wanted(current: Hold, state: str) -> Hold:
+def wanted(current: PauseState, state: str) -> PauseState:
     if current.noautoscale and not current.ours:
         return current
-    return Hold(noautoscale=state == "held", ours=state == "held")
+    return PauseState(noautoscale=state == "held", ours=state == "held")
 
 
-def apply(client: CephClient, hold: Hold) -> None:
+def apply(client: CephClient, hold: PauseState) -> None:
     """Pause or resume the autoscaler, and store or remove our note about that.
 
     The note is written before the flag is set and removed after it is unset. So the next run can

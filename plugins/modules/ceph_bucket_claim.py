@@ -194,7 +194,7 @@ class Claims:
         except ANY_ERROR as error:
             self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
 
-    def serve(self, store: Store, records: BucketEntries, entry: Entry) -> None:
+    def provision(self, store: Store, records: BucketEntries, entry: Entry) -> None:
         claim, work = entry["claim"], Provisioning(store, records, entry)
         if self._check:
             if store.exists():
@@ -222,7 +222,7 @@ class Claims:
         return self._stores[name]
 
 
-def _is_guest(entry: Entry) -> bool:
+def _uses_existing_bucket(entry: Entry) -> bool:
     return bool(entry["binding"].get("granted"))
 
 
@@ -233,8 +233,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with external.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
         # A claim for access to an existing bucket comes after the claim that creates the bucket.
-        for entry in sorted(module.params["claims"], key=_is_guest):
-            claims.attempt(claims.serve, entry)
+        for entry in sorted(module.params["claims"], key=_uses_existing_bucket):
+            claims.attempt(claims.provision, entry)
         for entry in module.params["removed"]:
             claims.attempt(claims.reclaim, entry)
     result = commands.result_or_fail(module, claims.done, claims.failures, **claims.results)

@@ -250,7 +250,7 @@ class NotificationWriter:
         differing = topics.differences(wanted, existing) if existing else []
         if existing and not self._is_ours(topic, existing):
             self._begin_takeover(topic, existing, differing)
-        record = self._claim(TOPIC, topic, exists=bool(existing), differing=differing)
+        record = self._check_ownership(TOPIC, topic, exists=bool(existing), differing=differing)
         changed = bool(differing) or not existing
         if changed and not self._check:
             store.write_topic(topic["name"], wanted, existing)
@@ -260,7 +260,7 @@ class NotificationWriter:
 
     def remove_topic(self, topic: Entry) -> bool:
         existing = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
-        if existing and self._is_anothers(topic, existing):
+        if existing and self._has_other_owner(topic, existing):
             existing = None
         if not self._check:
             if existing:
@@ -268,26 +268,26 @@ class NotificationWriter:
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
         return bool(existing)
 
-    def _is_of_tenant(self, topic: Entry) -> bool:
+    def _belongs_to_tenant(self, topic: Entry) -> bool:
         return bool(self._namespace) and topic["namespace"] != self._namespace
 
     def _is_ours(self, topic: Entry, existing: Entry) -> bool:
         recorded = self._record_text(TOPIC, topic).endswith(f"-{self._pool(topic)}")
-        return recorded and not self._is_anothers(topic, existing)
+        return recorded and not self._has_other_owner(topic, existing)
 
-    def _is_anothers(self, topic: Entry, existing: Entry) -> bool:
+    def _has_other_owner(self, topic: Entry, existing: Entry) -> bool:
         """Return whether another user owns the topic, even if we have a record for its name."""
         owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
         if not owner:
             return record.startswith(f"{NEW_MARK}-")
         taken = record.startswith(TAKEN_PREFIX) or topic["take_over"]
-        return owner != RGW_ADMIN_USER and (self._is_of_tenant(topic) or not taken)
+        return owner != RGW_ADMIN_USER and (self._belongs_to_tenant(topic) or not taken)
 
     def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
         """Delete our stale record. Raise HostError if a tenant may not take over this topic."""
         if not self._check:
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
-        if not self._is_of_tenant(topic):
+        if not self._belongs_to_tenant(topic):
             return
         if store_events.owner_of(existing) not in {"", RGW_ADMIN_USER}:
             raise HostError("another user of the store has this name. Choose another name")
@@ -308,7 +308,9 @@ class NotificationWriter:
         # A notification that we created for an earlier topic is ours, and needs no takeover.
         others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
         differing = [name for old in others for name in notifications.differences(wanted, old)]
-        record = self._claim(NOTIFICATION, entry, exists=bool(others), differing=differing)
+        record = self._check_ownership(
+            NOTIFICATION, entry, exists=bool(others), differing=differing
+        )
         moves = any(notifications.topic_of(old) != entry["topic"] for old in present)
         # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
         # if its hash (`record`) has changed.
@@ -320,7 +322,7 @@ class NotificationWriter:
                     store.remove_notification(*place, entry["name"])
                 store.write_notification(*place, wanted)
         record.write(entry["record"])
-        self.written.add(_place(entry))
+        self.written.add(_notification_key(entry))
         return changed
 
     def _had_topic(self, entry: Entry, topic: str) -> bool:
@@ -358,7 +360,7 @@ class NotificationWriter:
         key = f"{made_objects.PREFIX}{kind}/{_record_name(entry)}"
         return str(config_keys.get(self._ceph, key) or "").strip('"')
 
-    def _claim(
+    def _check_ownership(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
     ) -> made_objects.OwnerMark:
         name, pool = _record_name(entry), self._pool(entry)
@@ -392,7 +394,7 @@ def _record_name(entry: Entry) -> str:
     return "/".join(entry[part] for part in parts if part in entry)
 
 
-def _place(entry: Entry) -> tuple[str, ...]:
+def _notification_key(entry: Entry) -> tuple[str, ...]:
     return entry["store"], entry["bucket"], entry["namespace"], entry["name"]
 
 
@@ -413,14 +415,14 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(given) as ceph:
         work = NotificationWriter(ceph, given, check=module.check_mode)
         entries = given["notifications"]
-        staying = {_place(entry) for entry in entries if entry["state"] == "present"}
-        ending = [entry for entry in entries if _place(entry) not in staying]
+        staying = {_notification_key(entry) for entry in entries if entry["state"] == "present"}
+        ending = [entry for entry in entries if _notification_key(entry) not in staying]
         work.apply(ending, "absent", work.remove_notification)
         work.apply(given["topics"], "absent", work.remove_topic)
         work.apply(given["topics"], "present", work.write_topic)
         work.apply(entries, "present", work.write_notification)
         # Remove a notification from its earlier topic only after it was written for the new topic.
-        moved = [entry for entry in entries if _place(entry) in work.written]
+        moved = [entry for entry in entries if _notification_key(entry) in work.written]
         work.apply(moved, "absent", work.remove_notification)
     return commands.result_or_fail(module, work.done, work.failures)
 

@@ -88,7 +88,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 
-def _join() -> list[str]:
+def _use_host_conf() -> list[str]:
     if why := next(container_confs.conflicts(), ""):
         raise managed_file.HostError(why)
     for file in () if records.recorded_daemons() else adoption.record_files():
@@ -96,11 +96,11 @@ def _join() -> list[str]:
     return container_confs.join()
 
 
-def _carry_out(given: Mapping[str, Any]) -> list[str]:
+def _run_step(given: Mapping[str, Any]) -> list[str]:
     if given["state"] == "pinned":
         return prometheus.pin(given["mgrs"], given["active_mgr"])
     if given["state"] == "joined":
-        return _join()
+        return _use_host_conf()
     if given["state"] == "parted":
         return [*container_confs.split_into_copies(), *hosts.name_services(given["services"])]
     return [*hosts.authorize(given["user"], given["public_key"]), *prometheus.unpin()]
@@ -113,7 +113,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         raise managed_file.HostError(
             f"{layout.CONF} names the cluster {conf_fsid}, not {given['fsid']}"
         )
-    actions = [] if module.check_mode else _carry_out(given)
+    actions = [] if module.check_mode else _run_step(given)
     settings = hosts.file_options() if given["state"] == "parted" else {}
     return {"changed": bool(actions), "actions": actions, "settings": settings}
 

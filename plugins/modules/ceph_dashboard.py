@@ -109,7 +109,7 @@ _NOT_READY = (
 )
 
 
-class Seen(NamedTuple):
+class DashboardState(NamedTuple):
     """The dashboard's current state, read from the mons' config-key store.
 
     The mgr is not asked, because it may not answer yet.
@@ -126,19 +126,19 @@ class Wanted(NamedTuple):
     password: str
 
 
-def observe(client: CephClient, username: str) -> Seen:
+def observe(client: CephClient, username: str) -> DashboardState:
     active = client.command("mgr dump").get("active_name", "")
     keys = (f"{_STORE}crt", f"{_STORE}{active}/crt")
     accounts = config_keys.get(client, f"{_STORE}accessdb_v2") or {}
     login = config_keys.get(client, owned.DASHBOARD) or {}
-    return Seen(
+    return DashboardState(
         certificate=any(config_keys.exists(client, key) for key in keys),
         users=frozenset(map(str, accounts.get("users") or ())),
         password=str(login.get("password") or "") if login.get("username") == username else "",
     )
 
 
-def difference(current: Seen, wanted: Wanted) -> list[str]:
+def difference(current: DashboardState, wanted: Wanted) -> list[str]:
     """List what must change: the certificate, the user or the password.
 
     An existing certificate always stays. An existing user's password changes only if the task gives
@@ -171,7 +171,7 @@ class Mgr:
     def __init__(self, module: AnsibleModule) -> None:
         self._parameters = module.params
 
-    def tell(self, prefix: str, inbuf: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401
+    def send(self, prefix: str, inbuf: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401
         attempts = max(1, self._parameters["attempts"])
         refusal = self._try_command(prefix, inbuf, arguments)
         for _turn in range(attempts - 1):
@@ -199,7 +199,7 @@ class Mgr:
 def apply(
     changes: list[str],
     wanted: Wanted,
-    current: Seen,
+    current: DashboardState,
     send_to_mgr: Callable[..., None],
     save_password: Callable[..., None],
 ) -> None:
@@ -232,7 +232,7 @@ def apply(
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = Wanted(*(module.params[name] for name in Wanted._fields))
-    seen = Seen(certificate=False, users=frozenset(), password="")
+    seen = DashboardState(certificate=False, users=frozenset(), password="")
     chain, stored = module.params["chain"], ""
     if not (module.check_mode and cluster.lacks_connection_files()):
         with cluster.connect(module.params) as client:
@@ -240,7 +240,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             stored = chain and config_view.dashboard_certificate(client)
     changes = difference(seen, wanted._replace(certificate=False) if chain else wanted)
     if changes and not module.check_mode:
-        apply(changes, wanted, seen, Mgr(module).tell, lambda text: _save_password(module, text))
+        apply(changes, wanted, seen, Mgr(module).send, lambda text: _save_password(module, text))
     if chain != stored:
         changes.append("certificate")
         if not module.check_mode:
@@ -255,8 +255,8 @@ def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]
         for name in filter(None, names if restarts else ()):
             intents.put(client, f"restart/mgr.{name}", {})
-    Mgr(module).tell("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
-    Mgr(module).tell("dashboard set-ssl-certificate", module.params["chain"].encode())
+    Mgr(module).send("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
+    Mgr(module).send("dashboard set-ssl-certificate", module.params["chain"].encode())
 
 
 def _save_password(module: AnsibleModule, password: str) -> None:

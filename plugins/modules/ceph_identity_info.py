@@ -111,7 +111,7 @@ _MON_KEY_SECONDS = 5.0
 
 
 @dataclass(frozen=True)
-class Held:
+class HostIdentity:
     """The fsids and keys found on this host: in ceph.conf, mon stores, keyrings and OSDs."""
 
     conf_fsid: str = ""
@@ -134,10 +134,10 @@ class Held:
         return next(iter(self.places.values()), "")
 
 
-def observe() -> Held:
+def observe() -> HostIdentity:
     conf = ceph_conf.parse(managed_file.read(cluster.CONF))
     mons = tuple(mon_store.observe())
-    return Held(
+    return HostIdentity(
         conf_fsid=conf.get("global", {}).get("fsid", "").lower(),
         mons=mons,
         mon_key=_mon_key(mons),
@@ -179,7 +179,7 @@ def _osd_fsids() -> tuple[str, ...]:
     return tuple(sorted({str(device.osd["fsid"]) for device in disks if device.osd} - {""}))
 
 
-def conflict_message(identity: Held, wanted_fsid: str) -> str:
+def conflict_message(identity: HostIdentity, wanted_fsid: str) -> str:
     """Return an error message if this host may belong to a different cluster, else "".
 
     The fsids in ceph.conf and in the mon stores must match the expected fsid. An unreadable mon
@@ -199,7 +199,7 @@ def conflict_message(identity: Held, wanted_fsid: str) -> str:
     )
 
 
-def result(identity: Held) -> dict[str, Any]:
+def result(identity: HostIdentity) -> dict[str, Any]:
     return {
         "fsid": identity.fsid,
         "mon_key": identity.mon_key,

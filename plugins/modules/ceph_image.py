@@ -100,7 +100,7 @@ def _install(module: AnsibleModule) -> list[str]:
     return [f"install {name}" for name in names]
 
 
-def _take(module: AnsibleModule) -> list[str]:
+def _pull_and_select(module: AnsibleModule) -> list[str]:
     given, before = module.params, host_image.record()
     name, uses = given["name"], given["state"] == "used"
     if bool(given["username"]) != bool(given["password"]):
@@ -125,7 +125,7 @@ def _take(module: AnsibleModule) -> list[str]:
     return [*actions, *[f"{'use' if uses else 'pull'} {image['digest']}"] * changed]
 
 
-def _leave(module: AnsibleModule) -> list[str]:
+def _switch_to_packages(module: AnsibleModule) -> list[str]:
     if not container_setup.uses_containers():
         return []
     if not module.check_mode:
@@ -146,7 +146,9 @@ def _prune(module: AnsibleModule) -> list[str]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    actions = {"packages": _leave, "pruned": _prune}.get(module.params["state"], _take)(module)
+    actions = {"packages": _switch_to_packages, "pruned": _prune}.get(
+        module.params["state"], _pull_and_select
+    )(module)
     return {"changed": bool(actions), "actions": actions}
 
 

@@ -141,7 +141,7 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     return {"new_keys": keys, "instances": sorted(instances)}
 
 
-def tell(given: Mapping[str, Any]) -> dict[str, Any]:
+def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
     """Send each running daemon its active cephx key. `given["live"]` lists the daemons.
 
     If one daemon fails, continue with the others, and raise CephError at the end.
@@ -198,7 +198,7 @@ def _record(client: CephClient, given: Mapping[str, Any]) -> None:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode:
         return {"changed": True, "new_keys": {}, "instances": []}
-    work = {"begun": begin, "told": tell, "finished": finish}[module.params["state"]]
+    work = {"begun": begin, "told": send_keys, "finished": finish}[module.params["state"]]
     return {"changed": True, **work(module.params)}
 
 

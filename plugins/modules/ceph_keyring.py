@@ -212,7 +212,9 @@ def apply(
         Path(path).unlink()
 
 
-def _keep(entries: list[dict[str, Any]], *, noted: bool, check: bool) -> dict[str, list[Any]]:
+def _update_keyrings(
+    entries: list[dict[str, Any]], *, noted: bool, check: bool
+) -> dict[str, list[Any]]:
     records = managed_file.outdated_files(record_files(entries))
     files = application_keyrings(entries) if noted else wanted_keyrings(entries)
     emptied = [file.path for file in files if noted and not ceph_conf.parse(file.content)]
@@ -238,12 +240,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries, check = module.params["keyrings"], module.check_mode
     program.require(module.params["programs"])
     noted = module.params["noted"]
-    result = _keep([] if noted else entries, noted=False, check=check)
+    result = _update_keyrings([] if noted else entries, noted=False, check=check)
     failures: list[Failure] = []
     for path in dict.fromkeys(entry["path"] for entry in entries if noted):
         with collect_failure(path, failures):
             of_file = [entry for entry in entries if entry["path"] == path]
-            for name, items in _keep(of_file, noted=True, check=check).items():
+            for name, items in _update_keyrings(of_file, noted=True, check=check).items():
                 result[name] += items
     changed = bool(result["written"] or result["removed"])
     if failures:

@@ -154,7 +154,7 @@ def mon_address(daemon: Mapping[str, Any]) -> str:
     return match[1].strip("[]") if match else str(settings.get("public_addr") or "")
 
 
-class Keeper:
+class DaemonReconciler:
     """Creates, updates and removes the Deployments of one node's Ceph daemons."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
@@ -396,7 +396,7 @@ class Keeper:
         ]
         waiting = [live for live in deployments if not kubernetes_desired.is_rolled_out(live)]
         if waiting:
-            return bool(self._refusals(waiting))
+            return bool(self._permanent_init_errors(waiting))
         return all(map(self._has_finished_init, set(self.run.made) & set(self.run.mons)))
 
     def _has_finished_init(self, mon: str) -> bool:
@@ -409,11 +409,11 @@ class Keeper:
         This also checks mons that Rook created.
         """
         mons = [self._api.get("Deployment", name) for name in self.run.mons]
-        refused = self._refusals([mon for mon in mons if mon])
+        refused = self._permanent_init_errors([mon for mon in mons if mon])
         if refused:
             raise managed_file.HostError("; ".join(refused))
 
-    def _refusals(self, deployments: Sequence[Mapping[str, Any]]) -> list[str]:
+    def _permanent_init_errors(self, deployments: Sequence[Mapping[str, Any]]) -> list[str]:
         return kubernetes_desired.permanent_init_errors(
             [pod for deployment in deployments for pod in self._pods(deployment)]
         )
@@ -441,13 +441,13 @@ _VERBS = {"created": "create", "changed": "change"}
 
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
-    keeper = Keeper(parameters, check=check)
+    reconciler = DaemonReconciler(parameters, check=check)
     daemons = parameters["daemons"]
     present = [daemon for daemon in daemons if daemon.get("state", "present") == "present"]
-    keeper.absent([daemon for daemon in daemons if daemon not in present])
+    reconciler.absent([daemon for daemon in daemons if daemon not in present])
     if present:
-        keeper.present(present)
-    run = keeper.run
+        reconciler.present(present)
+    run = reconciler.run
     return {
         "changed": bool(run.actions),
         "actions": run.actions,

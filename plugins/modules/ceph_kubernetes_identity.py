@@ -120,7 +120,7 @@ class Writer:
         self._api, self._check = api, check
         self.written: list[str] = []
 
-    def once(self, body: dict[str, Any], *, users: bool = False) -> None:
+    def create_or_complete(self, body: dict[str, Any], *, users: bool = False) -> None:
         """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
         Also add missing metadata:
@@ -141,7 +141,7 @@ class Writer:
         if not self._check:
             self._api.ensure({**body, "data": {**body["data"], **live_data}})
 
-    def kept(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
+    def ensure(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
         if self._api.ensure(body, keep=keep, check=self._check):
             self._record_write(body)
 
@@ -157,7 +157,7 @@ class Writer:
         )
         same = kubernetes_identity.has_same_mons(existing, wanted)
         if live is None or not same or _lacks_owner_or_label(live, body):
-            self.kept(body)
+            self.ensure(body)
 
     def _record_write(self, body: Mapping[str, Any]) -> None:
         self.written.append(f"{body['kind']} {body['metadata']['name']}")
@@ -219,7 +219,7 @@ _FIXED = (
 
 
 def _ensure_mon_service(cluster: Cluster, writer: Writer, api: Api, mon: str, address: str) -> str:
-    writer.kept(kubernetes_mon.service(cluster, mon, address), _FIXED)
+    writer.ensure(kubernetes_mon.service(cluster, mon, address), _FIXED)
     service = api.get("Service", kubernetes_cluster.deployment_name("mon", mon)) or {}
     return str((service.get("spec") or {}).get("clusterIP") or address)
 
@@ -233,15 +233,15 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     keys = parameters["mon_key"], parameters["admin_key"]
     writer = Writer(api, check=check)
     for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
-        writer.once(body)
-    writer.once(kubernetes_identity.override_config_map(cluster), users=True)
+        writer.create_or_complete(body)
+    writer.create_or_complete(kubernetes_identity.override_config_map(cluster), users=True)
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     known = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], known)
     wanted = replace(known, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
     endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted)
     if wanted != known or not stored or _lacks_owner_or_label(stored, endpoints):
-        writer.kept(endpoints)
+        writer.ensure(endpoints)
     writer.config(kubernetes_identity.mon_host_secret(cluster, wanted))
     if not check:
         if wanted != known:

@@ -112,7 +112,7 @@ class Secrets:
         self.removed: list[str] = []
         self.failures: list[Failure] = []
 
-    def keep(self, entry: Mapping[str, Any]) -> None:
+    def reconcile(self, entry: Mapping[str, Any]) -> None:
         name, present = entry["name"], entry["state"] == "present"
         try:
             self._api = self._api_of(entry["namespace"] or self._cluster.namespace)
@@ -154,7 +154,7 @@ def _name_conflict_message(entry: Mapping[str, Any]) -> str:
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     secrets = Secrets(kubernetes_cluster.parse(parameters["cluster"]), check=check)
     for entry in parameters["secrets"]:
-        secrets.keep(entry)
+        secrets.reconcile(entry)
     if secrets.failures:
         raise kubernetes_api.ObjectsError(secrets.failures)
     done = {"written": secrets.written, "removed": secrets.removed}

@@ -80,7 +80,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 
-class Keeper:
+class ServiceReconciler:
     """Creates, updates and removes one node's helper services, such as the crash collector."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
@@ -237,16 +237,16 @@ _KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
 
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
-    keeper = Keeper(parameters, check=check)
+    reconciler = ServiceReconciler(parameters, check=check)
     for service in parameters["services"]:
         if service.get("state", "present") == "present":
-            keeper.present(service)
+            reconciler.present(service)
         else:
-            keeper.absent(str(service["name"]))
+            reconciler.absent(str(service["name"]))
     return {
-        "changed": bool(keeper.actions),
-        "actions": keeper.actions,
-        "diff": {"before": dict.fromkeys(keeper.before, ""), "after": keeper.before},
+        "changed": bool(reconciler.actions),
+        "actions": reconciler.actions,
+        "diff": {"before": dict.fromkeys(reconciler.before, ""), "after": reconciler.before},
     }
 
 

@@ -83,7 +83,7 @@ _KIND = kubernetes_volume_claims.KIND
 _DISCARD_SECONDS = 30.0
 
 
-class Keeper:
+class PvcReconciler:
     """Applies the requested changes to PVCs and their Jobs, and lists the changes in `actions`."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
@@ -198,28 +198,36 @@ class Keeper:
 _ACTIONS = {
     method.__name__: method
     for method in (
-        *(Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job),
-        *(Keeper.discard, Keeper.rotate, Keeper.remove_rotation),
+        *(
+            PvcReconciler.prepare,
+            PvcReconciler.note,
+            PvcReconciler.grow,
+            PvcReconciler.delete,
+            PvcReconciler.remove_job,
+        ),
+        *(PvcReconciler.discard, PvcReconciler.rotate, PvcReconciler.remove_rotation),
     )
 }
 
 
-def _refusal(keeper: Keeper, request: Mapping[str, Any]) -> str:
+def _try_operation(reconciler: PvcReconciler, request: Mapping[str, Any]) -> str:
     if request.get("action") not in _ACTIONS:
         return f"the action of an order must be one of {', '.join(_ACTIONS)}"
     try:
-        _ACTIONS[request["action"]](keeper, request)
+        _ACTIONS[request["action"]](reconciler, request)
     except kubernetes_api.KubernetesError as error:
         return str(error)
     return ""
 
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
-    keeper = Keeper(parameters, check=check)
-    refusals = [why for request in parameters["orders"] if (why := _refusal(keeper, request))]
+    reconciler = PvcReconciler(parameters, check=check)
+    refusals = [
+        why for request in parameters["orders"] if (why := _try_operation(reconciler, request))
+    ]
     if refusals:
         raise kubernetes_api.KubernetesError("; ".join(refusals))
-    return {"changed": bool(keeper.actions), "actions": keeper.actions}
+    return {"changed": bool(reconciler.actions), "actions": reconciler.actions}
 
 
 def main() -> None:

@@ -182,7 +182,7 @@ class MirroringSetup:
         )
         self._records = mirror_records.among(intents.read_all(self._client))
 
-    def keep_peer_key(self) -> None:
+    def ensure_peer_key(self) -> None:
         """Create the Ceph user for RBD mirror peers, or rotate its key.
 
         Peer clusters connect as this user. The key is rotated if the option `peer_key_generation`
@@ -219,7 +219,9 @@ class MirroringSetup:
         kind = mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
         mirroring = kind(self._session, place, record)
         if state == "present" and self._exists(name):
-            mirroring.turn_on(self._completed(entry), self._ids[mirror_records.parent(name)])
+            mirroring.turn_on(
+                self._with_tokens_and_defaults(entry), self._ids[mirror_records.parent(name)]
+            )
         elif state == "present":
             self._session.do(f"turn on the mirroring of {name}", _refuse_missing)
         elif stored and (state == "released" or not current or not self._exists(name)):
@@ -236,7 +238,7 @@ class MirroringSetup:
         there = mirror_records.parent(name) in self._ids
         return there and (not namespace or namespace[0] in pool_removal.namespaces(pool))
 
-    def _completed(self, entry: Entry) -> Entry:
+    def _with_tokens_and_defaults(self, entry: Entry) -> Entry:
         tokens = {token["secret"]: token for token in self._parameters["tokens"]}
         peers = [{"token": "", **peer, **tokens.get(peer["secret"], {})} for peer in entry["peers"]]
         remote = entry["remote_namespace"]
@@ -269,7 +271,7 @@ def _is_pool(entry: Entry) -> bool:
     return bool(entry["name"].startswith(f"{mirror_records.POOL}/"))
 
 
-def _turn(entry: Entry) -> tuple[bool, int]:
+def _sort_key(entry: Entry) -> tuple[bool, int]:
     """Return the sort key that decides the order in which the entries are applied.
 
     Mirroring is enabled for a pool first, and then for its namespaces. It is disabled in
@@ -294,7 +296,7 @@ def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    entries = sorted(module.params["mirrored"], key=_turn)
+    entries = sorted(module.params["mirrored"], key=_sort_key)
     for name in (entry["name"] for entry in entries):
         if not name.startswith((f"{mirror_records.POOL}/", f"{mirror_records.FILESYSTEM}/")):
             module.fail_json(msg=f"the name {name} must begin with pool/ or filesystem/")
@@ -303,7 +305,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         session = mirror_steps.Session(client, check=module.check_mode)
         work = MirroringSetup(session, module.params)
-        failures = list(_attempt(f"key of {RBD_PEER_USER}", work.keep_peer_key))
+        failures = list(_attempt(f"key of {RBD_PEER_USER}", work.ensure_peer_key))
         for entry in entries:
             failures += _attempt(_subject(entry["name"]), partial(work.apply, entry))
     return commands.result_or_fail(module, session.done, failures)

@@ -160,10 +160,10 @@ def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
 
 def refusal_reason(current: Members, changes: Changes) -> str:
     """Return why the changes are not allowed, or "" if they are."""
-    return _removal_refusal(current, changes.removals) or _address_change_refusal(current, changes)
+    return _removal_blocker(current, changes.removals) or _address_change_blocker(current, changes)
 
 
-def _removal_refusal(current: Members, removals: Sequence[str]) -> str:
+def _removal_blocker(current: Members, removals: Sequence[str]) -> str:
     if not removals:
         return ""
     staying = [name for name in current.all if name not in removals]
@@ -179,7 +179,7 @@ def _removal_refusal(current: Members, removals: Sequence[str]) -> str:
     return ""
 
 
-def _address_change_refusal(current: Members, changes: Changes) -> str:
+def _address_change_blocker(current: Members, changes: Changes) -> str:
     """Return the reason to refuse a change of mon addresses now, or "" if the change is safe.
 
     A mon restarts when its addresses change, so all mons must be in quorum first.
@@ -262,7 +262,7 @@ def _wait_for_quorum(
     """
     deadline = time.monotonic() + timeout
 
-    def look() -> readiness.ProbeResult:
+    def probe() -> readiness.ProbeResult:
         try:
             status = read_until(deadline, client, lambda: client.command("quorum_status"))
         except CephError as error:
@@ -272,7 +272,7 @@ def _wait_for_quorum(
         missing = sorted(required_mons - set(status["quorum_names"]))
         return readiness.ProbeResult([f"mon.{name}" for name in missing], {})
 
-    return readiness.wait_until_ready(look, timeout)[0].missing
+    return readiness.wait_until_ready(probe, timeout)[0].missing
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

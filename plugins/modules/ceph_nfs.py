@@ -130,7 +130,7 @@ def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[comm
     return [] if pool["application_metadata"] else [tag]
 
 
-def _note_new_pool(client: CephClient, name: str, pool_id: int) -> None:
+def _request_restart_for_new_pool(client: CephClient, name: str, pool_id: int) -> None:
     """Ask for a restart of the servers if they watch objects in a pool that was deleted."""
     record = str(config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") or "").strip('"')
     if record and record.rpartition("-")[2] != str(pool_id):
@@ -154,7 +154,7 @@ class _Task:
         self.done += [command.shown for command in needed]
         if pool := _find_pool(self._client):
             for wanted in given["clusters"]:
-                with self._alone(f"NFS cluster {wanted['name']}"):
+                with self._isolate_errors(f"NFS cluster {wanted['name']}"):
                     self._ensure(wanted, pool["pool_id"])
 
     def _ensure(self, wanted: Mapping[str, Any], pool_id: int) -> None:
@@ -162,7 +162,7 @@ class _Task:
         self.done += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
         if wanted["record"]:
             if not check:
-                _note_new_pool(client, name, pool_id)
+                _request_restart_for_new_pool(client, name, pool_id)
             made_objects.OwnerMark(client, KIND, name, pool_id, check=check).write(wanted["record"])
             for server in () if check else wanted["servers"]:
                 made_objects.write_record(client, SERVER, server, name)
@@ -171,18 +171,18 @@ class _Task:
         client, check = self._client, self._check
         has_pool = given["former_servers"] and _find_pool(client)
         for server in given["former_servers"]:
-            with self._alone(f"nfs.{server}"):
+            with self._isolate_errors(f"nfs.{server}"):
                 removal = partial(rados_objects.remove_server, server=server, check=check)
                 self.done += client.call(removal) if has_pool else []
                 if not check:
                     made_objects.delete_record(client, SERVER, server)
         for name in () if check else given["former_clusters"]:
-            with self._alone(f"NFS cluster {name}"):
+            with self._isolate_errors(f"NFS cluster {name}"):
                 made_objects.delete_record(client, export_changes.REMOUNT, name)
                 made_objects.delete_record(client, KIND, name)
 
     @contextmanager
-    def _alone(self, name: str) -> Iterator[None]:
+    def _isolate_errors(self, name: str) -> Iterator[None]:
         try:
             yield
         except ANY_ERROR as error:

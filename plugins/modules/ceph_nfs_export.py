@@ -146,9 +146,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         for name in dict.fromkeys(export["cluster"] for export in wanted):
             try:
-                keeper = export_changes.Exports(client, name, check=module.check_mode)
-                failures += keeper.keep([export for export in wanted if export["cluster"] == name])
-                done += keeper.done
+                cluster_exports = export_changes.Exports(client, name, check=module.check_mode)
+                failures += cluster_exports.keep(
+                    [export for export in wanted if export["cluster"] == name]
+                )
+                done += cluster_exports.done
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(Failure(f"NFS cluster {name}", error))
     return commands.result_or_fail(module, done, failures)

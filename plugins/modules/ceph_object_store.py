@@ -203,21 +203,25 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not store["zone"]
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
-        failures += _keep_external(module, client, done)
+        failures += _update_external_stores(module, client, done)
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
         for store in module.params["stores"]:
             with collect_failure(f"object store {store['name']}", failures):
-                done += _keep_options(client, store, check=module.check_mode)
+                done += _update_gateway_options(client, store, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
 
-def _keep_options(client: CephClient, store: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+def _update_gateway_options(
+    client: CephClient, store: Mapping[str, Any], *, check: bool
+) -> Iterator[str]:
     for option, kind in _RECORDS.items():
         if (names := store[option]) is not None:
             yield from gateway_options.keep(client, store["name"], names, check=check, kind=kind)
 
 
-def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -> list[Failure]:
+def _update_external_stores(
+    module: AnsibleModule, client: CephClient, done: list[str]
+) -> list[Failure]:
     failures: list[Failure] = []
     for name in () if module.check_mode else module.params["forgotten"]:
         with collect_failure(f"object store {name}", failures):

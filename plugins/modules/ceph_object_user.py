@@ -273,7 +273,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         }
         pools[""] = 0  # external stores have no pool, so their markers use the id 0
         for account in module.params["accounts"]:
-            if problems := list(_keep_account(module, client, account, pools, done)):
+            if problems := list(_reconcile_account(module, client, account, pools, done)):
                 failures += problems
                 foreign.append({"name": account["root_user"], "store": account["store"]})
         for user in wanted:
@@ -292,11 +292,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for failure in _remove_user(client, user, pools, done, check=module.check_mode)
         ]
         for account in module.params["removed_accounts"]:
-            failures += _keep_account(module, client, {**account, "absent": True}, pools, done)
+            failures += _reconcile_account(module, client, {**account, "absent": True}, pools, done)
     return commands.result_or_fail(module, done, failures, foreign=foreign)
 
 
-def _keep_account(
+def _reconcile_account(
     module: AnsibleModule,
     client: CephClient,
     account: Mapping[str, Any],
@@ -320,7 +320,7 @@ def _keep_account(
             made_objects.delete_record(client, accounts.KIND, key)
         elif account.get("record"):
             record.write(account["record"])
-            _note_sync(client, account, check=check)
+            _mark_as_syncing(client, account, check=check)
     except ANY_ERROR as error:
         yield Failure(subject, error)
 
@@ -351,7 +351,7 @@ def _ensure_user(
         )
     record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
-        _claim(client, record, user, existing, check=check)
+        _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
     if user["record"] and existing:
         pending += () if record.taken or user["keys"] else object_users.key_commands(name, existing)
@@ -367,14 +367,14 @@ def _ensure_user(
         command_log.append(_format_command(user, ("metadata", "put", f"user:{name}")))
     if user["record"]:
         record.write(user["record"])
-        _note_sync(client, user, check=check)
+        _mark_as_syncing(client, user, check=check)
 
 
 def _lacks_keys(user: Mapping[str, Any], present: Mapping[str, Any] | None) -> bool:
     return bool(user["keys"]) and user["keys"] != given_keys.of_user(present or {})
 
 
-def _claim(
+def _check_ownership(
     client: CephClient,
     record: made_objects.OwnerMark,
     user: Mapping[str, Any],
@@ -394,7 +394,7 @@ def _claim(
     record.claim(exists=present is not None, differences=differing)
 
 
-def _note_sync(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
+def _mark_as_syncing(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
     """Store that a user is still syncing to this zone, so that later runs do not call it lost."""
     if not check and user_commands.goes_to_master(entry):
         now = str(int(time.time()))

@@ -101,7 +101,7 @@ _LIST_SECONDS = 60.0
 _ZAP_SECONDS = 24 * 3600.0
 
 
-class Done(NamedTuple):
+class WipeResult(NamedTuple):
     """The result of wiping one device or OSD. The field `reason` explains a refusal."""
 
     path: str
@@ -128,7 +128,7 @@ def owner_of(fsid: str) -> sanitize.Owner:
 
 def decide_lvm_removals(
     uuids: Sequence[str], fsid: str, lvm_osds: Sequence[lvm_list.LvmOsd]
-) -> list[Done]:
+) -> list[WipeResult]:
     """Decide which of the OSDs on logical volumes may be removed.
 
     The LVM tags of an OSD must contain this cluster's fsid. A missing OSD counts as already
@@ -139,11 +139,13 @@ def decide_lvm_removals(
     for uuid in dict.fromkeys(uuids):
         osd = by_uuid.get(uuid)
         if osd is None:
-            outcomes.append(Done(uuid))
+            outcomes.append(WipeResult(uuid))
         elif not fsid or osd.fsid != fsid:
-            outcomes.append(Done(uuid, reason=f"it is of the cluster {osd.fsid or 'of no name'}"))
+            outcomes.append(
+                WipeResult(uuid, reason=f"it is of the cluster {osd.fsid or 'of no name'}")
+            )
         else:
-            outcomes.append(Done(uuid, changed=True))
+            outcomes.append(WipeResult(uuid, changed=True))
     return outcomes
 
 
@@ -151,7 +153,7 @@ def apply(
     verdicts: Sequence[sanitize.WipeDecision],
     owner: sanitize.Owner,
     wipe_options: sanitize.WipeOptions,
-) -> list[Done]:
+) -> list[WipeResult]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
         return list(pool.map(lambda verdict: _wipe_disk(verdict, owner, wipe_options), verdicts))
@@ -159,17 +161,17 @@ def apply(
 
 def _wipe_disk(
     verdict: sanitize.WipeDecision, owner: sanitize.Owner, wipe_options: sanitize.WipeOptions
-) -> Done:
+) -> WipeResult:
     if not verdict.clear:
-        return Done(verdict.path, reason=verdict.refusal)
+        return WipeResult(verdict.path, reason=verdict.refusal)
     try:
         sanitize.clear(verdict.device, owner, wipe_options)
     except HostError as error:
-        return Done(verdict.path, reason=str(error))
-    return Done(verdict.path, changed=True)
+        return WipeResult(verdict.path, reason=str(error))
+    return WipeResult(verdict.path, changed=True)
 
 
-def _partition_refusals(osd: lvm_list.LvmOsd) -> dict[str, str]:
+def _partition_blockers(osd: lvm_list.LvmOsd) -> dict[str, str]:
     """Return the reason for each DB or WAL partition of the OSD that must be left alone."""
     links = [path for path in (osd.db, osd.wal) if Path(path).parent.name == "by-partuuid"]
     try:
@@ -181,7 +183,7 @@ def _partition_refusals(osd: lvm_list.LvmOsd) -> dict[str, str]:
 
 def _zap_lvm_osd(
     osd: lvm_list.LvmOsd, wipe_options: sanitize.WipeOptions, kept: Collection[str]
-) -> Done:
+) -> WipeResult:
     """Remove an OSD's logical volumes with `ceph-volume lvm zap`.
 
     The command gets the OSD's uuid, because two clusters may use the same OSD id. An encrypted
@@ -201,8 +203,8 @@ def _zap_lvm_osd(
         with prepare_volumes.blanking_freed_disks(groups):
             program.run(command, _ZAP_SECONDS)
     except HostError as error:
-        return Done(osd.uuid, reason=str(error))
-    return Done(osd.uuid, changed=True)
+        return WipeResult(osd.uuid, reason=str(error))
+    return WipeResult(osd.uuid, changed=True)
 
 
 def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
@@ -226,15 +228,17 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     known = _list_lvm_osds(module) if given["osds"] else []
     volumes = decide_lvm_removals(given["osds"], given["fsid"], known)
     ready = {volume.path for volume in volumes if volume.changed}
-    refusals = {osd: _partition_refusals(osd) for osd in known if osd.uuid in ready}
+    refusals = {osd: _partition_blockers(osd) for osd in known if osd.uuid in ready}
     if module.check_mode:
-        done = [Done(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
+        done = [WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
     else:
         way = sanitize.WipeOptions(given["method"], given["data_source"], given["iteration"])
         done = apply(decisions, owner, way) + [volume for volume in volumes if not volume.changed]
         done += [_zap_lvm_osd(osd, way, kept) for osd, kept in refusals.items()]
         _rescan_devices([disk.device for disk in decisions if disk.clear])
-    done += [Done(path, reason=why) for kept in refusals.values() for path, why in kept.items()]
+    done += [
+        WipeResult(path, reason=why) for kept in refusals.values() for path, why in kept.items()
+    ]
     return {
         "changed": any(outcome.changed for outcome in done),
         "cleared": [outcome.path for outcome in done if outcome.changed],

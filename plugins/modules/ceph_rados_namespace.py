@@ -107,7 +107,7 @@ class Namespaces:
         self._client, self._pools, self._check = client, pools, check
         self.done: list[str] = []
 
-    def keep(self, pool: str, name: str) -> None:
+    def ensure(self, pool: str, name: str) -> None:
         """Create the RADOS namespace if it is missing, and register it in the config-key store.
 
         The config-key entry includes the pool id. This prevents confusion with a later pool
@@ -176,7 +176,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             namespace for namespace in removed if namespace["emptied"] and not module.check_mode
         ]
         failures = [
-            *_apply_to_each(work.keep, wanted),
+            *_apply_to_each(work.ensure, wanted),
             *_apply_to_each(work.empty, forced),
             *_apply_to_each(work.remove, removed),
         ]

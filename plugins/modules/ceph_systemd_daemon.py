@@ -225,19 +225,19 @@ _DAEMON: dict[str, dict[str, Any]] = {
 }
 
 
-def _placed(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
+def _with_location(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
     kind, name = entry["type"], entry["id"]
     fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
     layout.CALLER.fsid = fsid
     if entry["state"] == "absent":
-        return _placed_for_removal(cast("DaemonRemoval", entry))
+        return _with_location_for_removal(cast("DaemonRemoval", entry))
     moves = f"{kind}.{name}" in given["renewed"]
     return daemon_description.placed(
         entry, container_setup.place_for(kind, name, fsid, moves=moves)
     )
 
 
-def _placed_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
+def _with_location_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
     place = layout.of(entry["type"], entry["id"])
     # Rename the folder. Otherwise cephadm would list it, and the next OSD with this id would reuse
     # its start script.
@@ -246,7 +246,7 @@ def _placed_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
     return daemon_description.placed(entry, place)
 
 
-def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
+def _prepare_runtimes(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
     """Move daemons between packages and containers, and give containers their scripts."""
     moving = [daemon for daemon in daemons if daemon.place != layout.of(daemon.type, daemon.id)]
     serving_setup.check_certificates(moving)
@@ -264,18 +264,18 @@ def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daem
     return actions
 
 
-class _DaemonSet:
+class _DaemonGroup:
     """A group of daemons, such as the gateways of one store. A failure stops only its group."""
 
     def __init__(self, module: AnsibleModule, entries: Sequence[dict[str, Any]]) -> None:
         self._module, self._entries = module, entries
-        self._gone: list[daemon_description.Daemon] = []
+        self._absent: list[daemon_description.Daemon] = []
         self._wanted: list[daemon_description.Daemon] = []
         self._finish: Callable[[], dict[str, Any]] = dict
         self.results: list[dict[str, Any]] = []
         self.failures: list[Failure] = []
 
-    def take(self, step: Callable[[_DaemonSet], None]) -> None:
+    def run_step(self, step: Callable[[_DaemonGroup], None]) -> None:
         """Run the step, unless an earlier step of this group has failed."""
         try:
             if not self.failures:
@@ -287,26 +287,26 @@ class _DaemonSet:
     def read(self) -> None:
         given = self._module.params
         files = [daemon_description.parse_file(entry) for entry in given["files"]]
-        for entry in (_placed(entry, given) for entry in self._entries):
+        for entry in (_with_location(entry, given) for entry in self._entries):
             if entry["state"] == "absent":
-                self._gone.append(daemon_description.parse(entry))
+                self._absent.append(daemon_description.parse(entry))
             else:
                 daemon_files = given_files.files(entry, given["secrets"])
                 self._wanted.append(daemon_description.parse(entry, [*files, *daemon_files]))
 
     def remove(self) -> None:
-        if self._gone:
-            self.results.append(_remove_daemons(self._module, self._gone))
+        if self._absent:
+            self.results.append(_remove_daemons(self._module, self._absent))
 
     def start(self) -> None:
-        if self._wanted or not self._gone:
+        if self._wanted or not self._absent:
             self._finish = _start_daemons(self._module, self._wanted)
 
     def wait(self) -> None:
         self.results.append(self._finish())
 
 
-def _set_name(entry: Mapping[str, Any]) -> tuple[str, ...]:
+def _group_of(entry: Mapping[str, Any]) -> tuple[str, ...]:
     """Return a daemon's group: (type, resource) for `objects.a` or `files-a`, or else ()."""
     name = entry["id"]
     resource = name.partition(".")[0] if "." in name else name.rpartition("-")[0]
@@ -316,19 +316,21 @@ def _set_name(entry: Mapping[str, Any]) -> tuple[str, ...]:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries: dict[tuple[str, ...], list[dict[str, Any]]] = {}
     for entry in module.params["daemons"]:
-        entries.setdefault(_set_name(entry), []).append(entry)
-    sets = [_DaemonSet(module, of_set) for of_set in entries.values()] or [_DaemonSet(module, [])]
+        entries.setdefault(_group_of(entry), []).append(entry)
+    sets = [_DaemonGroup(module, of_set) for of_set in entries.values()] or [
+        _DaemonGroup(module, [])
+    ]
     # Run each step for all groups before the next step. Removed daemons then free their ports
     # first, and new daemons start together.
-    for step in (_DaemonSet.read, _DaemonSet.remove, _DaemonSet.start, _DaemonSet.wait):
-        for daemon_set in sets:
-            daemon_set.take(step)
-    parts = [part for daemon_set in sets for part in daemon_set.results]
+    for step in (_DaemonGroup.read, _DaemonGroup.remove, _DaemonGroup.start, _DaemonGroup.wait):
+        for group in sets:
+            group.run_step(step)
+    parts = [part for group in sets for part in group.results]
     result: dict[str, Any] = {
         "changed": any(part.get("changed", False) for part in parts),
         **{key: [item for part in parts for item in part.get(key, ())] for key in _LISTS},
     }
-    if failures := [failure for daemon_set in sets for failure in daemon_set.failures]:
+    if failures := [failure for group in sets for failure in group.failures]:
         module.fail_json(**report_messages(failures), **result)
     return result
 
@@ -373,7 +375,7 @@ def _start_daemons(
     daemons = [daemon for daemon in known if daemon not in waiting]
     program.require(sorted({daemon.program for daemon in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
-    prepared = _prepare_places(module, daemons)
+    prepared = _prepare_runtimes(module, daemons)
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])

@@ -61,14 +61,14 @@ def placed_mons(
             mons[name] = {"name": name, "host": host, "address": address}
     return {
         "mons": [mons[name] for name in sorted(mons, key=lambda name: (len(name), name))],
-        "admin_host": max(reports, key=lambda host: _fitness(reports[host], monmap)),
+        "admin_host": max(reports, key=lambda host: _admin_host_rank(reports[host], monmap)),
     }
 
 
 def placed_mgrs(answers: Iterable[Report], group: Sequence[str]) -> dict[str, list[dict[str, str]]]:
     """Map each reachable host of `group` to its existing mgrs, or to one new mgr."""
     reports = _reports(answers)
-    _refuse_doubled_mgrs(reports)
+    _reject_duplicate_mgrs(reports)
     # Do not reuse the name of a mgr that still has a Ceph user. Its host may be down, or missing
     # from the inventory.
     user_lists = [report["mgr_users"] for report in reports.values() if "mgr_users" in report]
@@ -131,7 +131,7 @@ def _host_of(mon: Report, reports: Mapping[str, Report]) -> str:
     return next(hosts, "")
 
 
-def _fitness(report: Report, monmap: Report) -> tuple[bool, bool]:
+def _admin_host_rank(report: Report, monmap: Report) -> tuple[bool, bool]:
     """Rank a host as admin host. The best has a mon of this cluster, and reaches the quorum."""
     has_mon = any(
         mon["name"] in _ids(report, "mons") and mon["address"] in report["addresses"]
@@ -162,7 +162,7 @@ def _new_address(host: str, ansible_host: str, report: Report, networks: str) ->
     raise AnsibleFilterError(f"{host} has no address{where}: give it one, or set ceph_mons")
 
 
-def _refuse_doubled_mgrs(reports: Mapping[str, Report]) -> None:
+def _reject_duplicate_mgrs(reports: Mapping[str, Report]) -> None:
     for name in sorted(_all_ids(reports, "mgrs")):
         hosts = [host for host, report in reports.items() if name in _ids(report, "mgrs")]
         if len(hosts) > 1:

@@ -29,44 +29,44 @@ def mon_identity(
     """
     by_host = {host: report for host, report in answers if "mons" in report}
     reports = list(by_host.values())
-    seed = next((host for host, report in by_host.items() if report["formed"]), "")
-    new = not seed if new is None else new
+    formed_host = next((host for host, report in by_host.items() if report["formed"]), "")
+    new = not formed_host if new is None else new
     offer = reports[0].get("offer", {}) if reports else {}
-    held_fsid = _first(reports, "fsid")
+    existing_fsid = _first(reports, "fsid")
     fsid = _first([given, *reports, offer], "fsid").lower()
     holders = [*(report for report in reports if report["fsid"] == fsid), given]
     keys = {name: key for name in ("mon_key", "admin_key") if (key := _first(holders, name))}
 
-    silent = sorted({str(mon["host"]) for mon in mons} - set(by_host))
+    unreachable = sorted({str(mon["host"]) for mon in mons} - set(by_host))
     on_disks = _all(reports, "osd_fsids")
-    others = _all(reports, "other_clusters") | (set() if held_fsid else on_disks)
-    unnamed = [] if despite is None else sorted(others - set(despite))
+    others = _all(reports, "other_clusters") | (set() if existing_fsid else on_disks)
+    unlisted = [] if despite is None else sorted(others - set(despite))
     problems = [] if mons else ["no mons are named: fill the group mons, or set ceph_mons"]
-    if new and seed:
+    if new and formed_host:
         problems.append(
             "refused to make a new cluster: a mon here has been in the quorum of the cluster "
-            f"{held_fsid}"
+            f"{existing_fsid}"
         )
-    if new and silent:
+    if new and unreachable:
         problems.append(
             "cluster state unknown: a new cluster needs an answer from all its mon hosts, and "
-            f"these gave none: {', '.join(silent)}"
+            f"these gave none: {', '.join(unreachable)}"
         )
     if new and "mon_key" not in keys and fsid in on_disks:
         problems.append(
             f"OSDs of the cluster {fsid} are on these hosts, but not its mons: refused to make "
             "new keys for it"
         )
-    if new and unnamed:
+    if new and unlisted:
         problems.append(
-            f"another Ceph cluster is on these hosts: {', '.join(unnamed)}. To make a new one "
+            f"another Ceph cluster is on these hosts: {', '.join(unlisted)}. To make a new one "
             "anyway, list it in mon_new_cluster_despite"
         )
     if not new and set(keys) != {"mon_key", "admin_key"}:
         problems.append(f"no reachable mon host has the keys of the cluster {fsid}")
     # Omit unknown values, so that no task writes an empty fsid or key.
     identity = {**offer, **keys, **({"fsid": fsid} if fsid else {})}
-    return {**identity, "new": new, "seed": seed, "problems": problems}
+    return {**identity, "new": new, "seed": formed_host, "problems": problems}
 
 
 def _first(reports: Iterable[Report], field: str) -> str:

@@ -32,8 +32,8 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
     The `restarted` OSDs count as up only after they have booted again.
     """
     purged = {osd["uuid"] for osd in unknown} - set(ignored)
-    barred = purged.union(ignored)
-    run = [{**osd, "restart": osd["id"] in restarts} for osd in osds if osd["uuid"] not in barred]
+    excluded = purged.union(ignored)
+    run = [{**osd, "restart": osd["id"] in restarts} for osd in osds if osd["uuid"] not in excluded]
     run.sort(key=lambda osd: not osd["restart"])
     running = {osd["id"] for osd in osds if osd["running"]}
     locked_out = {osd["id"] for osd in rekeyed if osd.get("restart")}

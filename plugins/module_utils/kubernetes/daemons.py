@@ -429,7 +429,9 @@ def _osd_report(
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
         **kubernetes_replacement.report(deployment),
         "key_digest": _key_digest(snapshot, deployment),
-        "growth_error": max(_last_words(snapshot, deployment, kubernetes_osd.GROWTH), default=""),
+        "growth_error": max(
+            _termination_messages(snapshot, deployment, kubernetes_osd.GROWTH), default=""
+        ),
     }
 
 
@@ -439,11 +441,13 @@ def _key_digest(snapshot: Snapshot, deployment: Mapping[str, Any]) -> str:
     The digest is the termination message of the init container `activate`. Pods from Rook or from
     an earlier release of this operator lack the message.
     """
-    digests = _last_words(snapshot, deployment, kubernetes_osd.ACTIVATION)
+    digests = _termination_messages(snapshot, deployment, kubernetes_osd.ACTIVATION)
     return digests.pop() if len(digests) == 1 and all(map(_DIGEST.fullmatch, digests)) else ""
 
 
-def _last_words(snapshot: Snapshot, deployment: Mapping[str, Any], init_container: str) -> set[str]:
+def _termination_messages(
+    snapshot: Snapshot, deployment: Mapping[str, Any], init_container: str
+) -> set[str]:
     """Return the termination messages of one init container in the pods of a Deployment."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = [pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod)]

@@ -157,7 +157,7 @@ class Discovery:
         self._left = 0
         self._written: list[Object] | None = None
 
-    def look(self) -> bool:
+    def is_scan_due(self) -> bool:
         """Check for disk events, and return whether a full disk scan is due.
 
         A scan is due after an event, or if the last scan was long ago.
@@ -167,7 +167,7 @@ class Discovery:
         self._seen = now
         return needs_scan
 
-    def tell(self) -> str:
+    def scan_and_publish(self) -> str:
         """Scan the disks, and publish the list if it has changed. Return the error text or ""."""
         disks = devices()
         self._left = self._whole_looks
@@ -182,9 +182,9 @@ class Discovery:
 
     def run(self, stopped: threading.Event) -> None:
         while not stopped.is_set():
-            if self.look():
+            if self.is_scan_due():
                 stopped.wait(SETTLE_SECONDS if self._written is not None else 0.0)
-                problem = self.tell()
+                problem = self.scan_and_publish()
                 if problem:
                     sys.stderr.write(f"the list of disks could not be written: {problem}\n")
             stopped.wait(LOOK_SECONDS)

@@ -118,7 +118,7 @@ def collect(
                 stops = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
                 )
-                places = _places(client, answers.get(INTENTS), restart_queue.question)
+                places = _placement_facts(client, answers.get(INTENTS), restart_queue.question)
             break
         except ceph_client.CephError as error:
             errors.append(f"connect: {error.message}")
@@ -134,7 +134,7 @@ def collect(
     }
 
 
-def _places(
+def _placement_facts(
     client: ceph_client.CephClient, stored: object, question: Mapping[str, Any] | None
 ) -> dict[str, Any]:
     is_moving = isinstance(stored, dict) and f"{intents.PREFIX}move/current" in stored

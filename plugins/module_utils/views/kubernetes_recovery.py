@@ -69,7 +69,7 @@ def _osd(deployment: Object, cluster: Cluster) -> Object:
     }
 
 
-def _held_users(api: Api, _cluster: Cluster, _given: Object) -> Object:
+def _users_from_secrets(api: Api, _cluster: Cluster, _given: Object) -> Object:
     stored_users: list[Object] = []
     for secret in api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}"):
         values = identity.secret_values(secret)
@@ -164,7 +164,7 @@ _STEPS = {
     "read": _read,
     "reserve": _reserve_addresses,
     "stop": _stop_mons,
-    "users": _held_users,
+    "users": _users_from_secrets,
     "stop_others": _stop_others,
     "restore": _restore,
 }

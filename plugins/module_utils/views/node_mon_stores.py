@@ -33,14 +33,14 @@ _QUORUM_SECONDS = 15.0
 
 
 def look() -> dict[str, Any]:
-    whole, damaged = [], []
+    readable, damaged = [], []
     for data in sorted(_ROOT.glob("mon-*/data")):
         mon = data.parent.name[len("mon-") :]
         try:
-            whole.append(_describe(mon))
+            readable.append(_describe(mon))
         except (HostError, OSError):
             damaged.append(mon)
-    return {"stores": whole, "damaged": damaged}
+    return {"stores": readable, "damaged": damaged}
 
 
 def _describe(mon: str) -> dict[str, Any]:

@@ -61,12 +61,12 @@ def osd_placement(cluster: Cluster) -> Object:
     merged, given = placement(cluster, "osd"), cluster.section("placement")
     only_own = cluster.section("storage").get("onlyApplyOSDPlacement")
     sections = (given.get(name) or {} for name in (("osd",) if only_own else ("all", "osd")))
-    affinity = {**merged.pop("affinity", {}), "nodeAffinity": _all_of(sections)}
+    affinity = {**merged.pop("affinity", {}), "nodeAffinity": _intersect_affinities(sections)}
     affinity = {name: value for name, value in affinity.items() if value}
     return {**({"affinity": affinity} if affinity else {}), **merged}
 
 
-def _all_of(sections: Iterable[Mapping[str, Any]]) -> Object:
+def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
     """Return a node affinity that matches only the nodes that match every section's affinity.
 
     In Kubernetes, a node must match any one term of the list, and all expressions of that term.

@@ -22,10 +22,10 @@ def granted(cluster: Cluster, live: Mapping[str, Any] | None, wanted: Object) ->
     """Return the desired Deployment, with privileges if its pod needs them."""
     if not cluster.operator.get("privileged") or (live and _unprivileged(live) and _is_ready(live)):
         return wanted
-    raised = deepcopy(wanted)
-    for container in _unprivileged(raised):
+    with_privileges = deepcopy(wanted)
+    for container in _unprivileged(with_privileges):
         container["securityContext"] = {**container["securityContext"], "privileged": True}
-    return raised
+    return with_privileges
 
 
 def are_missing(cluster: Cluster, live: Mapping[str, Any]) -> bool:

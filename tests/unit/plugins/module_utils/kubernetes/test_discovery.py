@@ -102,30 +102,30 @@ def test_the_map_has_rooks_name_and_labels(machine: Machine) -> None:
 
 def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
-    assert discovery.look()
+    assert discovery.is_scan_due()
     discovery._left = 9
-    assert not discovery.look()
+    assert not discovery.is_scan_due()
     machine.plug("sdb", "8:16")
-    assert discovery.look()
+    assert discovery.is_scan_due()
     os.utime(machine.notes / "b8:0", ns=(1, 1))
-    assert discovery.look()
-    assert not discovery.look()
+    assert discovery.is_scan_due()
+    assert not discovery.is_scan_due()
 
 
 def test_disks_are_also_read_at_intervals(machine: Machine, told: list) -> None:
     seconds = 3 * kubernetes_discovery.LOOK_SECONDS
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph", seconds)
-    discovery.look()
-    discovery.tell()
-    assert [discovery.look() for _ in range(4)] == [False, False, True, True]
+    discovery.is_scan_due()
+    discovery.scan_and_publish()
+    assert [discovery.is_scan_due() for _ in range(4)] == [False, False, True, True]
 
 
 def test_an_unchanged_list_is_written_once(machine: Machine, told: list) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
-    assert [discovery.tell(), discovery.tell()] == ["", ""]
+    assert [discovery.scan_and_publish(), discovery.scan_and_publish()] == ["", ""]
     assert len(told) == 1
     machine.plug("sdb", "8:16")
-    discovery.tell()
+    discovery.scan_and_publish()
     assert len(json.loads(told[1]["data"]["devices"])) == 2
 
 
@@ -133,11 +133,11 @@ def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.Mon
     answers = ["the API server is gone", ""]
     monkeypatch.setattr(kubernetes_discovery, "publish_in_subprocess", lambda *_: answers.pop(0))
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
-    discovery.look()
-    assert discovery.tell() == "the API server is gone"
-    assert discovery.look()
-    assert discovery.tell() == ""
-    assert not discovery.look()
+    discovery.is_scan_due()
+    assert discovery.scan_and_publish() == "the API server is gone"
+    assert discovery.is_scan_due()
+    assert discovery.scan_and_publish() == ""
+    assert not discovery.is_scan_due()
 
 
 def test_it_runs_until_it_is_stopped(machine: Machine, told: list) -> None:
