@@ -1,4 +1,8 @@
-"""Writes the annotations for the add-ons that run. Without them, a run would remove those."""
+"""Builds the manifest annotations that describe the running add-ons.
+
+Add-ons are programs that run beside Ceph, such as Prometheus or haproxy. Without these annotations,
+the next run would remove them.
+"""
 
 from orchestrator.adoption.documents import Fields, without_empty
 from orchestrator.model import addon_requests
@@ -6,6 +10,7 @@ from orchestrator.model.facts import Facts, FoundAddon
 
 
 def of_cluster(facts: Facts) -> Fields:
+    """Return the annotations of the CephCluster: Prometheus, host metrics and `ceph orch`."""
     servers, exporters = _by_host("prometheus", facts), _by_host("node-exporter", facts)
     annotations = {
         addon_requests.PROMETHEUS_HOSTS: ", ".join(servers),
@@ -16,15 +21,20 @@ def of_cluster(facts: Facts) -> Fields:
 
 
 def of_store(name: str, facts: Facts) -> Fields:
+    """Return the annotations for the virtual IP address of the object store `name`."""
     settings = {
         addon_requests.ADDRESS: "address",
         addon_requests.PORT: "port",
         addon_requests.SECURE_PORT: "secure_port",
     }
-    fronts, gateways = (
+    keepalived_hosts, gateway_hosts = (
         _by_host(f"{program}.rgw.{name}", facts).keys() for program in ("keepalived", "drain")
     )
-    return ({addon_requests.HOSTS: ", ".join(fronts)} if fronts != gateways else {}) | {
+    return (
+        {addon_requests.HOSTS: ", ".join(keepalived_hosts)}
+        if keepalived_hosts != gateway_hosts
+        else {}
+    ) | {
         annotation: value
         for proxy in _by_host(f"haproxy.rgw.{name}", facts).values()
         for annotation, setting in settings.items()

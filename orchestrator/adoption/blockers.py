@@ -55,11 +55,11 @@ def find_blockers(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
 
 
 def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
-    """Yield a refusal if another tool, such as cephadm, manages Ceph daemons on the host.
+    """Yield a blocker if another tool, such as cephadm, manages Ceph daemons on the host.
 
-    Stopped daemons of a different cluster are ignored. To recognize them, we need the fsid
-    of the cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these
-    daemons also cause a refusal.
+    Stopped daemons of a different cluster are ignored. To recognize them, we need the fsid of the
+    cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these daemons also
+    block the adoption.
     """
     for other in host.other_clusters:
         if cluster is None or other.running or other.fsid == cluster.fsid:

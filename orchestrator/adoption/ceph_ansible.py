@@ -41,8 +41,8 @@ MEANINGS = {
 
 
 def notes(variables: Collection[str]) -> Iterator[str]:
-    left = set(variables)
+    unexplained = set(variables)
     for pattern, meaning in MEANINGS.items():
-        if names := sorted(name for name in left if re.fullmatch(pattern, name)):
-            left.difference_update(names)
+        if names := sorted(name for name in unexplained if re.fullmatch(pattern, name)):
+            unexplained.difference_update(names)
             yield f"{', '.join(f'`{name}`' for name in names)}: {meaning}"

@@ -48,7 +48,7 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
 
 
 def _image(facts: Facts, version: str) -> str:
-    """Return the image of the mons. A digest gets a tag, which tells readers the release."""
+    """Return the image of the mons. If it has only a digest, add a tag that shows the version."""
     images = (host.containers.image for host, _ in facts.daemons(DaemonType.MON))
     name = next((image.name for image in images if image), f"quay.io/ceph/ceph:v{version}")
     has_tag = ":" in name.partition("@")[0].rpartition("/")[2]
@@ -95,7 +95,7 @@ def _options_to_preserve(
             parse(Document(kind="CephCluster", name="ceph", spec=spec)).cluster.spec
         )
     except SpecError:
-        return  # the trial names the field
+        return  # the trial plan (trial.py) reports the invalid field
     implied = {(setting.section, setting.name): setting.value for setting in wanted}
     stored = {(entry.who, entry.name): entry.value for entry in cluster.config}
     for (section, name), value in implied.items():
@@ -149,12 +149,12 @@ def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     services = (
         service for host in facts.hosts.values() if host.daemons for service in host.services
     )
-    on = any(
+    is_enabled = any(
         service.name == "crash" and (service.enabled or service.running) for service in services
     )
-    on |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
+    is_enabled |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
-    return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
+    return {"disable": not is_enabled, **without_empty(daysToRetain=0 if rest else days)}
 
 
 def _network(facts: Facts, cluster: Cluster) -> Fields:

@@ -57,11 +57,13 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
 
 
 def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
-    places: dict[str, list[str]] = {}
-    for bucket, above in cluster.crush_hosts.items():
-        if above.keys() - {"root"}:
-            places.setdefault(" ".join(map("=".join, above.items())), []).append(bucket)
-    for place, buckets in places.items():
+    buckets_by_location: dict[str, list[str]] = {}
+    for bucket, parents in cluster.crush_hosts.items():
+        if parents.keys() - {"root"}:
+            buckets_by_location.setdefault(" ".join(map("=".join, parents.items())), []).append(
+                bucket
+            )
+    for place, buckets in buckets_by_location.items():
         yield f"{join_limited(buckets)}: in {place}; a new host gets there by `ceph_labels`"
     for name in sorted(DECIDING):
         hosts = [
@@ -80,14 +82,16 @@ def _disks(facts: Facts) -> Iterator[str]:
 
 def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
     taken = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
-    staying: dict[str, list[str]] = {}
+    names_by_reason: dict[str, list[str]] = {}
     for option in file_options.options_in_files(facts):
         if option.name not in taken:
             why = (
                 cluster_spec.why_option_stays(option, facts)
                 or "`adopt --take-options` would move it"
             )
-            staying.setdefault(why, []).append(option.name)
-    yield from (f"in ceph.conf ({why}): {', '.join(names)}" for why, names in staying.items())
+            names_by_reason.setdefault(why, []).append(option.name)
+    yield from (
+        f"in ceph.conf ({why}): {', '.join(names)}" for why, names in names_by_reason.items()
+    )
     if stored := [entry for entry in cluster.config if entry.name not in taken]:
         yield f"{pluralize(len(stored), 'option')} in the mons: see `ceph config dump`"

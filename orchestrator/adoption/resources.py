@@ -74,7 +74,7 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         )
         spec = {
             "preservePoolNames": True,
-            "preserveFilesystemOnDelete": _stays([filesystem.metadata_pool], cluster),
+            "preserveFilesystemOnDelete": _must_preserve_pools([filesystem.metadata_pool], cluster),
             "metadataPool": pools.get(filesystem.metadata_pool),
             "dataPools": [pools.get(name) for name in filesystem.data_pools],
             "metadataServer": {
@@ -85,10 +85,11 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         yield Document(kind="CephFilesystem", name=filesystem.name, spec=spec, daemons=daemons)
 
 
-def _stays(names: Collection[str], cluster: Cluster) -> bool:
-    """Return whether these pools must outlive their resource.
+def _must_preserve_pools(names: Collection[str], cluster: Cluster) -> bool:
+    """Return whether these pools must be preserved when their resource is deleted.
 
-    Pools that others made always do. For ours, the owner marker says it.
+    Pools that we did not create are always preserved. For our own pools, the owner marker on the
+    pool has the answer.
     """
     ours = tuple(pool for pool in cluster.pools or () if pool.name in names and pool.owner)
     return not ours or owners.must_preserve(ours)
@@ -130,7 +131,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         described = {} if foreign else zone_gateways[0].daemon.described
         added = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
         spec = without_empty(
-            preservePoolsOnDelete=_stays(names, cluster),
+            preservePoolsOnDelete=_must_preserve_pools(names, cluster),
             metadataPool=metadata and all(pool == metadata[0] for pool in metadata) and metadata[0],
             dataPool=data in pools and _pool(pools[data], cluster),
             gateway=without_empty(
@@ -138,7 +139,9 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
                 securePort=int(described.get("securePort", 0)),
                 sslCertificateRef=described.get(certificates.OF_GATEWAY),
                 instances=len({*daemons, *added}),
-                rgwConfig=_common_options(foreign) if foreign else _given_options(zone_gateways),
+                rgwConfig=_common_options(foreign)
+                if foreign
+                else _options_without_realm(zone_gateways),
             ),
         )
         yield Document(
@@ -150,10 +153,10 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         )
 
 
-def _given_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:
-    """Return the common options of gateways that we made, without those of the realm.
+def _options_without_realm(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:
+    """Return the common options of gateways that we created, except the realm options.
 
-    These gateways get their realm and zone group from the store's name.
+    These gateways derive their realm and zone group from the name of the object store.
     """
     shared = _common_options(zone_gateways).items()
     return {name: value for name, value in shared if name not in foreign_gateways.REALM_OPTIONS}

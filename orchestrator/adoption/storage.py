@@ -45,25 +45,28 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
     classes = {osd.uuid: osd.device_class for osd in cluster.osds}
     for osd in host.osds_lvm:
         if osd.uuid in classes:
-            database = _name(host, osd.db, osd.db_devices)
-            log = _name(host, osd.wal, osd.wal_devices)
+            database = _device_for_manifest(host, osd.db, osd.db_devices)
+            wal = _device_for_manifest(host, osd.wal, osd.wal_devices)
             config = without_empty(
                 deviceClass=classes.pop(osd.uuid),
                 metadataDevice=database,
-                walDevice=log != database and log,
+                walDevice=wal != database and wal,
                 encryptedDevice=osd.encrypted and "true",
             )
-            yield _name(host, osd.path, osd.devices if len(osd.devices) == 1 else ()), config
+            yield (
+                _device_for_manifest(host, osd.path, osd.devices if len(osd.devices) == 1 else ()),
+                config,
+            )
     for disk in host.devices:
         if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
             yield disk.stable_path, without_empty(deviceClass=classes.pop(disk.osd.uuid))
 
 
-def _name(host: Host, volume: str, disks: Sequence[str]) -> str:
-    """Return the device on which a new OSD would get what is now in a volume or partition.
+def _device_for_manifest(host: Host, volume: str, disks: Sequence[str]) -> str:
+    """Return the device that the manifest must name for an OSD's logical volume or partition.
 
-    That is the disk if ceph-volume created the volume. What an admin created is named itself,
-    because it may share its disk with anything.
+    If ceph-volume created the volume, that is the underlying disk. If an admin created it, that is
+    the volume itself, because the disk may also hold other data.
     """
     if not disks or not lvm_layout.is_generated(volume):
         return volume

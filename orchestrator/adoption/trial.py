@@ -14,6 +14,7 @@ from orchestrator.reconcile import planner
 
 
 def cluster_blockers(main: Document, facts: Facts) -> Iterator[Reason]:
+    """Yield the reasons why the CephCluster manifest `main` does not match the running cluster."""
     try:
         plan = _plan(facts, main)
     except SpecError as error:
@@ -41,10 +42,12 @@ def keep_exact_resources(
     kept: dict[tuple[str, str], Document] = {}
     notes = []
     # The list of disks may be long, and no resource depends on it.
-    short = Document(kind=main.kind, name=main.name, spec={**main.spec, "storage": {}})
+    without_storage = Document(kind=main.kind, name=main.name, spec={**main.spec, "storage": {}})
     for resource in resources:
-        twice = "another one has the same name" if (resource.kind, resource.name) in kept else ""
-        if why := twice or "; ".join(_mismatches(short, resource, facts)):
+        duplicate = (
+            "another one has the same name" if (resource.kind, resource.name) in kept else ""
+        )
+        if why := duplicate or "; ".join(_mismatches(without_storage, resource, facts)):
             notes.append(f"{resource.kind} {resource.spec.get('name', resource.name)}: {why}")
         else:
             kept[resource.kind, resource.name] = resource

@@ -1,4 +1,9 @@
-"""Translates cephadm's specs into an inventory and manifests. It queries no cluster."""
+"""Translates cephadm's specs into an inventory and manifests. It queries no cluster.
+
+In this module, `node_placement` is a Rook `placement`, and `untranslated` is the rest of a
+service's spec. Each function pops the settings that it translates from `untranslated`. The settings
+that remain are listed in the notes.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -13,12 +18,12 @@ from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import addon_requests
 from orchestrator.model.manifest import SpecError
 
-_COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
+_DEFAULT_COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
 """cephadm's default counts for a service without a placement. Other services get one daemon."""
-_MOST = {"mon": 9, "mgr": 5}
+_MAX_COUNTS = {"mon": 9, "mgr": 5}
 """The highest counts that a manifest allows. Every cluster has these two services."""
 _SPARE_PORTS = (7480, 7481)
-_ALWAYS = (
+_GENERAL_NOTES = (
     "Specs have no pools, users, exports, active MDS or release. Pools got three replicas here.",
     "Labels and patterns became lists of hosts, so add a new host to these lists too.",
 )
@@ -35,19 +40,21 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
     hosts, services = specs.read(files)
     draft = _Draft(hosts)
     managed = [
-        service for service in services if not service.unmanaged or service.service_type in _MOST
+        service
+        for service in services
+        if not service.unmanaged or service.service_type in _MAX_COUNTS
     ]
     for service in (service for service in services if service.unmanaged):
         fate = "it is managed here" if service in managed else "left out, as it is unmanaged"
         draft.notes.append(f"{service.name}: {fate}")
-    usual = [Service(service_type=kind) for kind in ("mon", "mgr")]
-    # An ingress follows the service that it stands before.
+    default_services = [Service(service_type=kind) for kind in ("mon", "mgr")]
+    # Translate ingress services last, because each one modifies its backend service.
     for service in (
-        *usual,
+        *default_services,
         *sorted(managed, key=lambda service: service.service_type == "ingress"),
     ):
         draft.add(service)
-    nodes, refused = drive_groups.nodes(
+    nodes, disk_notes = drive_groups.nodes(
         [service for service in managed if service.service_type == "osd"], hosts
     )
     spec = without_empty(
@@ -57,7 +64,8 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
     all_documents = (main, *draft.resources.values())
     inventory = {"all": {"hosts": {host.hostname: draft.variables(host) for host in hosts}}}
     notes = "".join(
-        f"- {note}\n" for note in (*_mistakes(all_documents), *refused, *draft.notes, *_ALWAYS)
+        f"- {note}\n"
+        for note in (*_validation_notes(all_documents), *disk_notes, *draft.notes, *_GENERAL_NOTES)
     )
     return Translation(
         inventory=yaml.safe_dump(unsafe.mark_strings(inventory), sort_keys=False),
@@ -66,7 +74,7 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
     )
 
 
-def _mistakes(all_documents: Sequence[Document]) -> list[str]:
+def _validation_notes(all_documents: Sequence[Document]) -> list[str]:
     try:
         documents.parse(*all_documents)
     except SpecError as error:
@@ -83,6 +91,8 @@ def _pool() -> Fields:
 
 @dataclass
 class _Draft:
+    """The manifests and notes so far. `spec` and `annotations` belong to the CephCluster."""
+
     hosts: Sequence[Host]
     spec: Fields = field(default_factory=dict)
     annotations: dict[str, str] = field(default_factory=dict)
@@ -94,7 +104,7 @@ class _Draft:
         return host.variables()
 
     def add(self, service: Service) -> None:
-        kind, placement, rest = service.service_type, service.placement, service.settings()
+        kind, placement, untranslated = service.service_type, service.placement, service.settings()
         hosts = placement.among(self.hosts)
         if unknown := [name for name in placement.named if name not in hosts]:
             self.notes.append(f"{service.name}: {', '.join(unknown)} is not among the usable hosts")
@@ -102,26 +112,34 @@ class _Draft:
             self.notes.append(f"{service.name}: left out, as no host fits its placement")
         if not hosts or kind == "osd":
             return
-        count = placement.count or (len(hosts) if placement.selects else _COUNTS.get(kind, 1))
+        count = placement.count or (
+            len(hosts) if placement.selects else _DEFAULT_COUNTS.get(kind, 1)
+        )
         if (count > len(hosts) and placement.count) or placement.count_per_host > 1:
             self.notes.append(f"{service.name}: a host gets at most one daemon")
-        count, where = min(count, len(hosts)), self._affinity(hosts)
+        count, node_placement = min(count, len(hosts)), self._affinity(hosts)
         if kind == "ingress" and not placement.selects:
-            count = 0  # any hosts will do, so those of the gateways get it
-        if resource := _resource(service, count, where, rest):
+            count = 0  # the ingress may run anywhere, so use the hosts of the gateways
+        if resource := _resource(service, count, node_placement, untranslated):
             self.resources[service.name] = resource
-        elif not self._add_to_others(kind, hosts[:count], where, rest):
+        elif not self._add_to_existing_resource(kind, hosts[:count], node_placement, untranslated):
             self.notes.append(f"{service.name}: left out, as nothing here stands for it")
             return
-        self._note_untranslated(service.name, list(rest))
+        self._note_untranslated(service.name, list(untranslated))
 
-    def _add_to_others(self, kind: str, hosts: Sequence[str], where: Fields, rest: Fields) -> bool:
-        if kind in _MOST:
-            self.spec[kind] = {"count": min(len(hosts), _MOST[kind])}
-            if len(hosts) > _MOST[kind]:
-                self.notes.append(f"{kind}: {_MOST[kind]} is the most, not {len(hosts)}")
+    def _add_to_existing_resource(
+        self, kind: str, hosts: Sequence[str], node_placement: Fields, untranslated: Fields
+    ) -> bool:
+        """Translate a service that has no resource of its own.
+
+        Return False if that is impossible.
+        """
+        if kind in _MAX_COUNTS:
+            self.spec[kind] = {"count": min(len(hosts), _MAX_COUNTS[kind])}
+            if len(hosts) > _MAX_COUNTS[kind]:
+                self.notes.append(f"{kind}: {_MAX_COUNTS[kind]} is the most, not {len(hosts)}")
             self.spec["placement"] = without_empty(
-                **{**self.spec.get("placement", {}), kind: where}
+                **{**self.spec.get("placement", {}), kind: node_placement}
             )
         elif kind == "prometheus":
             self.annotations[addon_requests.PROMETHEUS_HOSTS] = ", ".join(hosts)
@@ -130,38 +148,41 @@ class _Draft:
         elif kind == "alertmanager":
             self.notes.append("alertmanager: it runs on the hosts of Prometheus")
         elif kind == "ingress":
-            return self._add_address(rest, hosts, where)
+            return self._add_ingress(untranslated, hosts, node_placement)
         else:
             return kind == "crash"
         return True
 
-    def _add_address(self, rest: Fields, hosts: Sequence[str], where: Fields) -> bool:
-        name = str(rest.pop("backend_service", ""))
+    def _add_ingress(
+        self, untranslated: Fields, hosts: Sequence[str], node_placement: Fields
+    ) -> bool:
+        name = str(untranslated.pop("backend_service", ""))
         if name not in self.resources or not name.startswith(("rgw.", "nfs.")):
             return False
-        if "virtual_ip" not in rest:
+        if "virtual_ip" not in untranslated:
             self.notes.append(f"{name}: it gets no address; of virtual_ips_list, choose one")
             return True
-        backend, port = self.resources[name], rest.pop("frontend_port", None)
-        annotations = {addon_requests.ADDRESS: str(rest.pop("virtual_ip"))}
+        backend, port = self.resources[name], untranslated.pop("frontend_port", None)
+        annotations = {addon_requests.ADDRESS: str(untranslated.pop("virtual_ip"))}
         daemons = backend.spec["server" if name.startswith("nfs.") else "gateway"]
         if name.startswith("nfs."):
             daemons |= {"port": port} if port else {}
         else:
-            tls = [rest.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
+            tls = [untranslated.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
             annotations |= self._frontend(backend, port, is_secure=any(tls))
-        is_apart = where != daemons.get("placement", {})
-        if is_apart and hosts and name.startswith("rgw."):
+        has_other_hosts = node_placement != daemons.get("placement", {})
+        if has_other_hosts and hosts and name.startswith("rgw."):
             annotations[addon_requests.HOSTS] = ", ".join(hosts)
-        elif is_apart:
+        elif has_other_hosts:
             self.notes.append(f"{name}: its address is on its own hosts, not those of the ingress")
         self.resources[name] = replace(backend, annotations=annotations)
         return True
 
     def _frontend(self, store: Document, port: object, *, is_secure: bool) -> dict[str, str]:
-        """Return the annotations with which clients keep their port and their protocol.
+        """Return the ingress annotations that preserve the port and protocol that clients use.
 
-        A gateway that has this port moves to another, because haproxy shares its host.
+        If the gateway listens on the same port, it is moved to a spare port, because haproxy runs
+        on the same host.
         """
         gateway = store.spec["gateway"]
         if is_secure and "port" in gateway:
@@ -182,13 +203,18 @@ class _Draft:
         return {} if len(hosts) == len(self.hosts) else specs.on_hosts(hosts)
 
     def _note_untranslated(self, owner: str, names: Sequence[str]) -> None:
-        """Add a note with the names of these settings. Their values may be keys and passwords."""
+        """Add a note that names these settings. Their values may be secret, so omit them."""
         if names:
             self.notes.append(f"{owner}: not translated: {', '.join(names)}")
 
 
-def _resource(service: Service, count: int, where: Fields, rest: Fields) -> Document | None:
-    name, placed = service.service_id or service.service_type, without_empty(placement=where)
+def _resource(
+    service: Service, count: int, node_placement: Fields, untranslated: Fields
+) -> Document | None:
+    name, placed = (
+        service.service_id or service.service_type,
+        without_empty(placement=node_placement),
+    )
     spec: Fields
     match service.service_type:
         case "mds":
@@ -200,7 +226,10 @@ def _resource(service: Service, count: int, where: Fields, rest: Fields) -> Docu
                 "preserveFilesystemOnDelete": True,
             }
         case "rgw":
-            kind, gateway = "CephObjectStore", {**_ports(name, rest), "instances": count, **placed}
+            kind, gateway = (
+                "CephObjectStore",
+                {**_ports(name, untranslated), "instances": count, **placed},
+            )
             spec = {
                 "metadataPool": _pool(),
                 "dataPool": _pool(),
@@ -210,7 +239,7 @@ def _resource(service: Service, count: int, where: Fields, rest: Fields) -> Docu
         case "nfs":
             kind, spec = (
                 "CephNFS",
-                {"server": without_empty(active=count, port=rest.pop("port", 0), **placed)},
+                {"server": without_empty(active=count, port=untranslated.pop("port", 0), **placed)},
             )
         case "rbd-mirror":
             kind, spec = "CephRBDMirror", {"count": count, **placed}
@@ -221,11 +250,11 @@ def _resource(service: Service, count: int, where: Fields, rest: Fields) -> Docu
     return Document(kind=kind, name=name, spec=spec)
 
 
-def _ports(store: str, rest: Fields) -> Fields:
-    """Take the gateway's port out of `rest`. One with only HTTPS gets no plain port."""
-    if rest.pop("ssl", False):
+def _ports(store: str, untranslated: Fields) -> Fields:
+    """Pop the port settings, and return the gateway's port fields: either HTTPS or HTTP."""
+    if untranslated.pop("ssl", False):
         return {
-            "securePort": rest.pop("rgw_frontend_port", 443),
+            "securePort": untranslated.pop("rgw_frontend_port", 443),
             "sslCertificateRef": f"{store}-certificate",
         }
-    return {"port": rest.pop("rgw_frontend_port", 80)}
+    return {"port": untranslated.pop("rgw_frontend_port", 80)}

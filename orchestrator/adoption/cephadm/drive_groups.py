@@ -1,7 +1,7 @@
-"""Translates OSD specs into `storage.nodes`.
+"""Translates cephadm's OSD specs (drive groups) into `storage.nodes` of a CephCluster.
 
-A host gets disks only if all its specs translate whole. Otherwise one filter could take the disks
-that another spec keeps for databases.
+A host gets disks only if all of its specs can be translated completely. Otherwise the filter of one
+spec could select disks that another spec reserves for DB devices.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,10 +14,14 @@ from orchestrator.model.spec.storage import FILTERS, filter_key
 _CONFIG = {"osds_per_device": "osdsPerDevice", "crush_device_class": "deviceClass"}
 _SIZES = {"block_db_size": "databaseSizeMB", "block_wal_size": "walSizeMB"}
 _OTHER_DEVICES = {"db_devices": "metadata", "wal_devices": "wal"}
-_USUAL = {"filter_logic": ("AND",), "objectstore": ("bluestore",), "method": ("raw", "lvm")}
+_IGNORED_VALUES = {
+    "filter_logic": ("AND",),
+    "objectstore": ("bluestore",),
+    "method": ("raw", "lvm"),
+}
 _NOT_ABOUT_DISKS = ("extra_container_args", "extra_entrypoint_args", "custom_configs", "config")
 _TRUE = (True, "true", "True")
-_UNLIKE = {
+_FILTER_DIFFERENCES = {
     "size": "its sizes are binary in cephadm",
     "limit": "its limit takes the first disks by their stable paths, and cephadm may take others",
     "model": "cephadm sees only 16 characters of a SATA disk's model, so more disks may match here",
@@ -25,11 +29,11 @@ _UNLIKE = {
 
 
 class _NoCounterpartError(Exception):
-    """Its text names what `spec.storage` cannot say."""
+    """A spec has no equivalent in `spec.storage`. The message names the setting."""
 
 
 def nodes(services: Sequence[Service], hosts: Sequence[Host]) -> tuple[list[Fields], list[str]]:
-    """Return the nodes, and notes about the hosts that get none."""
+    """Return the entries of `storage.nodes`, and notes on skipped hosts and on differences."""
     by_host: dict[str, list[Service]] = {}
     for service in services:
         for name in service.placement.among(hosts):
@@ -37,7 +41,9 @@ def nodes(services: Sequence[Service], hosts: Sequence[Host]) -> tuple[list[Fiel
     entries, notes = [], []
     for name, host_services in by_host.items():
         try:
-            entries.append({"name": name, **_joined(list(map(_selection, host_services)))})
+            entries.append(
+                {"name": name, **_merge_selections(list(map(_selection, host_services)))}
+            )
         except _NoCounterpartError as error:
             notes.append(f"{name} gets no disks, because of {error}; name them in spec.storage")
     for service in services:
@@ -51,12 +57,17 @@ def _differences(settings: Fields) -> Iterator[str]:
     if any(_filters(settings.get(key)) for key in _OTHER_DEVICES):
         yield "unlike in cephadm, a disk gets no OSD while its database or log has no device"
     selections = [settings.get(key) for key in ("data_devices", *_OTHER_DEVICES)]
-    for name, text in _UNLIKE.items():
+    for name, text in _FILTER_DIFFERENCES.items():
         if any(isinstance(selection, Mapping) and selection.get(name) for selection in selections):
             yield f"{text}; compare with `orchestrator devices`"
 
 
-def _joined(selections: Sequence[Fields]) -> Fields:
+def _merge_selections(selections: Sequence[Fields]) -> Fields:
+    """Merge the disk selections of one host.
+
+    Only two cases are possible: all selections list devices by path, or two selections differ only
+    in `rotational`.
+    """
     first, *others = selections
     if not others:
         return first
@@ -65,62 +76,72 @@ def _joined(selections: Sequence[Fields]) -> Fields:
     configs = [
         dict(selection.get("config", {})) for selection in selections if "devices" not in selection
     ]
-    kinds = [config.pop("rotational", "") for config in configs]
+    rotational_values = [config.pop("rotational", "") for config in configs]
     is_plain = configs and configs[0].keys() <= {"wholeDisks", "encryptedDevice", *_CONFIG.values()}
-    if is_plain and len(others) == 1 and sorted(kinds) == ["0", "1"] and configs[0] == configs[1]:
+    if (
+        is_plain
+        and len(others) == 1
+        and sorted(rotational_values) == ["0", "1"]
+        and configs[0] == configs[1]
+    ):
         return {**first, "config": configs[0]}
     raise _NoCounterpartError("a filter beside another OSD spec")
 
 
 def _selection(service: Service) -> Fields:
+    """Translate one OSD spec into the fields of a node in `storage.nodes`."""
     if service.placement.count or not service.placement.selects:
         raise _NoCounterpartError(f"the placement of {service.name}")
     given = service.settings().items()
-    rest = {
+    untranslated = {
         key: value
         for key, value in given
-        if value not in _USUAL.get(key, ()) and key not in _NOT_ABOUT_DISKS
+        if value not in _IGNORED_VALUES.get(key, ()) and key not in _NOT_ABOUT_DISKS
     }
-    config, data = _settings(rest), rest.pop("data_devices", None)
+    config, data = _settings(untranslated), untranslated.pop("data_devices", None)
     entries, filters = _entries(data), _filters(data)
-    configs, chosen = (
+    configs, db_and_wal_filters = (
         [config | entry.get("config", {}) for entry in entries] or [config],
         dict[str, str](),
     )
     for key, use in _OTHER_DEVICES.items():
         paths, device_filters = (
-            [entry["name"] for entry in _entries(rest.get(key))],
-            _filters(rest.get(key)),
+            [entry["name"] for entry in _entries(untranslated.get(key))],
+            _filters(untranslated.get(key)),
         )
         if device_filters or 0 < len(paths) <= len(configs):
-            del rest[key]
-            chosen |= {filter_key(use, name): text for name, text in (device_filters or {}).items()}
-            for place, device_config in enumerate(configs if paths else ()):
-                device_config[f"{use}Device"] = paths[place * len(paths) // len(configs)]
-    if rest or (not entries and filters is None):
-        raise _NoCounterpartError(f"{', '.join(rest) or 'data_devices'} in {service.name}")
+            del untranslated[key]
+            db_and_wal_filters |= {
+                filter_key(use, name): text for name, text in (device_filters or {}).items()
+            }
+            for index, device_config in enumerate(configs if paths else ()):
+                device_config[f"{use}Device"] = paths[index * len(paths) // len(configs)]
+    if untranslated or (not entries and filters is None):
+        raise _NoCounterpartError(f"{', '.join(untranslated) or 'data_devices'} in {service.name}")
     if entries:
         devices = [
             without_empty(name=entry["name"], config=device_config)
             for entry, device_config in zip(entries, configs, strict=True)
         ]
-        return without_empty(devices=devices, config=chosen)
-    # The inventory of cephadm has no partitions.
+        return without_empty(devices=devices, config=db_and_wal_filters)
+    # cephadm never selects partitions, so select whole disks only.
     return {
         "useAllDevices": True,
-        "config": {**configs[0], **(filters or {}), **chosen, "wholeDisks": "true"},
+        "config": {**configs[0], **(filters or {}), **db_and_wal_filters, "wholeDisks": "true"},
     }
 
 
-def _settings(rest: Fields) -> dict[str, str]:
-    """Take the settings of OSDs out of `rest`. A size that cannot be read stays there."""
-    config = {ours: str(rest.pop(key)) for key, ours in _CONFIG.items() if key in rest}
-    if rest.pop("encrypted", False):
+def _settings(untranslated: Fields) -> dict[str, str]:
+    """Pop the OSD settings and return them as Rook's `config`. An unparsable size is not popped."""
+    config = {
+        ours: str(untranslated.pop(key)) for key, ours in _CONFIG.items() if key in untranslated
+    }
+    if untranslated.pop("encrypted", False):
         config["encryptedDevice"] = "true"
     for key, ours in _SIZES.items():
-        if size := drive_sizes.megabytes(rest.get(key)):
+        if size := drive_sizes.megabytes(untranslated.get(key)):
             config[ours] = str(size)
-            del rest[key]
+            del untranslated[key]
     return config
 
 
@@ -143,9 +164,9 @@ def _entry(path: object) -> Fields:
 
 
 def _filters(selection: object) -> dict[str, str] | None:
-    """Translate a device selection into filters. Return None if it has no counterpart.
+    """Translate a device selection into filters. Return None if it has no equivalent.
 
-    To cephadm, even the text "0" for `rotational` means that the disk rotates.
+    cephadm treats even the string "0" for `rotational` as true.
     """
     if not isinstance(selection, Mapping) or selection.keys() - {"all", *FILTERS}:
         return None

@@ -1,23 +1,25 @@
 """Translates the sizes in cephadm's OSD specs.
 
-cephadm compares a filter with the text that ceph-volume prints. That has two decimals and binary
-units, so a disk that is sold as 2 TB is "1.82 TB".
+cephadm compares a size filter with the text that ceph-volume prints. That text has two decimals and
+binary units, so a disk that is sold as 2 TB is "1.82 TB". Below, `power` is the index of a unit in
+"KMGT".
 """
 
 import re
 from decimal import Decimal
 
 _LETTERS = "KMGT"
-_HALF = Decimal("0.005")
+_HALF = Decimal("0.005")  # half of the last printed decimal
 _EXACT = re.compile(r"(\d{1,9}(?:\.\d{0,6})?)([KMGT])B?")
 _LIMIT = re.compile(r"(\d{1,9})([KMGT])B?")
 _VOLUME = re.compile(r"(\d{1,15}(?:\.\d{1,6})?) ?([KMGT]?)B?", re.IGNORECASE)
 
 
 def of_filter(text: str) -> str | None:
-    """Return a filter that takes no disk which cephadm leaves, or None if cephadm takes none.
+    """Translate a size filter such as `2T` or `1T:4T`. Return None if cephadm would match no disk.
 
-    The two differ only if a limit is near 1000 of a unit, for disks between 1000 and 1049 of it.
+    The result never matches a disk that cephadm would skip. It matches fewer disks only if a limit
+    is near 1000 of a unit, and then only disks between 1000 and 1049 of that unit are affected.
     """
     if exact := _EXACT.fullmatch(text):
         number, power = _as_printed(exact)
@@ -33,6 +35,7 @@ def of_filter(text: str) -> str | None:
 
 
 def _as_printed(size: re.Match[str]) -> tuple[Decimal, int]:
+    """Return the number and the unit, scaled so that the number is from 1 to 999 if possible."""
     number, power = Decimal(size[1]), _LETTERS.index(size[2])
     while number >= 1000 and power + 1 < len(_LETTERS):  # noqa: PLR2004
         number, power = number / 1000, power + 1
@@ -58,7 +61,7 @@ def _binary(number: Decimal, power: int) -> str:
 
 
 def megabytes(size: object) -> int | None:
-    """Read the size of a database or a log. A bare number means bytes."""
+    """Parse the size of a DB or WAL device into MiB. A number without a unit means bytes."""
     if not (match := _VOLUME.fullmatch(str(size))):
         return None
     power = _LETTERS.index(match[2].upper()) + 1 if match[2] else 0

@@ -1,4 +1,4 @@
-"""Adds to the description of a running cluster what only cephadm knows, such as placements."""
+"""Adds data from cephadm's specs, such as placements, to the manifests of a running cluster."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
@@ -12,7 +12,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.handover import from_cephadm
 
 _DAEMONS_OF = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
-_KEPT = ("custom_configs", "extra_container_args", "extra_entrypoint_args")
+_CONTAINER_SETTINGS = ("custom_configs", "extra_container_args", "extra_entrypoint_args")
 _READ_FROM_DAEMONS = ("rgw_", "config")
 
 
@@ -33,8 +33,10 @@ def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
         return replace(document, spec={**document.spec, **without_empty(placement=where)})
     if not (key := _DAEMONS_OF.get(document.kind)):
         return document
-    every = (pair for host in facts.hosts.values() for pair in host.containers.services.items())
-    services = {service for name, service in every if name in document.daemons}
+    daemon_services = (
+        pair for host in facts.hosts.values() for pair in host.containers.services.items()
+    )
+    services = {service for name, service in daemon_services if name in document.daemons}
     daemon_spec = {
         **document.spec[key],
         **without_empty(placement=_placement(services, facts, state)),
@@ -43,8 +45,10 @@ def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
 
 
 def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Fields:
-    """Allow the hosts that the specs allow, and those where the daemons are."""
-    known = [specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()]
+    """Return a placement for the hosts that the specs select or that already run the daemons."""
+    cephadm_hosts = [
+        specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()
+    ]
     try:
         rules = [
             specs.Placement.model_validate(state.services[name].placement) for name in services
@@ -53,7 +57,11 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
         return {}
     if not rules or not all(rule.selects for rule in rules):
         return {}
-    chosen = (from_cephadm.host_called(name, facts) for rule in rules for name in rule.among(known))
+    chosen = (
+        from_cephadm.host_called(name, facts)
+        for rule in rules
+        for name in rule.among(cephadm_hosts)
+    )
     allowed = {str(host.name) for host in chosen if host}
     used = {
         str(host.name)
@@ -67,6 +75,7 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
 
 
 def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
+    """Yield notes on the cephadm features that the manifests do not cover."""
     for name, service in sorted(state.services.items()):
         kind = name.partition(".")[0]
         if kind == "osd":
@@ -77,7 +86,8 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
         lost = (
             setting
             for setting in service.settings
-            if setting in _KEPT or (plain and not setting.startswith(_READ_FROM_DAEMONS))
+            if setting in _CONTAINER_SETTINGS
+            or (plain and not setting.startswith(_READ_FROM_DAEMONS))
         )
         if names := ", ".join(lost):
             yield f"{name}: its daemons keep {names}, and new ones do not get that"

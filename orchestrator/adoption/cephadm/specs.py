@@ -18,7 +18,7 @@ from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 _REMEDY = "give the output of `ceph orch ls --export` and of `ceph orch host ls --format yaml`"
 _LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
-_REPORTS = ("spec", "service_name", "status", "events")
+_IGNORED_KEYS = ("spec", "service_name", "status", "events")
 
 
 class _Model(BaseModel):
@@ -32,6 +32,7 @@ class Host(_Model):
     location: Mapping[str, str] = {}
 
     def variables(self) -> Fields:
+        """Return the host's variables for the Ansible inventory."""
         labels = {label: "true" for label in self.labels if _LABEL.fullmatch(label)}
         place = {
             TOPOLOGY_LABELS[key]: name
@@ -42,6 +43,7 @@ class Host(_Model):
         return without_empty(ansible_host=self.addr, ceph_labels=labels | place, ceph_taints=taints)
 
     def untranslated(self) -> list[str]:
+        """Return the labels and CRUSH location keys that the inventory cannot express."""
         labels = {label for label in self.labels if not _LABEL.fullmatch(label)}
         return sorted({*labels, *self.location} - {*TOPOLOGY_LABELS, "_no_schedule"})
 
@@ -93,6 +95,7 @@ class Placement(_Model):
 
     @property
     def selects(self) -> bool:
+        """Whether the placement restricts the hosts at all."""
         return bool(self.hosts or self.label or self.host_pattern)
 
     @property
@@ -101,6 +104,7 @@ class Placement(_Model):
         return [entry.partition("=")[0].partition(":")[0] for entry in self.hosts]
 
     def among(self, hosts: Sequence[Host]) -> list[str]:
+        """Return the names of the given hosts that this placement selects."""
         usable = [host for host in hosts if "_no_schedule" not in host.labels]
         if self.hosts:
             return [host.hostname for host in usable if host.hostname in self.named]
@@ -123,7 +127,7 @@ class Service(_Model):
         return f"{self.service_type}.{self.service_id}".rstrip(".")
 
     def settings(self) -> dict[str, Any]:
-        """Return a copy of all other fields. What the translation leaves in it gets a note."""
+        """Return a copy of the fields that this class does not declare, without empty values."""
         return {key: value for key, value in (self.model_extra or {}).items() if value}
 
 
@@ -136,7 +140,7 @@ def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
     hosts, services = dict[str, Host](), dict[str, Service]()
     for document in parsed:
         raw = without_nulls({**document.raw, **mapping_at(document.raw, "spec")})
-        fields = {key: value for key, value in raw.items() if key not in _REPORTS}
+        fields = {key: value for key, value in raw.items() if key not in _IGNORED_KEYS}
         try:
             if raw.get("service_type", "host" if "hostname" in raw else "") == "host":
                 host = Host.model_validate(fields)
