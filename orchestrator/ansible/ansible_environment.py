@@ -152,8 +152,10 @@ class AnsibleEnvironment:
         )
         limits = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
         given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
-        if bounds := self._ssh_limit_options(given):  # ssh takes the first value of an option
-            limits["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or SSH_ARGS}"
+        if limit_options := self._ssh_limit_options(
+            given
+        ):  # ssh takes the first value of an option
+            limits["ANSIBLE_SSH_ARGS"] = f"{limit_options}{given or SSH_ARGS}"
         return limits
 
     def _ssh_limit_options(self, ssh_args: str) -> str:

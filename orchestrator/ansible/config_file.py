@@ -72,7 +72,7 @@ def expand_path(text: str) -> Path:
 
 def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple[Path, ...]:
     given = environment.get("ANSIBLE_CONFIG")
-    # As Ansible does: in a folder such as /tmp, anybody could name a program for it to run.
+    # Like Ansible, ignore a world-writable folder: anybody could plant a config file there.
     here = () if working_dir.stat().st_mode & stat.S_IWOTH else (working_dir / NAME,)
     usual = (*here, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
     if not given:

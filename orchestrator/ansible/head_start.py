@@ -1,7 +1,8 @@
-"""Starts Ansible for the first fact gathering while a command still loads and reads its manifest.
+"""Starts Ansible for the first fact gathering while the command is still loading.
 
-Each of the two takes about a second. Ansible waits before its first task until the command asks
-for the same facts, so bad input still touches no host.
+Starting Ansible takes about a second, and so does loading the command and its manifest, so the two
+run in parallel. Ansible pauses before its first task until the command requests the same facts (see
+`launching/holding.py`). So no host is touched if the input turns out to be invalid.
 """
 
 import os
@@ -53,7 +54,7 @@ class HeadStart(Launch):
 
     def _stop(self) -> None:
         self._canceled = lambda: True
-        with suppress(OSError):  # then it is cancelled, a second later
+        with suppress(OSError):  # if this fails, the run is cancelled a second later
             holding.dismiss(self.folder)
 
     def _handle(self, event: dict[str, Any]) -> bool:
@@ -68,11 +69,15 @@ class HeadStart(Launch):
 def start_gathering_facts(
     inventories: Sequence[Path], *, thorough: bool
 ) -> Iterator[HeadStart | None]:
-    """Start the fact gathering, and yield it, or None if it cannot start. The block ends it."""
+    """Start gathering facts and yield the HeadStart, or None if Ansible cannot be started.
+
+    The process is stopped when the `with` block ends.
+    """
     request = launch.facts_request({"facts_thorough": True} if thorough else {})
     with ExitStack() as stack:
         started = None
-        with suppress(OSError, InventoryError):  # the usual start meets it again, and reports it
+        # The normal start will hit the same error and report it.
+        with suppress(OSError, InventoryError):
             if launch.has_launcher():
                 started = stack.enter_context(HeadStart(Setup.of(inventories), request))
         yield started

@@ -3,8 +3,8 @@
 Each process has a private directory (mode 0700) for its variables, inventory and events. This
 directory is in memory, so a full disk cannot cause lost events. It is removed when the run ends.
 
-`head_start` calls this module before the command has loaded the rest, so it imports neither the
-facts nor the planner.
+`head_start.py` uses this module before the rest of the command is loaded. So this module must
+import neither the facts nor the planner.
 """
 
 import json
@@ -87,7 +87,7 @@ def facts_request(extra: Mapping[str, Any]) -> PlaybookRequest:
 class Setup:
     """What the runs of one command share.
 
-    - `environment`: variables in addition to those of `around`
+    - `environment`: extra environment variables, added to those from `around`
     - `keys`: the repaired SSH key of each host that needs one
     """
 
@@ -150,7 +150,7 @@ class Launch:
         return status, code
 
     def listing(self) -> Listing | None:
-        """Return what the run has listed, or None if it has not come so far."""
+        """Return the inventory listing from this run, or None if the run did not get that far."""
         return listing.read(self.folder)
 
     def _handle(self, event: dict[str, Any]) -> bool:
@@ -173,11 +173,11 @@ class Launch:
         ]
         environment = self._environment()
         ssh = logins.install(folder, setup.around.config, environment["PATH"])
-        usual = variable_files.write_default_inventory(folder, ssh.variables)
+        default_inventory = variable_files.write_default_inventory(folder, ssh.variables)
         return {
             "private_data_dir": str(folder),
             "playbook": str(content.playbook(order.playbook)),
-            "inventory": [usual, *setup.inventories, *written],
+            "inventory": [default_inventory, *setup.inventories, *written],
             "artifact_dir": str(folder / "artifacts"),
             "cmdline": shlex.join(words) or None,
             "envvars": {**environment, **ssh.environment},
@@ -185,15 +185,15 @@ class Launch:
         }
 
     def _environment(self) -> dict[str, str]:
-        around, order = self.setup.around, self.order
+        ansible_env, order = self.setup.around, self.order
         collections = content.link_collection(self.folder / "collections")
         environment = {
-            **around.environment(order.forks),
+            **ansible_env.environment(order.forks),
             **ansible_environment.PLAYS,
-            **(around.patience() if order.playbook == FACTS_PLAYBOOK else {}),
+            **(ansible_env.patience() if order.playbook == FACTS_PLAYBOOK else {}),
             workers.SLOW_AFTER: str(order.slow_after),
             **self.setup.environment,
-            "ANSIBLE_COLLECTIONS_PATH": around.collections(collections),
+            "ANSIBLE_COLLECTIONS_PATH": ansible_env.collections(collections),
             "ANSIBLE_LOCAL_TEMP": str(self.folder / "tmp"),
             processes.TOKEN: self.token,
         }

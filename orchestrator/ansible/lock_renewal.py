@@ -29,15 +29,15 @@ def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterato
         return
     ended = threading.Event()
     pause = float(variables.extra["lock_seconds"]) / PARTS
-    keeper = threading.Thread(
+    renewal_thread = threading.Thread(
         target=_renew_periodically, args=(renew, variables, ended, pause), daemon=True
     )
-    keeper.start()
+    renewal_thread.start()
     try:
         yield
     finally:
         ended.set()
-        keeper.join()
+        renewal_thread.join()
 
 
 def _renew_periodically(

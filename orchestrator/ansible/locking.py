@@ -27,12 +27,12 @@ def hosts_to_lock(variables: Variables, facts: Facts) -> tuple[HostName, ...]:
     The admin host is always included. Usually this is enough, because the lock is also saved in the
     mon store. The mon hosts are added if there is no quorum, or if the run may break the quorum.
     """
-    mons = (
+    needs_mon_hosts = (
         variables.playbook in MAY_LOSE_THE_QUORUM or variables.changes_mons or facts.cluster is None
     )
     admin = HostName(variables.extra["ceph_admin_host"])
-    holding = map(HostName, variables.extra.get("mon_targets", variables.targets))
-    return tuple(dict.fromkeys((admin, *(holding if mons else ()))))
+    mon_hosts = map(HostName, variables.extra.get("mon_targets", variables.targets))
+    return tuple(dict.fromkeys((admin, *(mon_hosts if needs_mon_hosts else ()))))
 
 
 def add_lock_variables(
@@ -44,15 +44,18 @@ def add_lock_variables(
     - `kept`: we already hold the lock, so the playbook does not take it again. The lock is
       still renewed during a long run.
     """
-    holding = hosts_to_lock(variables, facts)
-    released = tuple(dict.fromkeys((*holding, *_locked_hosts(facts, owner)))) if last else ()
+    lock_hosts = hosts_to_lock(variables, facts)
+    released = tuple(dict.fromkeys((*lock_hosts, *_locked_hosts(facts, owner)))) if last else ()
     return replace(
         variables,
-        hosts={**{key: {} for key in (*variables.hosts, *holding, *released)}, **variables.hosts},
+        hosts={
+            **{key: {} for key in (*variables.hosts, *lock_hosts, *released)},
+            **variables.hosts,
+        },
         extra={
             **variables.extra,
-            "lock_hosts": [] if kept else [str(name) for name in holding],
-            "lock_renewal_hosts": [str(name) for name in holding],
+            "lock_hosts": [] if kept else [str(name) for name in lock_hosts],
+            "lock_renewal_hosts": [str(name) for name in lock_hosts],
             "lock_release_hosts": [str(name) for name in released],
             "lock_owner": owner.name,
             "lock_id": owner.id,
@@ -69,7 +72,7 @@ def _locked_hosts(facts: Facts, owner: Owner) -> tuple[HostName, ...]:
 
 
 def left_behind(plan: Plan, facts: Facts, owner: Owner) -> Variables | None:
-    """Return the variables of a lock that an interrupted run of this owner has left, if any."""
+    """Return the variables to release a lock that this owner's interrupted run left, or None."""
     if not (facts.cluster and plan.admin_host):
         return None
     if not _locked_hosts(facts, owner) and all(lock.id != owner.id for lock in facts.cluster.locks):
@@ -88,9 +91,9 @@ def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variab
     """
     if previous is None:
         return current
-    holding = (*current.extra["lock_renewal_hosts"], *previous.extra["lock_renewal_hosts"])
+    lock_hosts = (*current.extra["lock_renewal_hosts"], *previous.extra["lock_renewal_hosts"])
     stored = current.extra["lock_in_cluster"] or previous.extra["lock_in_cluster"]
-    both = {"lock_renewal_hosts": list(dict.fromkeys(holding)), "lock_in_cluster": stored}
+    both = {"lock_renewal_hosts": list(dict.fromkeys(lock_hosts)), "lock_in_cluster": stored}
     hosts = {**previous.hosts, **current.hosts}
     return replace(current, hosts=hosts, extra={**current.extra, **both})
 

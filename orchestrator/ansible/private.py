@@ -27,9 +27,9 @@ def long_lived_directory(owner: object, processes: Processes) -> Path:
     cleans them up first.
     """
     processes.end_leftovers()
-    made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))
-    weakref.finalize(owner, _remove, made, processes.keep(made))
-    return made
+    path = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))
+    weakref.finalize(owner, _remove, path, processes.keep(path))
+    return path
 
 
 def base_directory() -> Path:

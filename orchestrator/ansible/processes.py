@@ -36,8 +36,10 @@ NOT_LINUX = (
     "run it in a virtual machine or a container with Linux, or on one of the hosts"
 )
 
-_NOTE_AND_BECOME = 'read -r line < /proc/$$/stat && printf "%s\\n" "$line" > "$0"; exec "$@"'
-_STARTED = 19  # counted after the process name, which may itself contain blanks and brackets
+_RECORD_PID_AND_EXEC = 'read -r line < /proc/$$/stat && printf "%s\\n" "$line" > "$0"; exec "$@"'
+_START_TIME_FIELD = (
+    19  # counted after the process name, which may itself contain blanks and brackets
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,7 +86,8 @@ class Processes:
         this_process = find_process(os.getpid())
         note = {"boot": _boot_id(), "parent": asdict(this_process) if this_process else None}
         note |= {"private": str(private)} if private else {}
-        # Another command would take a folder without its note for abandoned, and remove it.
+        # Create the folder under a hidden name. Without parent.json, another command would consider
+        # it abandoned and remove it.
         hidden = self._folder / f".{token}"
         with suppress(OSError):
             make_private_directory(hidden)
@@ -103,7 +106,8 @@ class Processes:
     def end_leftovers(self) -> int:
         """Stop Ansible runs that were left behind when their orchestrator process exited.
 
-        Return the number of stopped processes. Without /proc, each live run would look abandoned.
+        Return the number of stopped processes. Raise AccessError if there is no /proc, because
+        every active run would then look abandoned.
         """
         if find_process(os.getpid()) is None:
             raise AccessError(NOT_LINUX)
@@ -127,7 +131,7 @@ class Run:
 
     def command(self, command: list[str]) -> list[str]:
         """Wrap a command in a shell that records its own pid and then execs the command."""
-        return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
+        return ["/bin/sh", "-c", _RECORD_PID_AND_EXEC, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
         note = _read_json_object(self.folder / "parent.json")
@@ -213,9 +217,9 @@ def find_process(pid: int) -> Process | None:
 
 def _parse_proc_stat(text: str) -> Process | None:
     fields = text.rpartition(")")[2].split()
-    if len(fields) <= _STARTED:
+    if len(fields) <= _START_TIME_FIELD:
         return None
-    return Process(pid=int(text.split(maxsplit=1)[0]), started=int(fields[_STARTED]))
+    return Process(pid=int(text.split(maxsplit=1)[0]), started=int(fields[_START_TIME_FIELD]))
 
 
 def _kill(pid: int) -> None:

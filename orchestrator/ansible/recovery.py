@@ -22,7 +22,8 @@ from orchestrator.model.owner import Owner
 class RecoveryRunner:
     """Runs `recover.yml` on the hosts.
 
-    `backup` is a decrypted archive in base64. OSD maps pass through `file`, on a disk.
+    `backup` is a decrypted archive in base64. `file` is a temporary file on disk that carries the
+    OSD maps between hosts. `wait` is a timeout in seconds.
     """
 
     apply: Callable[[Variables], Outcome]
@@ -38,6 +39,7 @@ class RecoveryRunner:
         return [name for name, host in self.facts.hosts.items() if host.reachable]
 
     def look(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
+        """Scan all reachable hosts. `read` tells the module what to read."""
         step = RecoveryStep(StepKind.LOOK, {host: {"read": read} for host in self._hosts})
         outcome = self.run(Recovery(), step)
         scans = TypeAdapter(dict[HostName, HostScan]).validate_python(outcome.recovery)
@@ -46,7 +48,8 @@ class RecoveryRunner:
     def run(self, plan: Recovery, step: RecoveryStep, owner: Owner | None = None) -> Outcome:
         """Run one step.
 
-        With an `owner`, the step takes the lock on the first mon's host, and keeps it.
+        With an `owner`, the step takes the cluster lock on the first mon's host and does not
+        release it.
         """
         variables = self._variables(plan, step)
         if owner:
@@ -66,9 +69,9 @@ class RecoveryRunner:
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
 
     def _locked(self, variables: Variables, owner: Owner) -> Variables:
-        alone = replace(variables, extra={**variables.extra, "mon_targets": []})
+        without_mon_targets = replace(variables, extra={**variables.extra, "mon_targets": []})
         return locking.add_lock_variables(
-            alone, replace(self.facts, cluster=None), owner, last=False
+            without_mon_targets, replace(self.facts, cluster=None), owner, last=False
         )
 
     def _variables(self, plan: Recovery, step: RecoveryStep) -> Variables:
@@ -105,7 +108,7 @@ class RecoveryRunner:
 
 @contextmanager
 def _in_memory(document: object) -> Iterator[str]:
-    """Yield the path of a file that is on no disk, and is gone when this process is killed."""
+    """Yield the path of an in-memory JSON file, which disappears even if this process is killed."""
     with os.fdopen(os.memfd_create("secrets"), "w", encoding="utf-8") as file:
         json.dump(document, file)
         file.flush()

@@ -1,7 +1,7 @@
 """Runs playbooks, and turns their events into outcomes.
 
-Only the run's log files (artifacts) stay. They hold no secrets, because tasks with
-secrets have `no_log`.
+Only the run's log files (artifacts) are kept. They contain no secrets, because tasks with secrets
+have `no_log`.
 """
 
 import json
@@ -133,8 +133,8 @@ class Runner:
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         """Gather facts from every host, and ask Ceph which pending OSD restarts are safe.
 
-        This changes nothing on the hosts. A question about data needs only Ceph's state, so it
-        goes first to the one host that reported this state last.
+        This changes nothing on the hosts. A query about data placement needs only Ceph's state, so
+        it is first sent only to the host that reported this state last time.
         """
         asked = osd_query_variables(query)
         if query.thorough:
@@ -250,22 +250,22 @@ class Runner:
     def run(self, order: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
         process = self._launch(order)
         awaited = dict.fromkeys(order.targets, "")
-        fold = EventCollector(
+        collector = EventCollector(
             run=process.name, playbook=order.playbook, check=order.check, awaited=awaited
         )
         run_artifacts = Artifacts(self._artifacts / process.name)
         started = time.monotonic()
         try:
             rc, canceled = self._run_playbook(
-                process, callbacks or self._callbacks, fold, run_artifacts
+                process, callbacks or self._callbacks, collector, run_artifacts
             )
             output = run_artifacts.output()
-        except OSError as error:  # `fold` has all events before the error
+        except OSError as error:  # `collector` already has all events before the error
             rc, canceled = 1, False
             output = artifacts.write_error_message(private.base_directory(), error)
         if run_artifacts.problem:
             self._on_trouble(run_artifacts.problem)
-        return fold.outcome(
+        return collector.outcome(
             rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=output
         )
 

@@ -1,6 +1,7 @@
 """Types for the variables with which a step stops daemons or destroys data.
 
-Ansible ignores a misspelt variable, and the role would then skip a check such as `ok-to-stop`.
+They are typed because Ansible ignores a misspelt variable, and the role would then skip a check
+such as `ok-to-stop`.
 """
 
 from typing import TypedDict

@@ -66,8 +66,8 @@ class Variables:
     - `targets`: the hosts that the step works on
     - `hosts`: all hosts of the playbook run, each with its host variables
     - `extra`: Ansible's extra variables
-    - `changes_mons`: the step works on mons, whatever its playbook is
-    - `if_listed`: more hosts, which take part only if the user's inventory has them
+    - `changes_mons`: whether the step works on mons, regardless of its playbook
+    - `if_listed`: additional hosts, which are used only if they are in the user's inventory
     """
 
     playbook: str
@@ -233,9 +233,9 @@ def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
     reports Ceph's state.
     """
     placed = {mon.host for mon in step.mons if mon.host}
-    holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}
+    with_mon = {host.name for host, _ in facts.daemons(DaemonType.MON)}
     return tuple(
-        name for name, host in facts.hosts.items() if host.reachable and name in placed | holders
+        name for name, host in facts.hosts.items() if host.reachable and name in placed | with_mon
     )
 
 
@@ -271,7 +271,7 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
             return settings.mgr_variables(step)
         case OsdStep():
             return {
-                # With no device to prepare, only this check finds an unfinished preparation.
+                # If no device is prepared, only this scan finds an interrupted preparation.
                 "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
                 **_osd_ok_to_stop_variables(step),
                 **osd_query_variables(step.next.query),
@@ -301,7 +301,10 @@ def _losses(step: ObjectStep) -> dict[str, Any]:
 
 
 def _mon_ok_to_stop_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
-    """Return the mons that need ok-to-stop. Without a quorum, Ceph cannot answer for any."""
+    """Return the variable that lists the mons which need ok-to-stop.
+
+    It is omitted without a quorum, because Ceph could not answer.
+    """
     mons = step.needing_ok_to_stop if isinstance(step, MonStep) and facts.cluster else []
     return {"mon_need_consent": mons} if mons else {}
 

@@ -33,7 +33,7 @@ _ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")
 `monitor_address` comes from ceph-ansible, and its value may be 0.0.0.0.
 """
 _VARIABLE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
-_DEEPEST = 5
+_MAX_REFERENCE_DEPTH = 5
 
 NO_HOST = (
     "all.hosts: none: the inventory names no host; remedy: write the hosts of the cluster into it, "
@@ -83,7 +83,7 @@ def _read_checked(
 
 
 def _firewall(variables: Mapping[str, Any]) -> object:
-    """Validate and return `ceph_firewall`. The roles would refuse a wrong value only mid-run."""
+    """Validate and return `ceph_firewall`, so that a wrong value does not fail in mid-run."""
     value = variables.get("ceph_firewall", "unmanaged")
     if value not in ("managed", "unmanaged", None) and "{{" not in str(value):
         raise packages.VariableError(
@@ -142,8 +142,8 @@ def _reject_unprintable_names(names: Iterable[str]) -> None:
 def _reject_ciphertext(host: str, variables: Mapping[str, Any]) -> None:
     """Raise InventoryError if a variable that we use has a value that is still encrypted.
 
-    `ceph_secrets` is not checked here, so that a bad entry fails only what needs it. Templates
-    and `!vault` values are skipped, because only Ansible can resolve them.
+    `ceph_secrets` is not checked here, so that a bad entry blocks only the resources that use it.
+    Templates and `!vault` values are skipped, because only Ansible can resolve them.
     """
     for name, value in variables.items():
         is_used = name.startswith(("ansible_", "ceph_")) and name != "ceph_secrets"
@@ -182,7 +182,7 @@ def _resolve_template(value: object, variables: Mapping[str, Any]) -> str:
 
     `ansible-inventory` doesn't replace such templates.
     """
-    for _ in range(_DEEPEST):
+    for _ in range(_MAX_REFERENCE_DEPTH):
         match = _VARIABLE.fullmatch(str(value))
         if match is None:
             break

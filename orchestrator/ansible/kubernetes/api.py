@@ -1,4 +1,4 @@
-"""The requests for nodes, pods, Jobs, ConfigMaps and Secrets that a run of Ansible needs."""
+"""Wraps the Kubernetes API calls for nodes, pods, Jobs, ConfigMaps and Secrets."""
 
 import time
 from collections.abc import Callable

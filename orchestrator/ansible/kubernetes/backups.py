@@ -1,4 +1,4 @@
-"""Makes a backup inside the operator's pod, so that no key leaves Kubernetes unencrypted."""
+"""Creates a backup inside the operator's pod, so that no key leaves Kubernetes unencrypted."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -16,7 +16,7 @@ _PROGRAM = "module_utils.views.kubernetes_backup"
 def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
     """Call the program `kubernetes_backup`, and return its answer.
 
-    Raise StoreError if the mons do not answer, and LookError after any other failure.
+    Raise StoreError if the mons do not answer, and FactsError after any other failure.
     """
     answer = fact_gathering.call(_PROGRAM, kubeconfig, parameters)
     if "silent" in answer:

@@ -1,4 +1,7 @@
-"""The pod in which a command on a workstation talks to Ceph. It has no privileges and no token."""
+"""Runs the helper pod through which a command on a workstation talks to Ceph.
+
+The pod is unprivileged, and has no service account token.
+"""
 
 import time
 import weakref
@@ -40,7 +43,7 @@ class ClientPod:
             if running := _running(pods):
                 return running
             has_pod = not all(map(is_being_deleted, pods))
-            if had_pod and not has_pod:  # its node is lost, and the Job makes no second pod
+            if had_pod and not has_pod:  # the pod's node was lost, and the Job does not retry
                 self._start(cluster, image)
             had_pod = has_pod
         _remove(self._api)
@@ -59,7 +62,7 @@ def _running(pods: Iterable[Raw]) -> str:
 
 
 def job(cluster: Raw, image: str) -> Object:
-    """Return a Job like that of a disk scan, but for any node, and without access to it."""
+    """Build the pod's Job. It is like a disk scan Job, but runs on any node without host access."""
     body = jobs.job(cluster, "any", _PURPOSE)
     body["metadata"]["name"] = NAME
     pod = body["spec"]["template"]["spec"]
@@ -87,5 +90,5 @@ def job(cluster: Raw, image: str) -> Object:
 
 
 def _remove(api: Api) -> None:
-    with suppress(StoreError):  # the Job has a deadline
+    with suppress(StoreError):  # if this fails, the Job's deadline ends it
         api.delete_job(NAME)

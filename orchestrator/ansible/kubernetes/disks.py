@@ -166,14 +166,14 @@ class Disks:
         This includes leftovers from an operator that was killed.
         """
         api = self._api()
-        for job in filter(_is_of_node, api.jobs(self._selector)):
+        for job in filter(_accesses_node_disks, api.jobs(self._selector)):
             api.delete_job(job["metadata"]["name"])
         for pod in self._pods():
             api.delete_pod(pod["metadata"]["name"])
         self._kept_pods = {}
 
     def _pods(self) -> list[dict[str, Any]]:
-        return list(filter(_is_of_node, self._api().pods(self._selector)))
+        return list(filter(_accesses_node_disks, self._api().pods(self._selector)))
 
     @property
     def _selector(self) -> str:
@@ -191,11 +191,11 @@ class Disks:
         """Create a Job for each node. Returns the uids of the Jobs."""
         api, cluster = self._api(), self._cluster()
         bodies = {name: jobs.job(cluster, name, purpose) for name in names}
-        made = {
+        created = {
             name: api.create_job(body, START_SECONDS, self._canceled)
             for name, body in bodies.items()
         }
-        return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
+        return {name: str(job["metadata"]["uid"]) for name, job in created.items()}
 
     def _wait_for_pods(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Return each node's pod name.
@@ -232,7 +232,7 @@ class Disks:
             if config_map["metadata"]["name"] != kube_names.object_name(
                 SCAN_CONFIG_MAP, data.get("node", "")
             ):
-                continue  # the discovery on any node can give its own ConfigMap these labels
+                continue  # the discovery pod of any node could forge a ConfigMap with these labels
             try:
                 report = json.loads(data["report"])
             except (KeyError, ValueError):
@@ -268,14 +268,15 @@ class Disks:
         )
 
     def follow_discovery(self, now: Mapping[HostName, NodeState]) -> None:
-        """Update the cached scans for disks that were filled or pulled.
+        """Update the node state in the cached scans if a disk was removed or is no longer empty.
 
-        Otherwise it would go unnoticed when such a disk is wiped or plugged in again.
+        These changes need no new scan. But without the update, we would not notice if the disk is
+        later wiped or plugged in again.
         """
-        for node, note in self.notes().items():
-            basis = now.get(node, note.basis)
-            if basis != note.basis and not note.basis.stale(basis):
-                self.note(node, basis, note.report)
+        for node, scan in self.notes().items():
+            basis = now.get(node, scan.basis)
+            if basis != scan.basis and not scan.basis.stale(basis):
+                self.note(node, basis, scan.report)
 
     def forget(self, names: Iterable[HostName]) -> None:
         """Delete the cached disk scans of the given nodes, to force a new scan."""
@@ -299,7 +300,7 @@ class Disks:
 _APP = "ceph-orchestrator-devices"
 
 
-def _is_of_node(raw: Raw) -> bool:
+def _accesses_node_disks(raw: Raw) -> bool:
     """Return whether a Job or pod works on the disks of a node, and not on a PVC.
 
     Both kinds of Job have the same `app` label, so that label cannot tell them apart. A Job for a

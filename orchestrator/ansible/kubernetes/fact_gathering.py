@@ -39,7 +39,10 @@ class FactsError(OSError):
 
 
 class FactsServer:
-    """Starts the fork server at the first query, and again if it has died. Thread-safe."""
+    """The client of the fork server in `facts_server.py`.
+
+    It starts the server at the first query, and restarts it if it has died. It is thread-safe.
+    """
 
     def __init__(self, folder: Path, module: str) -> None:
         program = Path(__file__).with_name("facts_server.py")

@@ -1,7 +1,8 @@
-"""Forks a process for each query of a cluster. It imports the code once, as that is the slow part.
+"""A fork server: it imports the query code once, which is slow, and forks for each query.
 
-Usage: `facts_server.py FOLDER MODULE`. Standard input is a socket that brings one connection for
-each query. The server ends with that socket. It holds no data of any cluster.
+Usage: `facts_server.py FOLDER MODULE`. Standard input is a socket, over which the server receives
+one connection per query. The server exits when that socket is closed. It stores no data of any
+cluster.
 """
 
 import gc

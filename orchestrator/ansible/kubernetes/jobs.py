@@ -233,12 +233,12 @@ def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     """
     placement = spec.get("placement") or {}
     sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
-    places = (
+    placements = (
         *(placement.get(kind) for kind in (*purpose.beside, purpose.key)),
         *(device_set.get("placement") for device_set in sets),
     )
     return [
         dict(toleration)
-        for place in places
-        for toleration in (place or {}).get("tolerations") or ()
+        for placement_of_type in placements
+        for toleration in (placement_of_type or {}).get("tolerations") or ()
     ]

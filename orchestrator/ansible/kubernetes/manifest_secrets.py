@@ -54,4 +54,5 @@ def _decode_text(raw: object) -> str | None:
         return None
     except UnicodeDecodeError:
         text = data.decode(errors="replace")
-        return text if ciphertext.problem(text) else None  # so that it is refused by name
+        # Keep encrypted data, so that a later error can name it.
+        return text if ciphertext.problem(text) else None

@@ -1,6 +1,7 @@
-"""Finds the mons' stores on the nodes, and restores the objects that point to them.
+"""Scans the nodes for mon stores and OSDs, and runs the steps of a recovery in Kubernetes.
 
-The operator then starts all daemons as usual. Keys pass through here, so no playbook is used.
+It restores the Kubernetes objects that point to the mon stores. The operator then starts all
+daemons as usual. No playbook is used, because this code handles secret keys.
 """
 
 import base64
@@ -27,20 +28,24 @@ from orchestrator.stores.kubernetes.connection import Kind
 
 _PROGRAM = "module_utils.views.kubernetes_recovery"
 _CEPH_SECONDS = 200
-_NOT_IN_CEPH = (
+_RESTORED_FROM_BACKUP = (
     "rook-ceph-dashboard-password",
     "rook-ceph-osd-encryption-key-",
     "rook-ceph-osd-env-override",
     "rook-config-override",
 )
-"""The objects that come from a backup. The operator makes the others from Ceph, which is newer."""
+"""Name prefixes of the objects to restore from a backup.
+
+The operator recreates all other objects from Ceph's state, which is newer than the backup.
+"""
 
 
 @dataclass(kw_only=True)
 class NodeRecoveryRunner:
     """Scans the nodes, and runs the steps of one recovery.
 
-    `cluster` has no uid if it is not applied yet. `saved` has the objects of the backup.
+    `cluster` is the CephCluster. It has no uid if it has not been applied yet. `saved` has the
+    Kubernetes objects in the backup.
     """
 
     api: Api
@@ -63,12 +68,15 @@ class NodeRecoveryRunner:
 
     @property
     def listed(self) -> Raw:
-        """The mons in the namespace's own ConfigMap of endpoints."""
+        """The mons in the live ConfigMap rook-ceph-mon-endpoints, ignoring the backup."""
         return self.known["mons"] if self.known["has_endpoints"] else {}
 
     @contextmanager
     def looking(self) -> Iterator[None]:
-        """Keep a pod on each node of a mon or an OSD, or on all nodes if these are not known."""
+        """Start scan pods, scan the mon stores, and keep the pods running inside the `with` block.
+
+        The pods run on the nodes of mons and OSDs, or on all nodes if those are unknown.
+        """
         daemon_nodes = {daemon["node"] for daemon in (*self.listed.values(), *self.known["osds"])}
         if not self.listed or "" in daemon_nodes:
             daemon_nodes = set(self._nodes)
@@ -153,7 +161,7 @@ class NodeRecoveryRunner:
         return MonStore(node=plan.node, **stores[plan.mon]), notes
 
     def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
-        """Return those objects of the backup that the namespace lacks."""
+        """Return the backup's objects that match `wanted` and do not exist in the namespace."""
         get, namespace = self.api.connection.get, self.api.namespace
         return [
             body
@@ -164,8 +172,8 @@ class NodeRecoveryRunner:
     @cached_property
     def to_restore(self) -> list[Raw]:
         if self.known["fsid"]:
-            return []  # the namespace was not lost, so what it lacks was deleted on purpose
-        return self.missing(lambda body: body["metadata"]["name"].startswith(_NOT_IN_CEPH))
+            return []  # the namespace is intact, so missing objects were deleted on purpose
+        return self.missing(lambda body: body["metadata"]["name"].startswith(_RESTORED_FROM_BACKUP))
 
     def services(self, recovery: Recovery) -> dict[str, str]:
         """Return the address of each mon that is behind a Service."""
@@ -173,7 +181,7 @@ class NodeRecoveryRunner:
         mons = [mon for mon in self._mons(recovery) if mon["address"] != mon["node_address"]]
         if not (network.get("provider") == "host" or network.get("hostNetwork")):
             return {mon["name"]: mon["address"] for mon in mons}
-        for mon in mons:  # it may be on a second network of its node
+        for mon in mons:  # the address may be in a second network of the node
             before = mapping_at(self.known, "mons", mon["name"]).get("node_address")
             if before != mon["node_address"]:
                 raise RefusedError(
@@ -183,7 +191,7 @@ class NodeRecoveryRunner:
         return {}
 
     def keys(self, newest: MonStore, warn: Callable[[str], None]) -> Raw:
-        """Return the keys for the lost Secret, or nothing if it is there."""
+        """Return the keys needed to recreate the mon Secret, or {} if that Secret still exists."""
         if self.known["fsid"]:
             return {}
         try:
@@ -208,8 +216,8 @@ class NodeRecoveryRunner:
     def carry_out(self, recovery: Recovery, keys: Raw, copy: str) -> None:
         """Stop the mons, prepare the kept stores, and restore the namespace's objects.
 
-        `copy` names the folder for a copy of each store. It is empty for a store that was just
-        made.
+        Each store is first copied to the folder `copy`. That name is empty for a newly rebuilt
+        store, which needs no copy.
         """
         self._step("stop", {"kept": [store.mon for store in recovery.kept]})
         for store in recovery.kept if copy else ():

@@ -92,10 +92,10 @@ class ClusterRunner:
     Its callbacks include:
 
     - `cluster()`: returns the current CephCluster object
-    - `alone()`: returns False if an operator works on the cluster. Its last disk scans are
-      then used.
+    - `alone()`: returns False if an operator manages the cluster. We then use the operator's cached
+      disk scans instead of scanning.
 
-    `visit` is set when a user's command runs, and not the operator. See `Visit`.
+    `visit` is set if a user's command, and not the operator, uses this runner. See `visits.py`.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -256,7 +256,7 @@ class ClusterRunner:
         return self._disks.staying()
 
     def upgrade_image_error(self, image: str) -> str:
-        """Return why this image must not replace the one that runs, or "" if it may."""
+        """Return why `image` cannot replace the current image, or "" if it can."""
         cluster = self._cluster_object()
         version = {**cluster["spec"]["cephVersion"], "image": image}
         asked = {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
@@ -337,7 +337,7 @@ class ClusterRunner:
             scan.result()
 
     def _scan_when_mons_start(self, names: list[HostName], playbook_ended: threading.Event) -> None:
-        """Scan disks as soon as a mon has a pod. Until then, the playbook needs the processor."""
+        """Scan the disks once a mon pod exists. An earlier scan would slow down the playbook."""
         while not self._api.pods("app=rook-ceph-mon"):
             if playbook_ended.wait(PAUSE_SECONDS):
                 return
@@ -409,9 +409,9 @@ class ClusterRunner:
         stale = (
             self._nodes_to_rescan(all_nodes, outcome, asked=has_answered) if self._alone() else []
         )
-        new = not has_answered and not stale and self._alone()
+        is_new_cluster = not has_answered and not stale and self._alone()
         self._nodes_to_scan_early = (
-            self._nodes_to_rescan(all_nodes, outcome, asked=True) if new else []
+            self._nodes_to_rescan(all_nodes, outcome, asked=True) if is_new_cluster else []
         )
         if not stale:
             return outcome

@@ -1,7 +1,7 @@
 """Detects the Ceph version in a container image. Like Rook, it runs one Job for each image.
 
-An unsupported image is never deployed, because Ceph can't go back to an older version. For the same
-reason, each node with daemons tries a new image before the first mon gets it.
+An unsupported image is never deployed, because Ceph can't be downgraded. For the same reason, a new
+image is tested on each node with daemons before the first mon is upgraded.
 """
 
 import time
@@ -23,7 +23,7 @@ PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
 
 _NOT_PULLED = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
-_ASK = (
+_DETECTION_SCRIPT = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"
 )
@@ -89,7 +89,7 @@ def detection_job(cluster: Raw) -> Object:
                             "name": "cmd-reporter",
                             "image": str(version.get("image") or ""),
                             "imagePullPolicy": version.get("imagePullPolicy") or "IfNotPresent",
-                            "command": ["sh", "-c", _ASK],
+                            "command": ["sh", "-c", _DETECTION_SCRIPT],
                             "resources": (spec.get("resources") or {}).get("cmd-reporter") or {},
                         }
                     ],
@@ -100,10 +100,10 @@ def detection_job(cluster: Raw) -> Object:
 
 
 def trial_job(cluster: Raw, beside: Raw) -> Object:
-    """Build the Job that tries the image on the node of a daemon. `beside` is that pod's spec.
+    """Build the Job that tests the image on a daemon's node. `beside` is the daemon's pod spec.
 
-    It bypasses the scheduler, so that a cordoned node is tried too. If the processor is too old
-    for the image, not even the shell starts, and only the log says why.
+    The Job bypasses the scheduler, so that cordoned nodes are tested too. If the CPU is too old for
+    the image, not even the shell starts, so the message falls back to the container's log.
     """
     job, node = detection_job(cluster), beside["nodeName"]
     labels, pod = {**job["metadata"]["labels"], "app": TRIAL}, job["spec"]["template"]["spec"]
@@ -132,9 +132,9 @@ def _placement(spec: Raw) -> Object:
     The mons' pod affinity and anti-affinity are left out.
     """
     placement = spec.get("placement") or {}
-    every, mon = placement.get("all") or {}, placement.get("mon") or {}
-    affinity = mon.get("nodeAffinity") or every.get("nodeAffinity")
-    tolerations = [*(every.get("tolerations") or []), *(mon.get("tolerations") or [])]
+    common, mon = placement.get("all") or {}, placement.get("mon") or {}
+    affinity = mon.get("nodeAffinity") or common.get("nodeAffinity")
+    tolerations = [*(common.get("tolerations") or []), *(mon.get("tolerations") or [])]
     return {
         **({"affinity": {"nodeAffinity": affinity}} if affinity else {}),
         **({"tolerations": tolerations} if tolerations else {}),
@@ -146,7 +146,7 @@ class Detector:
 
     The last result is cached in Rook's ConfigMap. The callback `begun()` is called before a
     detection Job starts. The Job may take long, because the image must be pulled first.
-    It is not called when the same image is tried again, so that the error stays in the status.
+    The callback is skipped when the same image is retried, so that the error stays in the status.
     """
 
     def __init__(
@@ -163,7 +163,7 @@ class Detector:
         """Return the reason to reject a CephCluster's image, or "" if the image is acceptable.
 
         This needs the image's Ceph version. If the version is not cached, a Job detects it first.
-        A refused image is not cached, because it would displace the one that runs.
+        A rejected image is not cached, because that would evict the result for the current image.
         """
         cluster = cluster or self._cluster()
         version = mapping_at(cluster, "spec", "cephVersion")
@@ -202,7 +202,7 @@ class Detector:
         return Image(version=tag[1]) if tag and not detected.version else detected
 
     def is_unchecked_but_plausible(self) -> bool:
-        """Return whether the image still needs its Job, and its tag names a supported version."""
+        """Return whether the image is not checked yet, but its tag names a supported version."""
         version_in_tag = f"ceph version {self.presumed().version}"
         return not self.detected().version and not image_error(
             version_in_tag, "", allow_unsupported=False

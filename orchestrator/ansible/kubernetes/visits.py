@@ -1,7 +1,8 @@
-"""Lets a command inspect a cluster whose Lease it does not hold, and leave nothing behind.
+"""Lets a command inspect a cluster without holding its Lease. We call this a "visit".
 
-The cluster may belong to an operator, even to Rook's. So the command's Jobs get names and labels
-of their own, and what it would cache in ConfigMaps stays in memory.
+An operator, perhaps Rook's, may be managing the cluster, and a visit must not disturb it or leave
+anything behind. So the command's Jobs get their own names and labels, and its caches are kept in
+memory instead of in ConfigMaps.
 """
 
 import re
@@ -12,17 +13,17 @@ from dataclasses import dataclass, field
 from orchestrator.ansible.kubernetes.api import Api, Object
 
 APP = "ceph-orchestrator-look"
-_SELECTING = ("app", "rook_cluster")
-"""The labels by which both operators find their Jobs."""
+_SELECTOR_LABELS = ("app", "rook_cluster")
+"""The labels by which our operator and Rook's find their Jobs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Visit:
     """The Jobs and the in-memory ConfigMaps of one command that runs without the Lease.
 
-    - `lasts`: returns False while the command holds the Lease, and so works as the operator does
+    - `lasts`: returns True during the visit, and False while the command holds the Lease
     - `announce`: receives the name of each Job before it is created
-    - `jobs`: our name for each name that the operator would use
+    - `jobs`: maps each Job name that the operator would use to the name that we use
     """
 
     lasts: Callable[[], bool]
@@ -66,8 +67,8 @@ class VisitorApi(Api):
         """Return the stored ConfigMaps and our own. `selector` may have only terms with `=`."""
         stored = {body["metadata"]["name"]: body for body in super().config_maps(selector)}
         terms = {tuple(term.split("=")) for term in selector.split(",")}
-        every = (stored | self.visit.config_maps).values()
-        return [body for body in every if terms <= body["metadata"]["labels"].items()]
+        merged = (stored | self.visit.config_maps).values()
+        return [body for body in merged if terms <= body["metadata"]["labels"].items()]
 
     def config_map(self, name: str) -> Object | None:
         return self.visit.config_maps.get(name) or super().config_map(name)
@@ -79,11 +80,13 @@ class VisitorApi(Api):
         self.visit.config_maps.pop(name, None)
 
     def _own_selector(self, selector: str) -> str:
-        return re.sub(rf"(^|,)({'|'.join(_SELECTING)})\b", rf"\1{self.visit.name}/\2", selector)
+        return re.sub(
+            rf"(^|,)({'|'.join(_SELECTOR_LABELS)})\b", rf"\1{self.visit.name}/\2", selector
+        )
 
     def _relabelled(self, body: Object) -> Object:
         labels = {
-            f"{self.visit.name}/{key}" if key in _SELECTING else key: value
+            f"{self.visit.name}/{key}" if key in _SELECTOR_LABELS else key: value
             for key, value in body["metadata"]["labels"].items()
         }
         return {**body, "metadata": {**body["metadata"], "labels": {**labels, "app": APP}}}

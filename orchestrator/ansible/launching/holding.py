@@ -1,4 +1,7 @@
-"""Pauses Ansible before its first task, until the command that started it says go or stop."""
+"""Pauses a prestarted Ansible process before its first task (see `head_start.py`).
+
+The command that started Ansible creates the file `go` or `stop` in the run's private folder.
+"""
 
 import os
 import shutil
@@ -22,7 +25,7 @@ def dismiss(folder: Path) -> None:
 
 
 def wait() -> None:
-    """Return when the run may go on. Kill it if it is dismissed, or if its command has died."""
+    """Block until the run is released. Kill it if it is dismissed, or if its command has died."""
     pid, _, name = os.environ.pop(HOLDER, "").partition(":")
     folder = Path(name)
     while pid and not (folder / _GO).exists():

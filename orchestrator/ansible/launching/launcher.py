@@ -30,7 +30,7 @@ With Python's default of 700, a short run spends much of its time on garbage col
 """
 
 KEPT_VERSIONS = 4
-"""How many caches stay. A user may have several installations, and use them in turns."""
+"""How many caches to keep. A user may alternate between several installations."""
 
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
@@ -142,7 +142,8 @@ def main() -> None:
     try:
         run_program(cache_root, sources)
     finally:
-        holding.wait()  # Ansible has failed before its first task, maybe as its command has died
+        # In case Ansible failed before its first task, perhaps because the command died.
+        holding.wait()
 
 
 def run_program(cache_root: str, sources: str) -> None:

@@ -1,6 +1,7 @@
-"""Runs `ansible-inventory` in a fork of `ansible-playbook`, which has imported Ansible already.
+"""Runs `ansible-inventory --list` in a fork of the `ansible-playbook` process.
 
-The import takes most of the time of a listing. The result goes into the run's private folder.
+That saves importing Ansible again, which is the slowest part of a listing. The result is written to
+the run's private folder.
 """
 
 import json
@@ -40,7 +41,7 @@ def read(folder: Path) -> Listing | None:
 
 @contextmanager
 def beside() -> Iterator[None]:
-    """List the inventory during the block, if the environment asks for it."""
+    """List the inventory in a child process during the `with` block, if the environment says so."""
     request = os.environ.pop(REQUEST_VARIABLE, "")
     pid = os.fork() if request else None
     if pid == 0:
@@ -64,13 +65,13 @@ def _list(folder: Path, command: list[str]) -> NoReturn:
         sys.stderr.flush()
         (folder / _CODE).write_text(str(code))
     finally:
-        os._exit(0)  # Python's own exit would remove the temporary files of the playbook
+        os._exit(0)  # a normal exit would remove the playbook's temporary files
 
 
 def _run(command: list[str]) -> int:
     from ansible import constants  # noqa: PLC0415 - only Ansible's process has it ready
 
-    # As `ansible_environment.LISTING`. Ansible has read its environment before the fork.
+    # Apply `ansible_environment.LISTING` directly: Ansible read its environment before the fork.
     constants.INVENTORY_EXPORT, constants.DEFAULT_VERBOSITY = False, 0
     sys.argv = command
     try:

@@ -1,7 +1,7 @@
-"""Decides which of our patches the installed release of Ansible gets.
+"""Decides which of our performance patches to apply to the installed Ansible release.
 
-The patches use private names of Ansible, and only make it faster. In a release that the tests do
-not run, such a name can have another meaning, and the run could hang. It gets no patch.
+The patches use Ansible's private APIs. In an untested release, these APIs may behave differently,
+and a run could hang. So untested releases are not patched.
 """
 
 from collections.abc import Mapping
@@ -14,7 +14,7 @@ SWITCH = "CEPH_ORCHESTRATOR_PLAIN_ANSIBLE"
 class Patches(Flag):
     NONE = 0
     CACHES = auto()
-    """Packed modules and routes are kept between runs, plugins and templates between workers."""
+    """Cache modules and plugin routing between runs, and plugins and templates between workers."""
 
     WORKERS = auto()
     """We decide when a worker starts."""
@@ -22,7 +22,7 @@ class Patches(Flag):
 
 TESTED = {
     "2.19": Patches.CACHES | Patches.WORKERS,
-    # Its workers can wait for the main process, which therefore must not sleep until one ends.
+    # In 2.22, workers may wait for the main process, so it must not sleep until a worker ends.
     "2.22": Patches.CACHES,
 }
 

@@ -49,9 +49,10 @@ def load_plugins() -> None:
 
 
 def load_module(name: str) -> None:
-    """Load the action plugin that `meta/runtime.yml` gives a module, and let it load the module.
+    """If `meta/runtime.yml` routes the module to our in-process action, preload action and module.
 
-    Ansible itself loads an action before the fork only if it has the module's name.
+    Ansible itself loads an action plugin before the fork only if it has the same name as the
+    module.
     """
     from ansible.plugins import loader  # noqa: PLC0415 - only Ansible's process has it ready
 

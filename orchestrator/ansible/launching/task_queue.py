@@ -22,7 +22,9 @@ def install(allowed: Patches) -> None:
     constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.POLL_SECONDS  # no variable can set it
     if Patches.WORKERS in allowed:
         slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
-        _wait_for_places(workers.WorkerSlots(forks=constants.DEFAULT_FORKS, slow_after=slow_after))
+        _patch_worker_limit(
+            workers.WorkerSlots(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
+        )
     _preload()
 
 
@@ -43,14 +45,14 @@ def _preload() -> None:
     StrategyBase._queue_task = queue_task
 
 
-def _wait_for_places(places: workers.WorkerSlots) -> None:
+def _patch_worker_limit(slots: workers.WorkerSlots) -> None:
     """Patch Ansible so that it waits for a free worker slot before it forks a new worker."""
     original = StrategyBase._queue_task
 
     def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
         if listed := getattr(self, "_workers", None):
             try:
-                places.wait_for_one(listed)
+                slots.wait_for_one(listed)
             except workers.WorkerDiedError as error:
                 raise AnsibleError(str(error)) from None
             constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(listed))

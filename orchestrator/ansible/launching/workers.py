@@ -84,22 +84,22 @@ class WorkerSlots:
     load: Callable[[], float] = _load_per_processor
     _started: dict[Hashable, float] = field(default_factory=dict)
 
-    def wait_for_one(self, places: list[Worker | None]) -> None:
+    def wait_for_one(self, slots: list[Worker | None]) -> None:
         """Wait until one more worker may start.
 
-        `places` is Ansible's list of worker slots. If all slots are in use, a new slot is appended.
+        `slots` is Ansible's list of worker slots. If all slots are in use, a new slot is appended.
 
         Raise WorkerDiedError if a worker has died. Without this check, Ansible would reuse the dead
         worker's slot and wait forever for its result.
         """
         while not self.has_room(
-            running := [worker for worker in places if worker and worker.is_alive()]
+            running := [worker for worker in slots if worker and worker.is_alive()]
         ):
             self.sleep(running)
-        if codes := [worker.exitcode for worker in places if worker and worker.exitcode]:
+        if codes := [worker.exitcode for worker in slots if worker and worker.exitcode]:
             raise WorkerDiedError(f"a worker of Ansible has died with the exit code {codes[0]}")
-        if len(running) == len(places):
-            places.append(None)
+        if len(running) == len(slots):
+            slots.append(None)
 
     def has_room(self, running: Sequence[Hashable]) -> bool:
         """Return whether a further worker may start beside the running ones."""

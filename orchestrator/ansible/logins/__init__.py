@@ -1,4 +1,4 @@
-"""Puts ssh.sh in the place of ssh. That script looks after host keys and jump hosts."""
+"""Installs `ssh.sh` as a wrapper around ssh. The wrapper handles host keys and jump hosts."""
 
 import os
 import shutil
@@ -35,7 +35,7 @@ def host_key_checking(config: Config) -> bool | None:
 def install(private_dir: Path, config: Config, path: str) -> Wrapper:
     """Link the script into a private folder. `path` is the search path for programs.
 
-    Where the script cannot run, plain ssh refuses both changed and unknown keys.
+    If the script cannot run, plain ssh is used, which rejects both changed and unknown host keys.
     """
     ssh = shutil.which("ssh", path=path)
     if not (ssh and shutil.which("bash", path=path) and os.access(_SCRIPT, os.X_OK)):
@@ -45,7 +45,8 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
     for name in ("ssh", _TO_KNOWN_HOSTS):
         (folder / name).symlink_to(_SCRIPT)
     is_strict = bool(host_key_checking(config))
-    # Ansible passes nothing to ssh if a host's variable is true, so the script learns it by name.
+    # Ansible passes no option to ssh if a host enables key checking. So we tell the script through
+    # the name under which it is called.
     choice = f"'{_TO_KNOWN_HOSTS}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
     custom_ssh = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
     environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}

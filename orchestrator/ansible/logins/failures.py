@@ -1,4 +1,4 @@
-"""Turns what ssh says about a failed login into a cause and a remedy."""
+"""Translates ssh's error output for a failed login into a cause and a remedy."""
 
 import re
 import shlex

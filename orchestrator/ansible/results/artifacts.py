@@ -53,7 +53,7 @@ class Artifacts:
         self._write("command", json.dumps({"command": list(command), "cwd": str(Path.cwd())}))
 
     def keep(self, event: Mapping[str, Any]) -> None:
-        """Write an event. The digests in facts and arguments are only for the planner."""
+        """Write an event to the run's files. Digests of secrets are removed first."""
         event = _without_digests(event)
         text = str(event.get("stdout") or "")
         if text:

@@ -31,7 +31,10 @@ LONGEST_MESSAGE = 2000
 NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
 _MALFORMED_RESULT = "its answer is not understood; see whether a login there prints something"
 _REQUIRED_FACTS = frozenset({"conf", "daemons", "devices"})
-"""Every answer of a host has these. Without them it would look like an empty machine."""
+"""Keys that every host's facts must have.
+
+Without them, the host would look like an empty machine.
+"""
 ARGUMENT_CHECK = "Validating arguments against arg spec"
 """The task that Ansible runs at the start of each role to check the role's arguments.
 
@@ -207,7 +210,7 @@ class EventCollector:
             for host, failure in self.failures.items()
             if host in self.failed_hosts or host in self.malformed_hosts or host not in self.reports
         ]
-        if rc == 0 and not canceled:  # Ansible's exit code only says that no result was a failure
+        if rc == 0 and not canceled:  # exit code 0 does not prove that every host sent a result
             failures += [
                 Failure(host=host, task=task, message=NO_RESULT)
                 for host, task in self.awaited.items()
