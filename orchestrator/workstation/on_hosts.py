@@ -1,6 +1,7 @@
 """Builds the Workstation, which manages a cluster on bare hosts from the command line.
 
-The module `operator` builds the components for Kubernetes.
+`Workstation.world` bundles what the reconcile loop needs: the Ansible runner, the state files and
+the facts cache. For Kubernetes, see `on_nodes`.
 """
 
 import signal
@@ -58,6 +59,7 @@ class Interruption:
     number: int = 0
 
     def noticed(self) -> AbstractContextManager[None]:
+        """Catch SIGINT and SIGTERM inside a `with` block."""
         return signals.temporary_handler((signal.SIGINT, signal.SIGTERM), self._record_signal)
 
     def _record_signal(self, number: int) -> None:
@@ -98,9 +100,10 @@ class Workstation:
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
             result = self.recorder.end(converge(self.cluster.key, self.world, timeout))
-            return self._tell_orch_backend(result)
+            return self._update_orch_backend(result)
 
-    def _tell_orch_backend(self, result: one_round.Result) -> one_round.Result:
+    def _update_orch_backend(self, result: one_round.Result) -> one_round.Result:
+        """Store a snapshot of the cluster for our `ceph orch` backend, if that is enabled."""
         facts, plan = result.facts, result.plan
         if (
             not (facts and plan.admin_host and orch_backend.is_on(facts))
@@ -128,10 +131,10 @@ class Workstation:
         The state files hold the cluster's status. They also record whether the mons have ever
         reached a quorum.
         """
-        world, tell = self.world, self.recorder.trouble
+        world, report_error = self.world, self.recorder.trouble
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
-            world.statuses = optional_writes.Statuses(world.statuses, tell)
-            world.identities = optional_writes.Identities(world.identities, tell)
+            world.statuses = optional_writes.Statuses(world.statuses, report_error)
+            world.identities = optional_writes.Identities(world.identities, report_error)
 
     def plan(self) -> tuple[Plan, Outcome | None]:
         """Return the plan that `run` would apply now, and the outcome of gathering facts.

@@ -145,32 +145,32 @@ class KubernetesWorkstation(Workstation):
         with self.interruption.noticed(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
-                of_pass = passes.run(self.managed, token)
+                pass_result = passes.run(self.managed, token)
                 unready = (
                     self._reconcile_children(patience_seconds)
-                    if of_pass.ending is Ending.CONVERGED
+                    if pass_result.ending is Ending.CONVERGED
                     else ()
                 )
             except CanceledError:
                 outcome = Outcome(ok=False, run="", playbook="", canceled=True)
                 return Result(plan=Plan(), outcome=outcome)
-            result = _to_round_result(of_pass, self.cluster.key)
+            result = _to_round_result(pass_result, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
     def _reconcile_children(self, patience_seconds: float) -> tuple[Reason, ...]:
         """Reconcile the child resources, such as CephBlockPools.
 
-        A pass restarts one daemon of each resource, and new pods need time until they serve. So
-        passes repeat. Returns a Reason for each resource that is not ready afterwards.
+        One pass restarts only one daemon of each resource, and new pods take time to become ready,
+        so the pass is repeated. Returns a Reason for each resource that is still not ready.
         """
         until = time.monotonic() + patience_seconds
         while True:
             advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
             resources = self.object_passes.objects.found(self.cluster)
-            waits = any(resource.phase == Phase.PROGRESSING for resource in resources)
+            is_progressing = any(resource.phase == Phase.PROGRESSING for resource in resources)
             if self.interruption.event.is_set() or not (
-                advanced or (waits and time.monotonic() < until)
+                advanced or (is_progressing and time.monotonic() < until)
             ):
                 break
             self.interruption.sleep(PAUSE_SECONDS)
@@ -201,12 +201,12 @@ def build_kubernetes_workstation(
     runner_for: RunnerFor,
     on_job: Callable[[str], None] = lambda _name: None,
 ) -> KubernetesWorkstation:
-    """Build the Station object, which runs CLI commands for a CephCluster in Kubernetes."""
+    """Build the Workstation that runs CLI commands for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = selection.object(connection, settings.namespace)
     settings = _with_stored_settings(settings, connection)
-    of_operator = operator_settings.read(settings.environment)
-    raw = of_operator.applied(given)
+    operator_config = operator_settings.read(settings.environment)
+    raw = operator_config.applied(given)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
@@ -232,7 +232,7 @@ def build_kubernetes_workstation(
     managed = clusters.managed(raw)
     managed.cancellation.token = managed.child_runner.cancellation.token = Token(interruption.event)
     managed.world.children = partial(
-        children.list_valid_resources, connection, settings=of_operator
+        children.list_valid_resources, connection, settings=operator_config
     )
     if selection.preview:
         managed.world.specs = files.OneSpec(cluster)
@@ -274,17 +274,17 @@ def _merged_children_lister(
     return children
 
 
-def _to_round_result(of_pass: PassResult, key: ClusterKey) -> Result:
-    """Convert the operator's result type (Verdict) to the command line's type (Result).
+def _to_round_result(pass_result: PassResult, key: ClusterKey) -> Result:
+    """Convert the operator's PassResult to the command line's Result.
 
     A reconcile pass can stop before its real work begins. The Result then has the reason in
     `plan.blocked`.
     """
-    if of_pass.result is not None:
-        return of_pass.result
-    if of_pass.ending is Ending.GONE:
+    if pass_result.result is not None:
+        return pass_result.result
+    if pass_result.ending is Ending.GONE:
         return Result(plan=Plan())
-    text = of_pass.text or f"{key} is {of_pass.ending}"
+    text = pass_result.text or f"{key} is {pass_result.ending}"
     return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
 
 

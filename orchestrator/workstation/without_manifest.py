@@ -52,8 +52,9 @@ def find_all_hosts(
 ) -> tuple[Facts, set[str], str]:
     """Return the facts, the names of the inventory's variables, and a new inventory if needed.
 
-    It gathers facts up to three more times: the first gathering may find only containers, the next
-    one cephadm's list of hosts, and the third their container engines.
+    Facts are gathered up to three more times, each time with a more complete inventory. At first we
+    may see only that there are containers, then cephadm's list of hosts, and then the container
+    engines of those hosts.
     """
     facts, variables = _gather_facts(inventories, view, given)
     first, text = inventories[0].absolute(), ""

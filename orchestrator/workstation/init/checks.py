@@ -1,4 +1,8 @@
-"""Checks whether hosts have what Ceph needs. The plan shows most of it; the rest is probed here."""
+"""Checks whether hosts meet Ceph's requirements, for `orchestrator init`.
+
+Most results are read from the plan for the drafted manifests. Clocks and network reachability are
+probed over SSH.
+"""
 
 import re
 import subprocess
@@ -21,7 +25,7 @@ from orchestrator.workstation.shells.ssh_shell import SshShell
 
 _HOST_NAME = re.compile(r"\w[\w-]*")
 COPIES = 3
-_QUESTIONS = 4
+_CLOCK_SAMPLES = 4
 _DRIFT_SECONDS = 0.05  # mon_clock_drift_allowed
 _SYNCHRONIZED = ("timedatectl", "show", "--value", "--property=NTPSynchronized")
 
@@ -55,15 +59,17 @@ def fatal_checks(hosts: Sequence[Host]) -> Iterator[Check]:
                 "names",
                 f"{text}; name each machine once, and give it a name of its own with hostnamectl",
             )
-        elif not _HOST_NAME.fullmatch(name):  # an inventory has ranges, ports and templates
+        # Ansible would parse other characters as a range, a port or a template.
+        elif not _HOST_NAME.fullmatch(name):
             text = f"{same[0].name} calls itself {name!r}; give it a plain name with hostnamectl"
             yield Check("FAILED", "names", text)
 
 
 def shared_networks(hosts: Sequence[Host]) -> list[str]:
-    """Return the networks in which each host has an address of its own; that of SSH is first.
+    """Return the networks in which every host has a distinct address. The SSH network is first.
 
-    An interface counts once, because its second family of addresses is no faster.
+    Only one network is returned per interface, because IPv4 and IPv6 on the same interface are
+    equally fast.
     """
     all_addresses = [address for host in hosts for address in permanent_addresses(host)]
     network_by_interface: dict[str, str] = {}
@@ -90,13 +96,14 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
 
 
 def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
+    """Yield all checks for hosts that have passed `fatal_checks`."""
     osds = Counter(decision.host for decision in plan.devices if decision.state is State.SELECTED)
     yield Check("ok", "names", join_limited(list(facts.hosts)))
     yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
     yield from (
         Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
     )
-    # NoDevices blames the manifest, and MemoryTight has a topic of its own.
+    # NoDevices is about the manifest, not the hosts. MemoryTight is reported below.
     notices = (note for note in plan.notices if note.code not in {"NoDevices", "MemoryTight"})
     yield from (Check("warning", "plan", plans.reason_text(note)) for note in notices)
     if not plan.steps:
@@ -135,7 +142,10 @@ def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
 
 
 def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
-    """Check that all hosts reach the mons' addresses. Ports that the run will open are skipped."""
+    """Check that all hosts reach the mons' addresses.
+
+    Skip mons whose firewall ports the first run will open.
+    """
     hosts = facts.hosts.values()
     opened = [host.name for host in hosts if host.firewall_managed and host.closed_ports]
     addresses = [mon.address for mon in plan.mons if mon.host not in opened]
@@ -168,12 +178,14 @@ def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
         yield f"nothing is known to set the clock of {join_limited(unsynchronized)}; install chrony"
     ranges = {}
     for host in facts.hosts:
-        with suppress(shells.UnreachableError, OSError, ValueError):  # then it is named above
+        # Such a host was reported above.
+        with suppress(shells.UnreachableError, OSError, ValueError):
             ranges[host] = offset(shell.on_host(host, shells.program("clock"), as_root=False))
     yield from skew(ranges)
 
 
 def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
+    """Yield a warning if two clocks certainly differ too much. `ranges` comes from `offset`."""
     if ranges:
         ahead, behind = (
             max(ranges, key=lambda host: ranges[host][0]),
@@ -184,12 +196,12 @@ def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
 
 
 def offset(command: Sequence[str]) -> tuple[float, float]:
-    """Return the least and the most by which a clock is ahead of ours."""
+    """Return the lower and upper bound, in seconds, of how far a remote clock is ahead of ours."""
     least, most = list[float](), list[float]()
     with subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0
     ) as clock:
-        while clock.stdin and clock.stdout and len(most) < _QUESTIONS:
+        while clock.stdin and clock.stdout and len(most) < _CLOCK_SAMPLES:
             asked_at = time.time()
             clock.stdin.write(b"\n")
             remote_time = float(clock.stdout.readline())

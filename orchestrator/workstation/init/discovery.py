@@ -1,4 +1,7 @@
-"""Gathers the hosts' facts, drafts the files, and plans with them. It keeps no state."""
+"""Gathers facts, drafts the inventory and manifests, and checks them with a trial plan.
+
+Everything is written to a temporary folder, so no state is left behind.
+"""
 
 import json
 import tempfile
@@ -30,24 +33,26 @@ _TOO_SMALL = f"is too small: an OSD needs {wording.format_bytes(unusable_devices
 
 Variables = Mapping[str, object]
 Disks = Mapping[str, Sequence[tuple[Device, str]]]
-"""The disks of each host, and why each is not taken."""
+"""The disks of each host, each with the reason why it is not used, or ""."""
 
 
 def examine(
     name: str, logins: Sequence[Variables], shared: Variables, view: ProgressView, given: Passwords
 ) -> tuple[dict[str, str], list[Check]]:
-    """Return the texts of the files by path, if there can be any, and what was checked."""
-    by_word = {
+    """Return the drafted files by path, and the checks. After a fatal check there are no files."""
+    login_by_address = {
         str(login["ansible_host"])
         + (f"-{login['ansible_port']}" if login["ansible_port"] else ""): login
         for login in logins
     }
     with tempfile.TemporaryDirectory() as scratch:
-        first = _build_workstation(Path(scratch), _texts(name, by_word, shared, {}), view, given)
+        first = _build_workstation(
+            Path(scratch), _texts(name, login_by_address, shared, {}), view, given
+        )
         hosts = list(_gather_facts(first).hosts.values())
-        if hopeless := list(checks.fatal_checks(hosts)):
-            return {}, hopeless
-        by_name = {checks.short_name(host): by_word[host.name] for host in hosts}
+        if fatal := list(checks.fatal_checks(hosts)):
+            return {}, fatal
+        by_name = {checks.short_name(host): login_by_address[host.name] for host in hosts}
         disks = {checks.short_name(host): _disks(host) for host in hosts}
         texts = _texts(name, by_name, shared, disks, checks.shared_networks(hosts))
         workstation = _build_workstation(Path(scratch), texts, view, given)
@@ -73,7 +78,8 @@ def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
             workstation.cluster.key, workstation.world, None
         )
     mon_playbooks.require_facts(workstation, gathering)
-    # A run refuses a machine that has another name than in the inventory. We ask for its name.
+    # Normally a host is refused if its hostname differs from its inventory name. Here the inventory
+    # has only addresses and we want to learn the hostnames, so parse such hosts again.
     reports = gathering.reports if gathering else {}
     hosts = {
         name: replace(
@@ -88,7 +94,8 @@ def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
 def _disks(host: Host) -> list[tuple[Device, str]]:
     """Return the host's whole disks, each with the reason why it is not used, or "".
 
-    Partitions and volumes are left out: even an empty one was made for some purpose.
+    Partitions and logical volumes are left out: even if they are empty, somebody created them for a
+    purpose.
     """
     tree, types = (
         unusable_devices.Tree(host=host),

@@ -1,6 +1,7 @@
-"""What commands do besides a run: store a request in the mons, and follow it to its end.
+"""Implements the commands other than `run`, such as reboots, restarts, backups and recovery.
 
-Nothing here prints or exits, so the simulation can call it too. `planning` makes the decisions.
+Many of them store a request in the mons' config-key store, and wait until it is done. Nothing here
+prints or exits, so the simulation tests can call it too. The decisions are made in `planning`.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class BlockedError(Exception):
-    """The procedure cannot go on now. The message says why, and what to do."""
+    """The procedure cannot continue now. The message says why, and what to do."""
 
 
 class FailedError(Exception):

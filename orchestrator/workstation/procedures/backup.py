@@ -1,4 +1,4 @@
-"""Makes a backup on a mon's host, and reads a cluster's present state for `backup verify`."""
+"""Creates a backup on a mon's host, and reads a cluster's current state for `backup verify`."""
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -14,14 +14,18 @@ from orchestrator.workstation.procedures import mon_playbooks
 def save_from_host(
     workstation: on_hosts.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
 ) -> ClusterKey:
+    """Save a backup in `file`. With `recorded`, the mons note it as the latest backup.
+
+    The mon host that answered last time is tried first, because that needs no fact gathering.
+    """
     extra = {
         "backup_file": str(file.absolute()),
         "backup_recipients": list(recipients),
         "backup_recorded": recorded,
     }
-    quick = mon_playbooks.run_on_last_host(workstation, "backup.yml", extra)
-    if quick and (quick.canceled or file.exists()):
-        mon_playbooks.require_ok(workstation, quick)
+    first_attempt = mon_playbooks.run_on_last_host(workstation, "backup.yml", extra)
+    if first_attempt and (first_attempt.canceled or file.exists()):
+        mon_playbooks.require_ok(workstation, first_attempt)
     else:
         text = "the mons do not answer; `orchestrator plan` says why"
         mon_playbooks.gather_and_run(workstation, "backup.yml", extra, without_quorum=text)
@@ -29,7 +33,10 @@ def save_from_host(
 
 
 def read_cluster(save: Callable[..., ClusterKey]) -> Backup:
-    """Make a backup for a key that only this process has, so that Ansible never sees a secret."""
+    """Return the cluster's current state, by creating a temporary backup and decrypting it.
+
+    Only this process has the private key, so Ansible never sees a secret.
+    """
     identity, recipient = age.new_key()
     with private.directory() as folder:
         save(folder / "backup", [recipient], recorded=False)

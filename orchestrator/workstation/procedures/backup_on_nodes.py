@@ -1,4 +1,4 @@
-"""Has the operator's pod make a backup, and writes it to a file on the workstation."""
+"""Creates a backup in the operator's pod, and writes it to a file on the workstation."""
 
 import os
 from collections.abc import Sequence
@@ -26,15 +26,15 @@ def save(  # noqa: PLR0913 - where the cluster is, and what to save
     operator_namespace: str,
     recorded: bool,
 ) -> None:
-    """Save a backup in a new file. If `recorded`, the mons remember it as the last one."""
+    """Save a backup in a new file. With `recorded`, the mons note it as the latest backup."""
     connection = connect(kubeconfig)
     pod = backups.operators_pod(Api(connection, operator_namespace))
-    ask = partial(backups.ask, kubeconfig, namespace=key.namespace, pod=pod)
-    made = ask(recipients=recipients)
-    _write_new(file, made["archive"])
+    call_operator = partial(backups.ask, kubeconfig, namespace=key.namespace, pod=pod)
+    backup = call_operator(recipients=recipients)
+    _write_new(file, backup["archive"])
     if recorded:
-        ask(record=made["summary"])
-        clusters.annotate(connection, key, on_nodes.REQUESTED, made["summary"]["made"])
+        call_operator(record=backup["summary"])
+        clusters.annotate(connection, key, on_nodes.REQUESTED, backup["summary"]["made"])
 
 
 def _write_new(file: Path, text: str) -> None:

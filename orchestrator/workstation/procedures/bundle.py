@@ -1,6 +1,6 @@
-"""Collects a support bundle.
+"""Collects a support bundle: the plan, the status, daemon logs and output of Ceph commands.
 
-Manifests, inventory, users and config-keys stay out, because they may be secret.
+Manifests, inventory, Ceph users and config-keys are excluded, because they may contain secrets.
 """
 
 import io
@@ -23,7 +23,7 @@ from orchestrator.reconcile import one_round
 from orchestrator.report import cleaning
 from orchestrator.workstation import on_hosts, shells
 
-_QUESTIONS = (
+_CEPH_COMMANDS = (
     *("status", "health detail", "versions", "df detail", "osd df tree", "osd dump", "mon dump"),
     *("fs dump", "osd crush rule dump", "crash ls", "log last 1000"),
 )
@@ -32,19 +32,22 @@ _BEFORE_SECRET = re2.compile(
     rb"|config[ -](?:key )?set|(?:access|private|api|crypt|encryption|customer)[ _-]?key"
     rb'|\bval(?:ue)?\\?").*'
 )
-"""Mons log commands with their arguments, and gateways log requests. Such lines are cut here."""
-_OPAQUE = re2.compile(rb"://[^/@\s]+@|[A-Za-z0-9+/]{60,}")
+"""Matches a log line from the word after which a secret may follow. The rest is redacted.
+
+Mons log commands with their arguments, and gateways log requests.
+"""
+_URL_LOGIN_OR_BASE64 = re2.compile(rb"://[^/@\s]+@|[A-Za-z0-9+/]{60,}")
 _HIDDEN = b"********"
 
 
 def gather(
     workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts, *, since: int, tail: int
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the texts by file name, and why others are missing."""
+    """Return the contents by file name, and the reason for each file or host that is missing."""
     missing = {
         f"host {host.name}": host.error for host in facts.hosts.values() if not host.reachable
     }
-    own_texts = _own_texts(workstation, shell, facts)
+    orchestrator_files = _orchestrator_files(workstation, shell, facts)
     rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}
     shell.connect({row.host for row in rows.values() if row.host})
     texts, failed = shells.outputs(
@@ -55,7 +58,7 @@ def gather(
             f"ceph/{words.replace(' ', '-')}.txt": shell.as_admin(
                 ["timeout", "30", "ceph", *words.split()]
             )
-            for words in _QUESTIONS
+            for words in _CEPH_COMMANDS
         }
         answers, unanswered = shells.outputs(commands, commands.__getitem__)
         options = (
@@ -66,16 +69,16 @@ def gather(
         missing |= unanswered
     else:
         missing["ceph/"] = "the mons do not answer"
-    return own_texts | {
+    return orchestrator_files | {
         name: without_secrets(text) for name, text in texts.items()
     }, missing | failed
 
 
-def _own_texts(
+def _orchestrator_files(
     workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts
 ) -> dict[str, str]:
     key, plan = workstation.cluster.key, workstation.plan()[0]
-    if not facts.platform.stores_objects:  # else the operator writes the status
+    if not facts.platform.stores_objects:  # in Kubernetes, the operator writes the status
         one_round.refresh_status(key, workstation.world)
     parts = {
         "plan": documents.plan_document(plan),
@@ -97,7 +100,7 @@ def _own_texts(
 
 def without_secrets(text: str) -> str:
     cut = _BEFORE_SECRET.sub(lambda match: b"%s %s" % (match[1], _HIDDEN), text.encode())
-    return str(_OPAQUE.sub(_HIDDEN, cut), "utf-8")
+    return str(_URL_LOGIN_OR_BASE64.sub(_HIDDEN, cut), "utf-8")
 
 
 def write(file: Path, texts: Mapping[str, str]) -> None:

@@ -1,4 +1,4 @@
-"""Asks disks for their health, and lights their slots, for `orchestrator devices`."""
+"""Reads SMART health and switches the locator LEDs of disks, for `orchestrator devices`."""
 
 import json
 
@@ -15,15 +15,15 @@ def health(
     shell: shells.Shell, listing: Listing, facts: Facts
 ) -> dict[tuple[HostName, str], smart.Smart]:
     """Return the SMART health by host and path. A host that cannot report it is left out."""
-    able = {
+    hosts_with_smartctl = {
         host.name for host in facts.hosts.values() if host.smartctl or supervisor.runs_image(host)
     }
-    whole = (
+    whole_disks = (
         decision
         for decision in listing.devices
-        if decision.host in able and not decision.disk.parent
+        if decision.host in hosts_with_smartctl and not decision.disk.parent
     )
-    by_host = grouped(whole, lambda decision: decision.host)
+    by_host = grouped(whole_disks, lambda decision: decision.host)
 
     def command(host: HostName) -> list[str]:
         paths = (decision.disk.path for decision in by_host[host])
@@ -39,6 +39,7 @@ def health(
 
 
 def named(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
+    """Return the disks that match `name`: a serial number, `osd.N`, or `host:path`."""
     return [
         (host.name, disk)
         for host in facts.hosts.values()

@@ -1,4 +1,8 @@
-"""Removes notes and unreadable requests from the mons' store, for `orchestrator dismiss`."""
+"""Removes entries from the mons' config-key store, for `orchestrator dismiss`.
+
+Two kinds can be removed: notes about lost and recreated objects (`losses`), and stored requests
+that cannot be parsed.
+"""
 
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Cluster, Facts
@@ -16,15 +20,16 @@ def dismiss(workstation: Workstation, name: str) -> list[str]:
         raise BlockedError(f"Error: {_NO_ANSWER}")
     if names := store_keys(facts, facts.cluster, name):
         mon_playbooks.require_ok(workstation, workstation.store_requests(plan, [], names))
-        if not facts.platform.stores_objects:  # else the operator writes the status
+        if not facts.platform.stores_objects:  # in Kubernetes, the operator writes the status
             workstation.refresh(wait_seconds=0)
     return names
 
 
 def store_keys(facts: Facts, cluster: Cluster, name: str) -> list[str]:
-    """Return the keys that `name` stands for in the mons' store, or raise BlockedError.
+    """Return the keys in the mons' store that `name` refers to, or raise BlockedError.
 
-    A readable request is never among them, because its own command must also undo its flags.
+    A valid request cannot be dismissed. It must be cancelled with its own command, which also
+    unsets the Ceph flags that it has set.
     """
     if not cluster.requests.are_known:
         if any(f"/intents/{name} is not a JSON object" in error for error in cluster.errors):

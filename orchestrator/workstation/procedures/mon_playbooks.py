@@ -11,7 +11,7 @@ from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, FailedError
 
-_NAMED_HOSTS = 3
+_MAX_HOSTS_IN_ERROR = 3
 
 
 def gather_facts(workstation: Workstation) -> Facts:
@@ -47,7 +47,9 @@ def gather_and_run(
         outcome = run(workstation, facts, playbook, extra)
     if outcome is None:
         unreachable = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
-        raise BlockedError(". ".join([f"Error: {without_quorum}", *unreachable[:_NAMED_HOSTS]]))
+        raise BlockedError(
+            ". ".join([f"Error: {without_quorum}", *unreachable[:_MAX_HOSTS_IN_ERROR]])
+        )
     require_ok(workstation, outcome)
 
 
@@ -94,9 +96,10 @@ def run_on_last_host(
 def store_on_last_host(
     workstation: Workstation, playbook: str, extra: Mapping[str, object]
 ) -> bool:
-    """Store a request such as a pause through the host that answered last.
+    """Store a request, such as a pause, via the mon host that answered last.
 
-    Return whether it is known to be stored. Only a change proves that.
+    Return True only if the playbook reported a change, because nothing else proves that the request
+    was stored.
     """
     outcome = run_on_last_host(workstation, playbook, extra)
     if outcome and outcome.canceled:

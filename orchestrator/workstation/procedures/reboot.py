@@ -1,4 +1,8 @@
-"""Carries out `orchestrator host reboot`. `decommissioning.reboots` makes its decisions."""
+"""Carries out `orchestrator host reboot`. `decommissioning.reboots` makes its decisions.
+
+Hosts are rebooted in groups, one group per round. Progress is stored as requests in the mons'
+config-key store, so that the same command can resume an interrupted reboot.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -26,13 +30,13 @@ from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 _PAUSE_SECONDS = 3.0
-_OPEN_DAYS, _REMEMBERED_DAYS = 14, 400
+_REQUEST_EXPIRY_DAYS, _LAST_REBOOT_EXPIRY_DAYS = 14, 400
 GO_ON = "no other host was touched since; the same command goes on, and --cancel gives up"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RebootOptions:
-    """The arguments of the command."""
+    """The arguments of the command. `before` and `after` are the user's hook playbooks."""
 
     names: tuple[HostName, ...]
     before: Path | None
@@ -47,7 +51,7 @@ class RebootOptions:
 
 
 class Reboot:
-    """Takes one group of hosts after the other through maintenance, playbooks and the reboot."""
+    """Reboots the hosts group by group, with maintenance mode and the user's playbooks."""
 
     def __init__(
         self,
@@ -56,30 +60,34 @@ class Reboot:
         patience: WaitLimit,
         say: Callable[[str], None],
     ) -> None:
-        self._workstation, self._arguments, self._timeout, self._say = (
+        self._workstation, self._arguments, self._timeout, self._print = (
             workstation,
             arguments,
             patience,
             say,
         )
-        workstation.world.memory.mode = planner.Restarts()  # edits of the manifest wait
+        workstation.world.memory.mode = planner.Restarts()  # don't apply manifest changes now
 
     @property
     def _facts(self) -> Facts:
         return mon_playbooks.gather_facts(self._workstation)
 
     def cancel(self) -> None:
-        left = reboots.reboot_requests(self._facts)
-        asked = (name for name in left if decommissioning.host_request(self._facts, name))
-        ended = [name for name in asked if not reboots.foreign_request_reason(self._facts, name)]
-        self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, left)))
-        self._store({}, left)
-        self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
+        unfinished = reboots.reboot_requests(self._facts)
+        in_maintenance = (
+            name for name in unfinished if decommissioning.host_request(self._facts, name)
+        )
+        ended = [
+            name for name in in_maintenance if not reboots.foreign_request_reason(self._facts, name)
+        ]
+        self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, unfinished)))
+        self._store({}, unfinished)
+        self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
         for name in ended:
-            self._say(f"{name}: its maintenance has ended, and noout is unset")
+            self._print(f"{name}: its maintenance has ended, and noout is unset")
 
     def propose(self) -> list[Group]:
-        """Say what would be done, and return the rounds. Raises NotFoundError or RefusedError."""
+        """Print the plan, and return the groups of hosts. Raises NotFoundError or RefusedError."""
         facts, arguments = self._facts, self._arguments
         only_asking = arguments.if_needed and not arguments.before
         names = reboots.choose_hosts(facts, arguments.names, only_asking=only_asking)
@@ -89,14 +97,14 @@ class Reboot:
                     f"this reboot began with --{min(missing_hooks)}; give it again, or use --cancel"
                 )
         if not (rounds := reboots.reboot_groups(facts, names)):
-            self._say("no host asks for a reboot")
+            self._print("no host asks for a reboot")
             return rounds
-        self._say(escaping.lines(reboots.plan_lines(facts, rounds)))
+        self._print(escaping.lines(reboots.plan_lines(facts, rounds)))
         blockers = (
             () if reboots.has_begun(facts, rounds[0][0]) else self._restart_blockers(rounds[0])
         )
         if why := next(filter(None, blockers), ""):
-            self._say(f"the first round must wait: {why}")
+            self._print(f"the first round must wait: {why}")
         return rounds
 
     def carry_out(self, rounds: Sequence[Group]) -> None:
@@ -110,7 +118,7 @@ class Reboot:
         if is_resumed := reboots.has_begun(self._facts, group[0]):
             down = {name: reboots.reboot_requests(self._facts)[name] for name in group}
         else:
-            down = self._bring_down(group)
+            down = self._start_reboot(group)
         self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, down))
         if arguments.after:
             self._play(arguments.after, group)
@@ -119,16 +127,20 @@ class Reboot:
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
             last = LastReboot(seconds=round(self._timeout.clock() - began))
-            self._write({StoredRequests.last_reboot.key: last.document}, _REMEMBERED_DAYS)
+            self._write({StoredRequests.last_reboot.key: last.document}, _LAST_REBOOT_EXPIRY_DAYS)
         self._store({}, group)
-        self._say(f"{names}: {'back and serving' if down else 'needs no reboot'}")
+        self._print(f"{names}: {'back and serving' if down else 'needs no reboot'}")
 
-    def _bring_down(self, group: Group) -> dict[HostName, RebootRequest]:
+    def _start_reboot(self, group: Group) -> dict[HostName, RebootRequest]:
+        """Put the hosts into maintenance and reboot them.
+
+        Return the requests of the rebooted hosts.
+        """
         arguments, why = self._arguments, f"{', '.join(group)} may not stop"
         self._wait(why, lambda: self._try_maintenance(group))
         served = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
-            self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
+            self._print(f"{', '.join(active)}: handing over to standbys on other hosts")
             self._require_ok(self._apply_changes(reboots.hand_over(self._facts, group)))
         if arguments.before:
             self._wait(why, lambda: reboots.unsettled_reasons(self._facts))
@@ -145,14 +157,15 @@ class Reboot:
         }
         if down:
             self._store(down)
-            self._say(f"{', '.join(down)}: rebooting")
+            self._print(f"{', '.join(down)}: rebooting")
             self._run("reboot.yml", tuple(down))
         return down
 
     def _try_maintenance(self, group: Group) -> Iterator[str]:
-        """Yield why these hosts may not stop yet. The caller stops at the first reason.
+        """Yield the reasons why these hosts may not stop yet.
 
-        If there is none, the last check begins the maintenance, unless Ceph objects.
+        The caller reads only up to the first reason. So the last step runs only if nothing blocks:
+        it starts the maintenance, which Ceph may still refuse.
         """
         facts, force = self._facts, self._arguments.force
         yield from reboots.unsettled_reasons(facts)
@@ -182,6 +195,7 @@ class Reboot:
             yield from (requested_restarts.why_blocked(gate, [daemon]) for daemon in placed)
 
     def _wait(self, failure: str, reasons: Callable[[], Iterator[str]]) -> None:
+        """Poll until `reasons` yields no reason. Raise BlockedError after the timeout."""
         clock = self._timeout.clock
         until, last_reason = clock() + self._timeout.seconds, ""
         self._workstation.world.cache.facts.clear()
@@ -189,7 +203,7 @@ class Reboot:
             if clock() >= until:
                 raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
             if why != last_reason:
-                self._say(f"  waiting: {(last_reason := why)}")
+                self._print(f"  waiting: {(last_reason := why)}")
             self._timeout.sleep(_PAUSE_SECONDS)
             self._workstation.world.cache.facts.clear()
 
@@ -203,7 +217,7 @@ class Reboot:
     def _store(self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()) -> None:
         key = StoredRequests.reboots.key
         stored = {key(name): request.document for name, request in new.items()}
-        self._write(stored, _OPEN_DAYS, [key(name) for name in done])
+        self._write(stored, _REQUEST_EXPIRY_DAYS, [key(name) for name in done])
 
     def _write(
         self, stored: Mapping[str, object], days: int, removed: Collection[str] = ()
@@ -213,7 +227,7 @@ class Reboot:
         mon_playbooks.gather_and_run(self._workstation, "request.yml", given, without_quorum=why)
 
     def _play(self, playbook: Path, group: Group) -> None:
-        self._say(f"{', '.join(group)}: running {playbook}")
+        self._print(f"{', '.join(group)}: running {playbook}")
         self._run(str(playbook.resolve()), group)
 
     def _run(self, playbook: str, group: Group) -> None:

@@ -20,14 +20,15 @@ from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import mon_playbooks
 
-_GOES_ON = "the same command goes on"
+_HOW_TO_RESUME = "the same command goes on"
 
 
 @dataclass(kw_only=True)
 class Recover:
     """One recovery on hosts.
 
-    Call `propose`, then `carry_out`, then a usual run, and then `end`.
+    Call `propose`, then `carry_out`, then do a normal reconcile run, and then call `end`.
+    `patience` is the timeout in seconds, and `say` prints a line.
     """
 
     workstation: Workstation
@@ -61,7 +62,8 @@ class Recover:
         self._scans = scans
         self._require_ok(outcome)
         if any(scan.begun for scan in scans.values()) and not census.has_quorum(facts):
-            facts = self._facts()  # the scan may have waited for a step of a killed command
+            # While the scan waited, a step of a killed recovery may have finished.
+            facts = self._facts()
         objects = Objects(
             cluster=workstation.cluster, children=workstation.world.children(workstation.cluster)
         )
@@ -82,7 +84,7 @@ class Recover:
         self.workstation.world.cache.facts.clear()
 
     def end(self, plan: Recovery, run: Result) -> Result:
-        """Mark the recovery as ended on the hosts, unless the usual run has not come to its end."""
+        """Mark the recovery as finished on the hosts, unless `run` failed or was cancelled."""
         if run.failed or (run.outcome and run.outcome.canceled):
             return run
         blocked = (*run.plan.blocked, *self._inactive_pg_reasons(plan))
@@ -99,7 +101,8 @@ class Recover:
     def _inactive_pg_reasons(self, plan: Recovery) -> Iterator[Reason]:
         """Report PGs that are not active after the recovery.
 
-        A run also converges if OSDs run, and cannot talk to the others.
+        This needs its own check, because a run also succeeds if the OSDs are running but cannot
+        reach each other.
         """
         for step in (step for step in plan.steps if step.kind is StepKind.SERVE):
             outcome = replace(self._runner, wait=min(self.patience, 60)).run(plan, step)
@@ -123,6 +126,8 @@ class Recover:
             remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"
             raise RefusedError(f"{locked.message}. {remedy} on the mons' hosts", locked.code)
         advice = (
-            f"interrupted; {_GOES_ON}" if outcome.canceled else f"a step has failed; {_GOES_ON}"
+            f"interrupted; {_HOW_TO_RESUME}"
+            if outcome.canceled
+            else f"a step has failed; {_HOW_TO_RESUME}"
         )
         mon_playbooks.require_ok(self.workstation, outcome, advice)

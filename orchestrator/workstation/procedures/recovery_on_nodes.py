@@ -28,7 +28,7 @@ from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, ui
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
 
 PAUSED, PAUSED_WITH_BACKUP = "recovery", "recovery-from-backup"
-"""The values of the label that keeps the operator away. They mark an unfinished recovery."""
+"""Values of the do-not-reconcile label, which pauses the operator during a recovery."""
 
 _PVC = Kind("v1", "PersistentVolumeClaim")
 _BY_HAND = "docs/recovery-kubernetes.md says how"
@@ -38,7 +38,7 @@ _BY_HAND = "docs/recovery-kubernetes.md says how"
 class Recover:
     """One recovery in Kubernetes.
 
-    `copy` is the name of the folder into which each store is copied first.
+    `copy` is the name of the folder into which each mon's store is copied before it is changed.
     """
 
     backup: Backup | None
@@ -59,7 +59,8 @@ class Recover:
     ) -> Raw:
         """Scan the nodes, ask the user to confirm, recover, and return the CephCluster.
 
-        The admin may take long to answer, so a second scan must lead to the same plan.
+        The user may take long to confirm. So the nodes are scanned again afterwards, and if the
+        plan has changed, the user is asked again.
         """
         confirmed = ""
         while True:
@@ -70,7 +71,7 @@ class Recover:
             aim = "whether that still holds" if confirmed else first
             self.say(f"{key_of(runner.cluster)}: looking {aim}")
             with runner.looking():
-                text, carry_out = self._choose(runner)
+                text, carry_out = self._plan(runner)
                 if text != confirmed:
                     self.say("\n".join((text, *self._warnings(runner))))
                 if check:
@@ -92,7 +93,7 @@ class Recover:
             where = self.operator_namespace
             yield f"warning: no operator runs in {where}; start it, or no mon will"
 
-    def _choose(self, runner: NodeRecoveryRunner) -> tuple[str, Callable[[], None]]:
+    def _plan(self, runner: NodeRecoveryRunner) -> tuple[str, Callable[[], None]]:
         """Return the plan's text, and the function that carries it out."""
         fsid = self.backup.fsid if self.backup else _fsid(runner)
         fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
@@ -100,13 +101,13 @@ class Recover:
             store.answers and not store.is_blank for store in runner.stores
         ):
             runner.scan_osds(fsids.pop())
-        self.say(escaping.lines(sorted(_findings(runner))))
+        self.say(escaping.lines(sorted(_scan_result_lines(runner))))
         inputs = RecoveryInputs(
             lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
         )
-        plan = on_nodes.plan(_seen(runner, fsid), inputs)
+        plan = on_nodes.plan(_node_facts(runner, fsid), inputs)
         if isinstance(plan, Recovery):
-            text = escaping.lines(_lines(runner, plan, self.copy))
+            text = escaping.lines(_restore_lines(runner, plan, self.copy))
             return text, lambda: self._restore(runner, plan, self.copy)
         inputs = gather(_objects(runner), self.backup, self.lost)
         text = escaping.lines(_rebuild_lines(runner, plan, fsid, inputs, self.copy))
@@ -145,9 +146,11 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
         yield f"mons on PVCs must be brought back by hand; {_BY_HAND}"
     if not runner.known["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
-        gone = runner.missing(lambda body: body["kind"] == _PVC.name)
-        if gone or not api.connection.list(_PVC, api.namespace, labels="ceph.rook.io/DeviceSet"):
-            claims = join_limited([body["metadata"]["name"] for body in gone]) or "all"
+        missing_pvcs = runner.missing(lambda body: body["kind"] == _PVC.name)
+        if missing_pvcs or not api.connection.list(
+            _PVC, api.namespace, labels="ceph.rook.io/DeviceSet"
+        ):
+            claims = join_limited([body["metadata"]["name"] for body in missing_pvcs]) or "all"
             yield f"PVCs of OSDs are missing ({claims}), and must be back first; {_BY_HAND}"
 
 
@@ -155,7 +158,7 @@ def _fsid(runner: NodeRecoveryRunner) -> str:
     return str(runner.known["fsid"]) or recorded_fsid(runner.cluster)
 
 
-def _seen(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.NodeFacts:
+def _node_facts(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.NodeFacts:
     has_secret = bool(runner.known["fsid"])
     return on_nodes.NodeFacts(
         stores=runner.stores,
@@ -180,23 +183,23 @@ def _objects(runner: NodeRecoveryRunner) -> Objects:
     return Objects(cluster=cluster, children=resources)
 
 
-def _findings(runner: NodeRecoveryRunner) -> Iterator[str]:
+def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
     for store in runner.stores:
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
     for mon, node in runner.damaged:
-        if mon in runner.listed or not runner.listed:  # former mons leave their folders
+        if mon in runner.listed or not runner.listed:  # removed mons leave their folders behind
             yield f"  {node}: the store of mon.{mon} cannot be read"
     for node, scan in runner.scans.items():
-        if whole := [osd.name for osd in scan.osds if not osd.problem]:
-            yield f"  {node}: the data of {join_limited(whole)} is there"
+        if intact := [osd.name for osd in scan.osds if not osd.problem]:
+            yield f"  {node}: the data of {join_limited(intact)} is there"
         yield from (f"  {node}: {osd.name}: {osd.problem}" for osd in scan.osds if osd.problem)
     for node, why in runner.unreachable.items():
         yield f"  {node}: unknown; {why}"
 
 
-def _lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> Iterator[str]:
+def _restore_lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> Iterator[str]:
     newest, folder = recovery.kept[0], jobs.data_dir(runner.cluster["spec"])
     kept = _names([store.mon for store in recovery.kept])
     yield f"cluster {newest.fsid} comes back from {kept}, with the users and options stored there:"

@@ -1,4 +1,4 @@
-"""Waits until the operator has brought a recovered cluster so far that clients are served."""
+"""Waits after a recovery until the operator has finished, and the PGs are active."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -18,27 +18,30 @@ _ACTIVE = r"\bactive\b"
 def until_served(
     workstation: on_hosts.Workstation, patience: float, say: Callable[[str], None]
 ) -> list[str]:
-    """Return what is still missing after `patience` seconds without progress, or nothing."""
-    known: set[tuple[str, ...]] = set()
-    until = 0.0
+    """Wait until the cluster serves clients, and return an empty list.
+
+    After `patience` seconds without progress, return messages about what is still missing.
+    """
+    seen_states: set[tuple[str, ...]] = set()
+    deadline = 0.0
     while True:
         workstation.world.cache.facts.clear()
         plan, gathering = workstation.plan()
         mon_playbooks.require_facts(workstation, gathering)
         missing = dict(_missing(plan, workstation.world.cache.facts[workstation.cluster.key]))
-        if missing and tuple(missing) not in known:
-            known.add(tuple(missing))
-            until = time.monotonic() + patience
+        if missing and tuple(missing) not in seen_states:
+            seen_states.add(tuple(missing))
+            deadline = time.monotonic() + patience
             say(f"waiting: {join_limited(list(missing))}")
-        if not missing or time.monotonic() >= until:
+        if not missing or time.monotonic() >= deadline:
             return list(missing.values())
         time.sleep(_PAUSE_SECONDS)
 
 
 def _missing(plan: Plan, facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield a name and a text for each missing thing.
+    """Yield a name and a message for each thing that is not ready yet.
 
-    The texts contain times, so only a change of the names shows progress.
+    Progress is detected by comparing the names only, because the messages contain times.
     """
     for change in (change for step in plan.steps for change in step.changes):
         yield str(change.subject), f"the operator has yet to {change.action} {change.subject}"

@@ -1,4 +1,4 @@
-"""Follows a stored request for an OSD or a host, as `osd drain --wait` does."""
+"""Waits until a stored request for an OSD or a host is done, as in `osd drain --wait`."""
 
 from collections.abc import Callable
 
@@ -9,7 +9,7 @@ from orchestrator.reconcile.one_round import Result
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
-"""How long to go on while the plan has no steps, and no temporary problem to wait for."""
+"""How long to keep waiting while the plan has neither steps nor a temporary blocker."""
 
 STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
 
@@ -20,17 +20,17 @@ def follow(
     patience: WaitLimit,
     on_wait: Callable[[Plan], None],
 ) -> Result:
-    """Repeat `run` until the request is done, is stuck, or the time is over.
+    """Repeat `run` until the request is done or stuck, or the timeout expires.
 
-    Between two runs nobody holds the cluster's lock, while Ceph moves the data.
+    The cluster's lock is released between two runs, while Ceph moves the data.
     """
     began = last_progress = patience.clock()
     while True:
         result, now = run(), patience.clock()
         if result.plan.steps or any(reason.transient for reason in result.plan.blocked):
             last_progress = now
-        is_late = now - began >= patience.seconds or now - last_progress > STALLED_SECONDS
-        if is_late or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
+        timed_out = now - began >= patience.seconds or now - last_progress > STALLED_SECONDS
+        if timed_out or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
             return result
         on_wait(result.plan)
         patience.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))

@@ -23,9 +23,9 @@ _PAUSE_SECONDS = 3.0
 
 
 def admitted(workstation: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
-    """Return the daemons in the order of their restarts.
+    """Check that the daemons may restart, and return their names in restart order.
 
-    Raise RefusedError if they may not restart, as the request would then stay pending.
+    Raise RefusedError if they may not, because the stored request would never complete.
     """
     cluster = workstation.cluster
     objects = Objects(cluster=cluster, children=workstation.world.children(cluster))
@@ -43,13 +43,13 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
     facts = mon_playbooks.gather_facts(workstation)
-    away = "".join(
+    maintenance_note = "".join(
         f"; {request.host} is in maintenance" for request in decommissioning.maintenances(facts)
     )
     del cache.restarts[key]
     for answer in (facts.cluster and facts.cluster.ok_to_stop) or ():
         if not answer.ok:
-            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{away}")
+            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{maintenance_note}")
 
 
 def follow(
@@ -58,10 +58,13 @@ def follow(
     patience: WaitLimit,
     lock_seconds: float | None,
 ) -> Result:
-    """Run or await the requested restarts. Without `lock_seconds`, the operator does the work."""
+    """Perform the requested restarts, or wait for them.
+
+    If `lock_seconds` is None, only wait: the operator performs them.
+    """
     workstation.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
-        with suppress(BusyError):  # then that run does it
+        with suppress(BusyError):  # another run holds the lock, and will do the restarts
             result = workstation.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
@@ -69,15 +72,15 @@ def follow(
 
 
 def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit) -> Result:
-    """Wait until each daemon has restarted and serves. The timeout begins again with each one."""
-    fewest, until = len(names) + 1, 0.0
-    while left := _unfinished(mon_playbooks.gather_facts(workstation), names):
-        text = f"still to restart, or to serve again: {', '.join(left)}"
+    """Wait until all daemons have restarted and serve. Each finished daemon resets the timeout."""
+    fewest_remaining, deadline = len(names) + 1, 0.0
+    while remaining := _unfinished(mon_playbooks.gather_facts(workstation), names):
+        text = f"still to restart, or to serve again: {', '.join(remaining)}"
         waits = Reason(code="RestartWaits", message=text)
-        if len(left) < fewest:
-            fewest, until = len(left), timeout.clock() + timeout.seconds
+        if len(remaining) < fewest_remaining:
+            fewest_remaining, deadline = len(remaining), timeout.clock() + timeout.seconds
             workstation.world.on_wait(waits)
-        if timeout.clock() >= until:
+        if timeout.clock() >= deadline:
             return Result(plan=Plan(blocked=(waits, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
         workstation.world.cache.facts.clear()

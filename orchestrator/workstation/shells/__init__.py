@@ -1,4 +1,7 @@
-"""Command lines that run a program where the cluster is: over SSH, or in a pod."""
+"""Builds command lines that run a program in the cluster: on a host over SSH, or in a pod.
+
+The methods of a `Shell` only return the command line. `output` and `outputs` run it.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +17,8 @@ if TYPE_CHECKING:
     from orchestrator.model.names import HostName
 
 Key = TypeVar("Key")
-_SECONDS = 120
-_AT_ONCE = 8  # sshd allows 10 sessions in one connection
+_TIMEOUT_SECONDS = 120
+_MAX_PARALLEL = 8  # sshd allows 10 sessions in one connection
 
 
 class UnreachableError(Exception):
@@ -27,16 +30,19 @@ class Shell(Protocol):
         """Prepare `on_host` and `log` for these hosts."""
 
     def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
-        """Run as root, with the host's disks."""
+        """Return a command that runs `words` as root, with access to the host's disks."""
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
-        """Run one of Ceph's programs as client.admin."""
+        """Return a command that runs one of Ceph's programs as client.admin."""
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
-        """Print a log. `since` is in seconds, or 0 for all; `tail` is -1 for all."""
+        """Return a command that prints a daemon's log.
+
+        `since` is in seconds, or 0 for no limit. `tail` is a number of lines, or -1 for no limit.
+        """
 
     def completed(self, rows: Sequence[Row]) -> list[Row]:
-        """Add what the facts lack about daemons."""
+        """Return the daemon rows with details that the facts lack, such as a pod's memory use."""
 
 
 def program(name: str, *words: object) -> list[str]:
@@ -48,10 +54,15 @@ def program(name: str, *words: object) -> list[str]:
 def output(command: Sequence[str]) -> str:
     try:
         done = subprocess.run(
-            command, input="", capture_output=True, errors="replace", timeout=_SECONDS, check=False
+            command,
+            input="",
+            capture_output=True,
+            errors="replace",
+            timeout=_TIMEOUT_SECONDS,
+            check=False,
         )
     except subprocess.TimeoutExpired:
-        raise UnreachableError(f"no answer within {_SECONDS} s") from None
+        raise UnreachableError(f"no answer within {_TIMEOUT_SECONDS} s") from None
     if done.returncode:
         raise UnreachableError(done.stderr.strip()[-500:] or f"exit code {done.returncode}")
     return done.stdout
@@ -60,8 +71,8 @@ def output(command: Sequence[str]) -> str:
 def outputs(
     keys: Iterable[Key], command: Callable[[Key], Sequence[str]]
 ) -> tuple[dict[Key, str], dict[Key, str]]:
-    """Run a command for each key. Return the outputs, and the errors of the others."""
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
+    """Run a command for each key, in parallel. Return the outputs and the errors, both by key."""
+    with ThreadPoolExecutor(_MAX_PARALLEL) as pool:
         jobs = {key: pool.submit(lambda key: output(command(key)), key) for key in keys}
     errors = {
         key: str(error)

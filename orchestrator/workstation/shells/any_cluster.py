@@ -1,4 +1,4 @@
-"""Asks Ceph through one host or one pod. Nothing is installed there, and nothing is changed."""
+"""Queries any Ceph cluster through one host or one pod, without installing or changing anything."""
 
 import json
 import os
@@ -15,7 +15,7 @@ from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.workstation.shells import UnreachableError, connections
 
 _HERE = Path(__file__).parent
-_SECONDS = 300
+_TIMEOUT_SECONDS = 300
 _SSH_FAILED = 255
 _SHOWN_LINES = 3
 
@@ -36,7 +36,7 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
     else:
         done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
-        unreachable = f"{host} is no file, and SSH does not reach it: {_last(done)}"
+        unreachable = f"{host} is no file, and SSH does not reach it: {_stderr_tail(done)}"
         raise UnreachableError(str(failures.explained(done.stderr) or unreachable))
     if done.returncode:
         raise UnreachableError(f"on {host}, {_why_no_answer(done)}")
@@ -44,7 +44,7 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
 
 
 def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.CompletedProcess[str]:
-    """Run a script on a host, whose key is checked as in a run of Ansible."""
+    """Run a script on a host. The SSH host key is checked in the same way as in an Ansible run."""
     try:
         config = config_file.find(os.environ, Path.cwd())
     except config_file.ConfigError as error:
@@ -60,7 +60,7 @@ def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.Comp
 def _with_passwords(
     host: str, variables: Mapping[str, Any], passwords: Passwords, script: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run a script on a host, to which Ansible logs in. That needs no Python there."""
+    """Run a script on a host, using Ansible for the password login. The host needs no Python."""
     from orchestrator.ansible import launch, run  # noqa: PLC0415 - Ansible loads slowly
 
     with connections.opened() as opened:
@@ -86,32 +86,32 @@ def _with_passwords(
 
 def _why_no_answer(done: subprocess.CompletedProcess[str]) -> str:
     if "--ask-become-pass" in done.stderr:
-        return _last(done).removeprefix("Error: ")
+        return _stderr_tail(done).removeprefix("Error: ")
     if "RADOS permission denied" in done.stderr:
         return "no admin's key is accepted; name a host that has one, such as cephadm's `_admin`"
     if "timed out" in done.stderr:
         return "the mons do not answer, so they may have no quorum; bring back those that are down"
     return (
         "no `ceph` with an admin's key gets an answer from the mons; name a host where `ceph -s` "
-        f"or `cephadm shell` works{_last(done) and '. It said: '}{_last(done)}"
+        f"or `cephadm shell` works{_stderr_tail(done) and '. It said: '}{_stderr_tail(done)}"
     )
 
 
 def from_pod(kubeconfig: Path, operator_namespace: str, namespace: str) -> str:
     """Query Ceph through the toolbox, or else the operator's pod, as `kubectl rook-ceph` does."""
     conf = f"--conf=/var/lib/rook/{namespace}/{namespace}.config"
-    places = (
+    pods = (
         (namespace, "rook-ceph-tools", ()),
         (operator_namespace, "rook-ceph-operator", (conf,)),
     )
     errors = []
-    for where, name, options in places:
-        kubectl = ("kubectl", f"--kubeconfig={kubeconfig}", f"--namespace={where}")
+    for pod_namespace, name, options in pods:
+        kubectl = ("kubectl", f"--kubeconfig={kubeconfig}", f"--namespace={pod_namespace}")
         inside = ("sh", "-c", _script("ask_ceph"), "sh", "ceph", *options)
         done = _run([*kubectl, "exec", f"deployment/{name}", "--", *inside], "")
         if not done.returncode:
             return done.stdout
-        errors.append(f"{name}: {_last(done)}")
+        errors.append(f"{name}: {_stderr_tail(done)}")
     raise UnreachableError(
         f"no pod can ask the cluster in the namespace {namespace}; name it with --namespace, or "
         f"start Rook's toolbox. {'; '.join(errors)}"
@@ -134,12 +134,12 @@ def _run(
             env=environment,
             capture_output=True,
             errors="replace",
-            timeout=_SECONDS,
+            timeout=_TIMEOUT_SECONDS,
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise UnreachableError(f"{command[0]} got no answer within {_SECONDS} s") from None
+        raise UnreachableError(f"{command[0]} got no answer within {_TIMEOUT_SECONDS} s") from None
 
 
-def _last(done: subprocess.CompletedProcess[str]) -> str:
+def _stderr_tail(done: subprocess.CompletedProcess[str]) -> str:
     return " ".join(done.stderr.strip().splitlines()[-_SHOWN_LINES:])

@@ -1,10 +1,10 @@
-"""Runs a command that begins with sudo or its like, and answers its question for a password.
+"""Runs a command that uses sudo, su or a similar program, and answers its password prompt.
 
 Usage: `become_relay.py SOCKET NAME pipes|terminal COMMAND ...`
 
-The password comes from the socket. The user's input and output are connected only after the remote
-side has said that it is root, and has thrown away all that it got before. So the password can reach
-neither the program nor the terminal.
+The password is fetched from SOCKET (see `connections.py`). The user's stdin and stdout are
+connected only after the remote side has reported that it is root, and has discarded all earlier
+input. So the password can reach neither the program nor the terminal.
 
 This file runs as a script, and imports only the standard library.
 """
@@ -38,14 +38,14 @@ _REMEDY = (
 
 
 class RefusedError(Exception):
-    """The command has not become root."""
+    """Privilege escalation has failed."""
 
 
 def remote_script(template: str, words: Sequence[str]) -> str:
-    """Put a command into what Ansible's become plugin has built.
+    """Insert a command into `template`, the command line from Ansible's become plugin.
 
-    `su` and `sudo -i` quote again, each in its way. Base64 survives that, and a comment keeps the
-    command readable in the log of sudo.
+    `su` and `sudo -i` each quote their argument again in a different way, so the command is passed
+    as base64. A trailing comment keeps it readable in sudo's log.
     """
     script = (
         f'while read -r line || exit; [ "$line" != {_GO} ]; do :; done; '
@@ -57,7 +57,7 @@ def remote_script(template: str, words: Sequence[str]) -> str:
 
 
 def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dict[int, bytes]:
-    """Answer the prompt. Return what the program has written already, by source."""
+    """Answer the password prompt. Return the program's output so far, by file descriptor."""
     received = dict.fromkeys(sources, b"")
     password, success = become["password"].encode(), become["success"].encode()
     is_answered = False
@@ -102,7 +102,7 @@ def _read(source: int) -> bytes:
     try:
         select.select([source], (), ())  # the user's streams may be non-blocking
         return os.read(source, _CHUNK)
-    except OSError:  # this is how a terminal ends
+    except OSError:  # reading a closed pty raises an error instead of returning EOF
         return b""
 
 
@@ -117,7 +117,7 @@ def _copy(source: int, sink: int, first: bytes = b"", *, closes: Sequence[int] =
         os.close(descriptor)
 
 
-def _copy_beside(
+def _copy_in_thread(
     source: int, sink: int, first: bytes = b"", *, closes: Sequence[int] = ()
 ) -> threading.Thread:
     thread = threading.Thread(target=lambda: _copy(source, sink, first, closes=closes), daemon=True)
@@ -126,13 +126,17 @@ def _copy_beside(
 
 
 def _with_pipes(command: Sequence[str], become: Mapping[str, str]) -> int:
-    (its_input, sink), (output, its_output), (errors, its_errors) = os.pipe(), os.pipe(), os.pipe()
-    child = subprocess.Popen(command, stdin=its_input, stdout=its_output, stderr=its_errors)
-    for descriptor in (its_input, its_output, its_errors):
+    (child_stdin, sink), (output, child_stdout), (errors, child_stderr) = (
+        os.pipe(),
+        os.pipe(),
+        os.pipe(),
+    )
+    child = subprocess.Popen(command, stdin=child_stdin, stdout=child_stdout, stderr=child_stderr)
+    for descriptor in (child_stdin, child_stdout, child_stderr):
         os.close(descriptor)
     early = _log_in(become, sink, (output, errors))
-    _copy_beside(0, sink, closes=[sink])
-    error_copy = _copy_beside(errors, 2, early[errors], closes=[errors])
+    _copy_in_thread(0, sink, closes=[sink])
+    error_copy = _copy_in_thread(errors, 2, early[errors], closes=[errors])
     _copy(output, 1, early[output], closes=[output])
     error_copy.join()
     return child.wait()
@@ -150,7 +154,7 @@ def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
     early = _log_in(become, terminal, (terminal,))
     tty.setraw(0, termios.TCSADRAIN)
     try:
-        _copy_beside(0, terminal)
+        _copy_in_thread(0, terminal)
         _copy(terminal, 1, early[terminal])
     finally:
         termios.tcsetattr(0, termios.TCSADRAIN, mode)
@@ -160,10 +164,10 @@ def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
 def main() -> NoReturn:
     path, name, streams, *command = sys.argv[1:]
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    with socket.socket(socket.AF_UNIX) as keeper:
-        keeper.connect(path)
-        keeper.sendall(f"{json.dumps({'name': name})}\n".encode())
-        become = json.loads(keeper.makefile().readline())["become"]
+    with socket.socket(socket.AF_UNIX) as login_server:
+        login_server.connect(path)
+        login_server.sendall(f"{json.dumps({'name': name})}\n".encode())
+        become = json.loads(login_server.makefile().readline())["become"]
     try:
         code = (_with_terminal if streams == "terminal" else _with_pipes)(command, become)
     except (RefusedError, OSError) as error:

@@ -1,7 +1,8 @@
-"""Command lines that use the connections which the playbook connect.yml leaves open.
+"""Builds command lines that reuse the SSH connections which connect.yml leaves open.
 
-The playbook also says how Ansible becomes root on each host. That may include a password, which
-stays in this process, and which `become_relay` fetches through a socket in a private folder.
+That playbook also reports each host's login, that is, how Ansible becomes root there. A login may
+include a password. It is stored only in this process, and `become_relay` fetches it through a
+socket in a private folder.
 """
 
 import hashlib
@@ -21,7 +22,7 @@ from orchestrator.ansible import private
 from orchestrator.workstation.shells import UnreachableError, become_relay
 
 PLAYBOOK = "connect.yml"
-_KEEPER = "logins"
+_LOGIN_SOCKET = "logins"
 _MESSAGE_SECONDS = 10
 
 
@@ -33,7 +34,10 @@ class Connections:
     @property
     def variables(self) -> dict[str, str]:
         """Return the variables for the playbook."""
-        return {"connect_folder": str(self.folder), "connect_socket": str(self.folder / _KEEPER)}
+        return {
+            "connect_folder": str(self.folder),
+            "connect_socket": str(self.folder / _LOGIN_SOCKET),
+        }
 
     def command(
         self, name: str, words: Sequence[str], *, as_root: bool = True, terminal: bool = False
@@ -43,7 +47,13 @@ class Connections:
         if not (as_root and become):
             return self._as_user(name, words, terminal=terminal)
         script = become_relay.remote_script(become["template"], words)
-        relay = [sys.executable, "-I", "-S", become_relay.__file__, str(self.folder / _KEEPER)]
+        relay = [
+            sys.executable,
+            "-I",
+            "-S",
+            become_relay.__file__,
+            str(self.folder / _LOGIN_SOCKET),
+        ]
         command = self._as_user(name, ("sh", "-c", script), terminal=terminal)
         return [*relay, name, "terminal" if terminal else "pipes", *command]
 
@@ -62,26 +72,31 @@ def name_of(host: str) -> str:
 
 @contextmanager
 def opened() -> Iterator[Connections]:
-    """Yield a place for connections. They are closed when the block ends."""
-    with private.directory() as folder, socket.socket(socket.AF_UNIX) as keeper:
+    """Yield an empty `Connections` for the playbook to fill, and close them all afterwards."""
+    with private.directory() as folder, socket.socket(socket.AF_UNIX) as server:
         connections = Connections(folder)
-        keeper.bind(str(folder / _KEEPER))
-        keeper.listen()
-        threading.Thread(target=_keep, args=(keeper, connections.logins), daemon=True).start()
+        server.bind(str(folder / _LOGIN_SOCKET))
+        server.listen()
+        threading.Thread(
+            target=_serve_logins, args=(server, connections.logins), daemon=True
+        ).start()
         try:
             yield connections
         finally:
-            keeper.shutdown(socket.SHUT_RDWR)
-            (folder / _KEEPER).unlink()
+            server.shutdown(socket.SHUT_RDWR)
+            (folder / _LOGIN_SOCKET).unlink()
             for path in filter(Path.is_socket, folder.iterdir()):
                 subprocess.run(_ssh(path, "-Oexit"), capture_output=True, check=False)
 
 
-def _keep(keeper: socket.socket, logins: dict[str, dict[str, Any]]) -> None:
-    """Store the login of a message that has one, and answer each with the login of its name."""
-    with suppress(OSError):  # the keeper is shut down
+def _serve_logins(server: socket.socket, logins: dict[str, dict[str, Any]]) -> None:
+    """Answer each message with the login for its `name`.
+
+    If it brings a `login`, store that first.
+    """
+    with suppress(OSError):  # the server socket was shut down
         while True:
-            client = keeper.accept()[0]
+            client = server.accept()[0]
             client.settimeout(_MESSAGE_SECONDS)
             with client, client.makefile() as lines, suppress(OSError, ValueError):
                 message = json.loads(lines.readline())
@@ -91,8 +106,8 @@ def _keep(keeper: socket.socket, logins: dict[str, dict[str, Any]]) -> None:
 
 
 def _ssh(path: Path, flag: str) -> list[str]:
-    """Return an ssh command that uses the open connection at `path`, and no other.
+    """Return an ssh command that uses only the open connection at `path`.
 
-    If that connection has ended, ssh would make a new one. The failing proxy prevents that.
+    If that connection has closed, ssh would open a new one. `ProxyCommand=false` prevents that.
     """
     return ["ssh", "-F/dev/null", "-oProxyCommand=false", "-S", str(path), flag, "host"]

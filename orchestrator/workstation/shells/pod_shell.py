@@ -1,4 +1,4 @@
-"""The `Shell` for Kubernetes. It leaves streams and terminals to kubectl."""
+"""Builds kubectl command lines that run programs in Ceph's pods: the `Shell` for Kubernetes."""
 
 import json
 import shutil
@@ -31,10 +31,10 @@ class PodShell:
     namespace: str
 
     def connect(self, hosts: Collection[HostName]) -> None:
-        """Each call of kubectl connects by itself."""
+        """Do nothing, because each call of kubectl opens its own connection."""
 
     def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
-        for pod in filter(is_running, self._listed):
+        for pod in filter(is_running, self._daemon_pods):
             if (
                 pod["spec"]["nodeName"] in self._node_names(host)
                 and _labels(pod)["app"] == "rook-ceph-osd"
@@ -83,7 +83,7 @@ class PodShell:
                 row,
                 host=pod["spec"].get("nodeName"),
                 state="running"
-                if began and row.host  # a node that is off cannot correct its pods' state
+                if began and row.host  # the state of a pod is stale if its node is down
                 else text_at(_main_status(pod), "state", "waiting", "reason") or row.state,
                 serves=bool(ready) if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
@@ -93,13 +93,16 @@ class PodShell:
 
     @cached_property
     def _memory(self) -> dict[str, int]:
-        """The memory use of each pod, by uid. Kubelets report it to admins, without metrics."""
-        nodes = {pod["spec"]["nodeName"] for pod in filter(is_running, self._listed)}
+        """The memory use of each pod, by uid.
+
+        It is read from the kubelets, so no metrics-server is needed.
+        """
+        nodes = {pod["spec"]["nodeName"] for pod in filter(is_running, self._daemon_pods)}
         path = "--raw=/api/v1/nodes/{}/proxy/stats/summary?only_cpu_and_memory=true"
         summaries, _ = shells.outputs(
             nodes, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
         )
-        # The figure of a young pod is 0, while its containers have theirs.
+        # Sum up the containers, because the total of a newly started pod is still 0.
         pairs = '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
         return dict(jmespath.search(pairs, list(map(json.loads, summaries.values()))))
 
@@ -108,11 +111,11 @@ class PodShell:
         return Api(connect(self.kubeconfig), self.namespace)
 
     @cached_property
-    def _listed(self) -> Sequence[Raw]:
+    def _daemon_pods(self) -> Sequence[Raw]:
         return self._api.pods("app,ceph_daemon_id,pod-template-hash")
 
     def _node_names(self, host: HostName) -> set[str]:
-        """Return the possible names of the host's Node. Its label may differ from that name."""
+        """Return the possible names of the host's Node. Its name and hostname label may differ."""
         named = (
             node for node in self._nodes if _labels(node).get("kubernetes.io/hostname") == host
         )
@@ -126,7 +129,7 @@ class PodShell:
         name = daemon.type.about.names.deployment(daemon.id)
         return [
             pod
-            for pod in self._listed
+            for pod in self._daemon_pods
             if pod["metadata"].get("generateName") == f"{name}-{_labels(pod)['pod-template-hash']}-"
         ]
 

@@ -1,4 +1,7 @@
-"""The `Shell` for hosts. It uses the connections that the playbook connect.yml leaves open."""
+"""Builds ssh command lines that run programs on hosts: the `Shell` for bare hosts.
+
+They reuse the connections that the playbook connect.yml leaves open.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
@@ -17,7 +20,7 @@ _FIND = (
     'PATH=/usr/local/libexec/ceph-orchestrator:$PATH; command -v "$1" > /dev/null && exec "$@"; '
     'echo "The host has no $1. Until the first run, use cephadm shell." >&2; exit 127'
 )
-_OF_IMAGE = ("sh", "-c", _FIND, "sh")
+_WITH_CEPH_PROGRAMS = ("sh", "-c", _FIND, "sh")
 
 
 @dataclass
@@ -47,15 +50,17 @@ class SshShell:
         return self.connections.command(connections.name_of(host), words, as_root=as_root)
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
-        return self.connections.command(self._admin, (*_OF_IMAGE, *words), terminal=terminal)
+        return self.connections.command(
+            self._admin, (*_WITH_CEPH_PROGRAMS, *words), terminal=terminal
+        )
 
     @cached_property
     def _admin(self) -> str:
         """Connect to the host of a mon in quorum, and return the name of that connection."""
         extra = {**self.connections.variables, "connect_name": "last"}
-        quick = mon_playbooks.run_on_last_host(self.workstation, PLAYBOOK, extra)
-        if quick and (quick.ok or quick.canceled):
-            mon_playbooks.require_ok(self.workstation, quick)
+        first_attempt = mon_playbooks.run_on_last_host(self.workstation, PLAYBOOK, extra)
+        if first_attempt and (first_attempt.ok or first_attempt.canceled):
+            mon_playbooks.require_ok(self.workstation, first_attempt)
         else:
             extra["connect_name"] = "mon"
             text = "the mons do not answer; `orchestrator plan` says why"

@@ -11,7 +11,7 @@ from orchestrator.workstation.procedures import mon_playbooks
 
 
 def after_run(workstation: on_hosts.Workstation, result: Result) -> str:
-    """Keep a backup if the environment asks for it. A failure is only a warning."""
+    """Save a backup if the environment configures backups. Return a warning if it fails, or ""."""
     if result.facts is None or workstation.interruption.event.is_set():
         return ""
     try:
@@ -22,6 +22,7 @@ def after_run(workstation: on_hosts.Workstation, result: Result) -> str:
         outcome = mon_playbooks.run(workstation, result.facts, "backup.yml", extra)
     except (BackupError, InventoryError, StoreError, OSError) as error:
         return f"Warning: BackupFailed: {error}"
-    if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum
+    # None means no quorum, which the run has already reported.
+    if outcome is None or outcome.ok or outcome.canceled:
         return ""
     return f"Warning: BackupFailed: {'; '.join(map(str, outcome.failures))}"

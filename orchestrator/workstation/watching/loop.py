@@ -49,8 +49,9 @@ class Conclusion:
 class Callbacks:
     """The callbacks that the watch loop gets from the command-line code.
 
-    `files` lists the files of the manifest. They come and go in a folder. `back_up` follows each
-    run, and returns what went wrong.
+    `files` lists the current files of the manifest, which can change if it is a folder. `tell`
+    prints a line. `back_up` is called after each run, and returns a warning or "". `chance` returns
+    a random number for the jitter.
     """
 
     files: Callable[[], tuple[Path, ...]]
@@ -88,12 +89,12 @@ class Watch:
     signals: Signals = field(default_factory=Signals)
     _key: ClusterKey | None = None
     _failures: int = 0
-    _stuck: bool = False
+    _waits_for_edit: bool = False
     _accepted_fingerprints: tuple[str, str] = ("", "")
     _last_fingerprints: tuple[str, str] = ("", "")
     _changed: bool = False
     _last_error: str = ""
-    _work: _CurrentRun | None = None
+    _current_run: _CurrentRun | None = None
 
     def until_ended(self) -> int:
         """Reconcile in a loop until a signal ends it, and return the signal's number.
@@ -126,7 +127,7 @@ class Watch:
                 result = self.ways.run(workstation)
                 warning = self.ways.back_up(workstation, result)
         except UnusableError as error:
-            self._stuck = True
+            self._waits_for_edit = True
             self._report_error_once(f"{error}; waiting for a change")
         except (InventoryError, SpecError, StoreError) as error:
             self._failures += 1
@@ -154,7 +155,7 @@ class Watch:
         self._last_error = text
 
     def _read_cluster(self) -> CephCluster:
-        self._stuck = False
+        self._waits_for_edit = False
         cluster = self.ways.read()
         if cluster.key != self._key:
             raise UnusableError(
@@ -174,32 +175,32 @@ class Watch:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
         next_run = self.ways.clock() + pause
         while not (self.signals.ended or self.signals.again or self._changed):
-            if self.ways.clock() >= next_run and not self._stuck:
+            if self.ways.clock() >= next_run and not self._waits_for_edit:
                 return
             self._poll_files()
             self.ways.pause(POLL_SECONDS)
 
     @contextmanager
-    def _poll_in_background(self, work: _CurrentRun) -> Iterator[None]:
+    def _poll_in_background(self, current_run: _CurrentRun) -> Iterator[None]:
         """Poll the watched files in another thread until the `with` statement ends.
 
         A run may take minutes, and a change of the files must be noticed during that time.
         """
-        over = threading.Event()
+        finished = threading.Event()
 
         def poll() -> None:
-            while not over.wait(POLL_SECONDS):
+            while not finished.wait(POLL_SECONDS):
                 self._poll_files()
 
-        self._work = work
+        self._current_run = current_run
         thread = threading.Thread(target=poll, name="watch", daemon=True)
         thread.start()
         try:
             yield
         finally:
-            over.set()
+            finished.set()
             thread.join()
-            self._work = None
+            self._current_run = None
 
     def _poll_files(self) -> None:
         """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
@@ -210,25 +211,25 @@ class Watch:
             self._cancel_outdated_run(inventory=now[1] != self._accepted_fingerprints[1])
             self._accepted_fingerprints = now
             self._changed = True
-        if self._work and self.signals.ended:
-            self._work.workstation.interruption.event.set()
+        if self._current_run and self.signals.ended:
+            self._current_run.workstation.interruption.event.set()
 
     def _cancel_outdated_run(self, *, inventory: bool) -> None:
         """Cancel the current run if the inventory or the manifest's CephCluster has changed.
 
         If the manifest is broken, the run goes on.
         """
-        work = self._work
-        if work is None:
+        current_run = self._current_run
+        if current_run is None:
             return
         try:
             wanted = self.ways.read()
         except UnusableError:
             return
-        if inventory or wanted != work.cluster:
+        if inventory or wanted != current_run.cluster:
             what = "inventory" if inventory else "manifest"
             self._report_status(f"the {what} changed; the run for what it said before is cut off")
-            work.workstation.interruption.event.set()
+            current_run.workstation.interruption.event.set()
 
     def _file_fingerprints(self) -> tuple[str, str]:
         return of_files(self.ways.files()), fingerprint(self.inventories)

@@ -12,6 +12,8 @@ class Signals:
     """Remembers which signals the process has received.
 
     The fields are plain values, because a signal handler can set such values safely.
+
+    `ended` is the number of the signal that ends the command, or 0. `again` is set by SIGHUP.
     """
 
     ended: int = 0

@@ -36,8 +36,10 @@ class Notifier:
             return
         name = f"\0{self.address[1:]}" if self.address.startswith("@") else self.address
         try:
-            with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC) as way:
-                way.connect(name)
-                way.send(text.encode())
+            with socket.socket(
+                socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC
+            ) as connection:
+                connection.connect(name)
+                connection.send(text.encode())
         except OSError:
             return

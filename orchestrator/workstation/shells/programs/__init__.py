@@ -1,1 +1,1 @@
-"""Programs that are sent to a host as text. Each stands alone, and runs with Python 3.9."""
+"""Programs whose source is sent to a host. Each is self-contained, and runs with Python 3.9."""

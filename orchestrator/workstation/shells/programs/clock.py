@@ -1,4 +1,4 @@
-"""Answers each line with the time. An empty input ends it."""
+"""Prints the current time for each line on stdin, until stdin is closed."""
 
 import sys
 import time

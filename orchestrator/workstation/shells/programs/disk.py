@@ -1,4 +1,4 @@
-"""`smart DEVICE…` prints the health of disks. `on DEVICE` and `off DEVICE` set a light."""
+"""Reads the SMART health of disks (`smart DEVICE…`), or sets a locator LED (`on|off DEVICE`)."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def _run(*command: str) -> subprocess.CompletedProcess[str]:
 
 
 def smart(device: str) -> object:
-    """Return smartctl's report. Its exit code is ignored, as it also has bits for disk health."""
+    """Return smartctl's report. Ignore the exit code, which is also nonzero for a failing disk."""
     with suppress(OSError, ValueError, subprocess.TimeoutExpired):
         flags = ("--json", "--nocheck=standby", "--health", "--attributes", "--log=ssd")
         return json.loads(_run("smartctl", *flags, device).stdout)

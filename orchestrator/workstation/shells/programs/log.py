@@ -1,4 +1,4 @@
-"""Prints a daemon's log. Ceph writes into a file, but starts and crashes are in the journal."""
+"""Prints a daemon's log file, merged with its journal, where starts and crashes are logged."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
-_FSID = 36
-_STAMP = len("2026-01-31T12:00:00.000")
+_FSID_LENGTH = 36
+_TIMESTAMP_LENGTH = len("2026-01-31T12:00:00.000")
 
 
 def _lines(*command: str) -> Iterator[bytes]:
@@ -26,10 +26,10 @@ def _lines(*command: str) -> Iterator[bytes]:
 
 
 def _file_of(unit: str, entity: str) -> Path:
-    if not entity:  # an add-on has only the journal
+    if not entity:  # a program that is not a Ceph daemon logs only to the journal
         return Path(os.devnull)
     fsid = unit.partition("@")[0].partition("-")[2]
-    if len(fsid) == _FSID:  # a container
+    if len(fsid) == _FSID_LENGTH:  # a container
         return Path(f"/var/log/ceph/{fsid}/ceph-{entity}.log")
     if not shutil.which("ceph-conf"):
         return Path(f"/var/log/ceph/ceph-{entity}.log")
@@ -39,7 +39,7 @@ def _file_of(unit: str, entity: str) -> Path:
 
 def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
     last = list(_lines("tail", f"--lines={tail}", str(file))) if tail >= 0 else []
-    if len(last) == tail:  # a log can have gigabytes
+    if len(last) == tail:  # enough lines; avoid reading gigabytes of logs
         yield from last
         return
     paths = (*file.parent.glob(f"{file.name}[.-]*"), file)
@@ -50,13 +50,13 @@ def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
 
 
 def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
-    """Yield each line with its timestamp. A line without one gets that of the line before.
+    """Yield each line with its timestamp. A line that has no timestamp inherits the previous one.
 
     The journal and the log file both use the local time.
     """
     stamp = b"1970-02"
     for line in lines:
-        stamp = line[:_STAMP] if line[:4].isdigit() and line[10:11] == b"T" else stamp
+        stamp = line[:_TIMESTAMP_LENGTH] if line[:4].isdigit() and line[10:11] == b"T" else stamp
         yield stamp, line
 
 
@@ -73,7 +73,8 @@ def main(unit: str, entity: str, since: int, tail: int, follow: int) -> None:
     if follow:
         commands = ((*journal, "--follow", "--lines=0"), ("tail", "-F", "--lines=0", str(file)))
         followers = [subprocess.Popen(command, stderr=subprocess.DEVNULL) for command in commands]
-        sys.stdin.read()  # it ends with the connection, while a quiet log would never notice
+        # Returns when the connection closes; the followers notice that only when they write.
+        sys.stdin.read()
         for follower in followers:
             follower.kill()
 

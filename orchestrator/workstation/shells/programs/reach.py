@@ -1,4 +1,7 @@
-"""Prints those of the given addresses whose port for mons gives no sign of life."""
+"""Prints the given addresses at which the mon port 3300 is unreachable.
+
+A refused connection counts as reachable, because no mon may be running yet.
+"""
 
 import socket
 import sys
@@ -15,5 +18,5 @@ def _is_unreachable(address: str) -> bool:
 
 if __name__ == "__main__":
     with ThreadPoolExecutor(32) as pool:
-        silent = dict(zip(sys.argv[1:], pool.map(_is_unreachable, sys.argv[1:])))
-    sys.stdout.write(", ".join(filter(silent.get, silent)))
+        unreachable = dict(zip(sys.argv[1:], pool.map(_is_unreachable, sys.argv[1:])))
+    sys.stdout.write(", ".join(filter(unreachable.get, unreachable)))
