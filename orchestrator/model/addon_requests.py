@@ -1,4 +1,8 @@
-"""The annotations that ask for programs beside Ceph on hosts. Rook has no fields for them."""
+"""Reads the annotations that request add-ons on bare hosts.
+
+Add-ons are programs that run beside Ceph, such as Prometheus, or haproxy and keepalived for a
+virtual IP address. They are configured by annotations, because Rook's CRDs have no fields for them.
+"""
 
 import difflib
 import ipaddress
@@ -26,16 +30,17 @@ Annotations = Mapping[str, str]
 def address(annotations: Annotations) -> str:
     """Return the virtual IP address in the annotations, or "" if it is missing or invalid.
 
-    A prefix length, as cephadm wants it, is accepted but ignored: the hosts' own length counts.
+    A prefix length, as in cephadm's specs, is accepted but ignored: the hosts' own is used.
     """
     with suppress(ValueError):
         ip = ipaddress.ip_interface(annotations.get(ADDRESS, "").strip()).ip
-        has_zone = "%" in annotations[ADDRESS]  # Python allows any text there
+        has_zone = "%" in annotations[ADDRESS]  # Python accepts any text as an IPv6 zone
         return "" if ip.is_multicast or ip.is_link_local or has_zone else str(ip)
     return ""
 
 
 def holds(host: Host, virtual: str) -> bool:
+    """Return whether the virtual IP address is currently assigned to this host."""
     return any(text.partition("/")[0] == virtual for text in host.moving_addresses)
 
 
@@ -72,5 +77,5 @@ def mistakes(annotations: Annotations) -> Iterator[tuple[str, str, str]]:
         elif name in {HOST_METRICS, ORCH_BACKEND} and value not in {"true", "false"}:
             yield name, "must be true or false", 'write "true", with the quotes'
         elif name.startswith(_PREFIX) and name not in KINDS:
-            for alike in difflib.get_close_matches(name, KINDS, n=1, cutoff=0.93):
-                yield name, "is not known", f"write {alike}"
+            for suggestion in difflib.get_close_matches(name, KINDS, n=1, cutoff=0.93):
+                yield name, "is not known", f"write {suggestion}"

@@ -1,4 +1,7 @@
-"""What the facts say about the certificates in Secrets."""
+"""Checks the TLS certificates in the Secrets of object stores and the dashboard.
+
+In this module, `user` names the service that uses a certificate, for messages.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import lru_cache
@@ -11,16 +14,16 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.shared.certificates import identity
 
 DASHBOARD = "rook-ceph-dashboard-certificate"
-"""The dashboard's Secret, unless the manifest names another. Only this one may be missing."""
+"""The default name of the dashboard's certificate Secret. Only this Secret is optional."""
 OF_GATEWAY = "given_files.certificate.name"
-"""Where the description of a gateway on a host names its Secret."""
+"""The key in a gateway's stored settings (`Daemon.described`) that names its Secret."""
 _SHOWN_NAMES = 8
 METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 
 
 @derived
 def by_secret(facts: Facts) -> Mapping[str, Certificate]:
-    """Return the certificate of each Secret. If hosts have different ones, the worst counts."""
+    """Return the certificate of each Secret. If the hosts disagree, use the worst certificate."""
     pairs = (pair for host in facts.hosts.values() for pair in host.certificates.items())
     return dict(
         sorted(pairs, key=lambda pair: (not pair[1].problem, pair[1].expires), reverse=True)
@@ -34,24 +37,29 @@ def of_dashboard(spec: CephClusterSpec) -> str:
 def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
     """Return the expiry time of each certificate in use, by the name of its Secret.
 
-    An invalid one counts as expired. Its date would hide that daemons still have the old one.
+    An invalid certificate counts as expired. Its real date would hide that the daemons still serve
+    the previous certificate.
     """
     dated = (
         pair
         for pair in sorted(by_secret(facts).items())
         if pair[1].expires and (pair[0] == dashboard or _is_used(pair[0], facts))
     )
-    ends = {
+    expiry_by_secret = {
         name: "1970-01-01T00:00:00Z" if certificate.problem else certificate.expires
         for name, certificate in dated
     }
-    return dict(sorted({**dict(_ends_of_unreadable(facts, dashboard)), **ends}.items()))
+    return dict(
+        sorted(
+            {**dict(_expiries_of_unreadable_secrets(facts, dashboard)), **expiry_by_secret}.items()
+        )
+    )
 
 
-def _ends_of_unreadable(facts: Facts, dashboard: str) -> Iterator[tuple[str, str]]:
+def _expiries_of_unreadable_secrets(facts: Facts, dashboard: str) -> Iterator[tuple[str, str]]:
     """Yield the expiry time of the served certificate for each Secret that cannot be read.
 
-    This way, no alert depends on what the workstation can read.
+    So the expiry alert also works if the workstation cannot read the Secret.
     """
     served = [
         (daemon.described.get(OF_GATEWAY, ""), host.served_certificates.get(daemon.name, ""))
@@ -69,14 +77,15 @@ def _served_by_dashboard(facts: Facts) -> str:
 def _is_used(name: str, facts: Facts) -> bool:
     """Return whether a Secret is in use.
 
-    In Kubernetes we read only the Secrets that manifests name. An inventory may have unused ones.
+    In Kubernetes we read only Secrets that manifests name, so all are in use. An inventory may also
+    contain unused Secrets.
     """
     served = (gateway.described.get(OF_GATEWAY) for _, gateway in facts.daemons(DaemonType.RGW))
     return facts.platform.has_secrets or name in served
 
 
 def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
-    """Return where the certificate is, and where its key is."""
+    """Return the references to the certificate and to its private key in the Secret `name`."""
     if any("cert" in host.secrets.get(name, ()) for host in facts.hosts.values()):
         return SecretKey(name=name, key="cert"), SecretKey(name=name, key="cert")
     return SecretKey(name=name, key="tls.crt"), SecretKey(name=name, key="tls.key")
@@ -93,7 +102,7 @@ def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
 
 @lru_cache(maxsize=64)
 def read(pem: str) -> Certificate:
-    """Parse a certificate in PEM. One that cannot be read gives a result without names."""
+    """Parse a PEM certificate. If it is invalid, return a Certificate without names."""
     try:
         fields = identity(pem) if pem else {}
     except Exception:  # noqa: BLE001 - cryptography's errors share no class
@@ -102,7 +111,7 @@ def read(pem: str) -> Certificate:
 
 
 def names_of_dashboard(facts: Facts) -> tuple[str, ...]:
-    """Return the names in the dashboard's certificate, or none if Ceph has self-signed it."""
+    """Return the names in the dashboard's certificate, or () if it is Ceph's self-signed one."""
     names = read(_served_by_dashboard(facts)).names
     return () if names == ("ceph-dashboard",) else names
 
@@ -127,7 +136,10 @@ def _covers(names: Collection[str], name: str) -> bool:
 def lost_names(
     secret: str, user: str, served: Iterable[str], confirmed: Collection[str], facts: Facts
 ) -> Iterator[Reason]:
-    """Refuse a certificate that lacks a name which is served now, unless that is `confirmed`."""
+    """Yield a blocker if the Secret's certificate lacks a name that is `served` now.
+
+    The user can allow this by listing the names in an annotation (`confirmed`).
+    """
     new = by_secret(facts).get(secret)
     if new is None or new.problem:
         return
@@ -155,6 +167,6 @@ def describe(secret: str, facts: Facts) -> str:
 
 
 def describe_if_new(secret: str, served: str, facts: Facts) -> str:
-    """Describe the Secret's certificate, unless it says the same as the PEM that is `served`."""
+    """Describe the Secret's certificate, or return "" if it matches the PEM in `served`."""
     is_new = secret in by_secret(facts) and by_secret(facts)[secret] != read(served)
     return describe(secret, facts) if is_new else ""

@@ -1,4 +1,4 @@
-"""Reads the annotations with which a user names what the orchestrator would otherwise protect."""
+"""Reads the annotations with which a user overrides a safety check."""
 
 import re
 import uuid
@@ -13,7 +13,10 @@ Its value lists the fsids of these other clusters.
 """
 
 LOSE_NAMES = "ceph-orchestrator/lose-names"
-"""The names that the next certificate of an object store, or of the dashboard, need not have."""
+"""The annotation that lists DNS names which a new certificate may drop.
+
+It applies to an object store's certificate and to the dashboard's.
+"""
 
 
 def names_to_lose(annotations: Mapping[str, str]) -> frozenset[str]:

@@ -1,4 +1,4 @@
-"""Traces an unexpected exception to the one resource that causes it, so that the others go on."""
+"""Finds the resource that causes an unexpected exception, so that the others can be reconciled."""
 
 import traceback
 from collections.abc import Callable, Sequence
@@ -9,12 +9,12 @@ Item = TypeVar("Item")
 
 def describe(error: Exception) -> str:
     """Return the exception's type and place. Its text is left out, because it may hold a secret."""
-    places = [
+    locations = [
         f" in {'/'.join(frame.f_code.co_filename.split('/')[-2:])}:{line}"
         for frame, line in traceback.walk_tb(error.__traceback__)
     ]
     return (
-        f"the orchestrator has failed on it ({type(error).__name__}{''.join(places[-1:])}); "
+        f"the orchestrator has failed on it ({type(error).__name__}{''.join(locations[-1:])}); "
         "remedy: undo its last edit, and report this as a bug"
     )
 
@@ -22,14 +22,15 @@ def describe(error: Exception) -> str:
 def find_culprits(
     items: Sequence[Item], attempt: Callable[[Sequence[Item]], object]
 ) -> list[tuple[Item, Exception]]:
-    """Return the items without which `attempt` raises nothing, each with its exception.
+    """Bisect `items` to find those that make `attempt` raise. Return each with its exception.
 
-    If two fail only together, the later one is blamed. An exception that needs no item is raised.
+    If two items fail only together, the later one is blamed. If `attempt` fails even with no items,
+    that exception is raised.
     """
     accepted: list[Item] = []
     culprits: list[tuple[Item, Exception]] = []
 
-    def admit(group: Sequence[Item]) -> None:
+    def try_adding(group: Sequence[Item]) -> None:
         try:
             attempt((*accepted, *group))
         except Exception as error:  # noqa: BLE001 - returned, whatever it is
@@ -39,9 +40,9 @@ def find_culprits(
         else:
             accepted.extend(group)
             return
-        admit(group[: len(group) // 2])
-        admit(group[len(group) // 2 :])
+        try_adding(group[: len(group) // 2])
+        try_adding(group[len(group) // 2 :])
 
     attempt(())
-    admit(items)
+    try_adding(items)
     return culprits

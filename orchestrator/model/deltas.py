@@ -1,4 +1,4 @@
-"""Says which values of a daemon, a pool or another subject differ from the manifest."""
+"""Describes which values of a daemon, a pool or another object differ from the manifest."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from typing import Self
 
 _SHOWN = 6
 _LABELS = {"environment.GIVEN_SECRETS": "new certificate or credentials"}
-"""Words for people. The names themselves are in JSON and in the hashes of daemons."""
+"""Display names. The original names must not change: they are in JSON output and config hashes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,9 +32,10 @@ def text(deltas: Sequence[Delta]) -> str:
 
 
 class Description(str):  # noqa: SLOT000 - it has an attribute
-    """The hash of a daemon's settings, which also knows them as texts by name.
+    """A daemon's config hash: a string that also carries the hashed `settings`.
 
-    Only the hash decides about a restart. The settings are stored beside it for the next plan.
+    Only the hash decides whether the daemon restarts. The settings are stored with it, so that the
+    next plan can show what has changed.
     """
 
     settings: Mapping[str, str]
@@ -46,7 +47,7 @@ class Description(str):  # noqa: SLOT000 - it has an attribute
 
 
 def descriptions(variables: object) -> dict[str, Mapping[str, str]]:
-    """Return the settings behind each hash in the variables of a run."""
+    """Search a playbook's variables for config hashes, and return the settings of each hash."""
     if isinstance(variables, Description):
         return {str(variables): variables.settings}
     items = list(variables.values()) if isinstance(variables, Mapping) else variables

@@ -1,7 +1,8 @@
-"""Computes an index of the facts or of the objects once, however many objects ask for it.
+"""Caches indexes that are derived from the facts or from the manifest's objects.
 
-Without this, the time of a plan grows with the square of the number of objects. `functools.cache`
-does not fit: facts hold mappings, so they have no hash, and old facts must not stay in memory.
+Without this cache, planning time grows quadratically with the number of objects. `functools.cache`
+cannot be used: facts contain mappings and so are not hashable, and old facts must not stay in
+memory.
 """
 
 import weakref
@@ -16,15 +17,16 @@ Key = TypeVar("Key", bound=Hashable)
 
 
 def derived(compute: Function) -> Function:
-    """Keep the results of a pure function for as long as its last argument lives.
+    """Cache the results of a pure function until its last argument is garbage-collected.
 
-    That argument is a frozen value or None, and the others have a hash. Callers share the result,
-    so they must not change it. It must not refer to the frozen value, or that would live for ever.
+    The last argument must be immutable or None, and the other arguments must be hashable. The
+    result is shared, so callers must not modify it. It must not refer to the last argument, which
+    would then never be collected.
     """
     by_identity: dict[int, dict[Hashable, object]] = {}
 
     @wraps(compute)
-    def kept(*arguments: object) -> object:
+    def cached(*arguments: object) -> object:
         key, origin = arguments[:-1], arguments[-1]
         if origin is None:
             return compute(*arguments)
@@ -35,11 +37,11 @@ def derived(compute: Function) -> Function:
             results[key] = compute(*arguments)
         return results[key]
 
-    return cast("Function", kept)
+    return cast("Function", cached)
 
 
 def grouped(items: Iterable[Item], key: Callable[[Item], Key]) -> Mapping[Key, Sequence[Item]]:
-    """Return the items by their key, in their order."""
+    """Group the items by key, preserving their order."""
     groups: dict[Key, list[Item]] = defaultdict(list)
     for item in items:
         groups[key(item)].append(item)

@@ -34,7 +34,7 @@ IN_CONFIG_MAP = (
     "ROOK_LOG_LEVEL",
     "ROOK_MON_HEALTHCHECK_INTERVAL",
 )
-"""All keys that pass from the ConfigMap. The operator's Deployment names each."""
+"""All keys that are read from the ConfigMap. The operator's Deployment must list each key."""
 
 USUAL_CLAIM_CONFIG = ("maxObjects", "maxSize")
 COMMAND_SECONDS = 15

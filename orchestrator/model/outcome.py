@@ -8,12 +8,12 @@ from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
 
 NOT_EMPTY, REFUSED, TOO_LATE = "NotEmpty", "Refused", "TooLate"
-"""The codes of causes that the orchestrator acts on."""
+"""The values of `Cause.code` that the orchestrator handles specially."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """An entry of a module's `failures`. `object` equals the subject that it is about."""
+    """One entry of a module's `failures`. `object` names what failed, like `Change.subject`."""
 
     object: str
     code: str
@@ -73,7 +73,7 @@ class Outcome:
     """The result of running an Ansible playbook.
 
     - `reports`: the raw output of the module `ceph_host_info`, for each host
-    - `recovery`: the same of `ceph_recovery` and `ceph_recovery_info`
+    - `recovery`: the raw output of `ceph_recovery` or `ceph_recovery_info`, for each host
     - `holder`: another orchestrator's lock on the cluster, if this lock prevented or stopped
       the run
     - `canceled`: whether the run was canceled. Losing our own lock also cancels a run.

@@ -6,15 +6,15 @@ from enum import IntEnum, auto
 class Phase(IntEnum):
     """The place of a step in the plan. Steps of one phase keep the order of their planners."""
 
-    BUDGETS = auto()  # they guard against what others do, so they wait for nothing
-    LEAVE_CEPHADM = auto()  # any other step would fight with it
-    RETURNING_OSDS = auto()  # the throttle takes them in before anything else can
+    BUDGETS = auto()  # PodDisruptionBudgets guard against node drains, so they come first
+    LEAVE_CEPHADM = auto()  # cephadm would conflict with any other step
+    RETURNING_OSDS = auto()  # throttle their backfill before another step marks them in
     PACKAGES = auto()
     IMAGES = auto()
-    ADOPTION_RECORD = auto()  # the state that `release` restores, before anything changes it
+    ADOPTION_RECORD = auto()  # save the state that `release` restores, before it changes
     INTERRUPTED_KEYS = auto()  # some keyrings may have the new key already
     MONS = auto()
-    RETIREMENT = auto()  # a new OSD can have an id only after the old OSD was destroyed
+    RETIREMENT = auto()  # a replacement OSD can reuse an id only after the old OSD is destroyed
     SETTINGS = auto()
     MGRS = auto()
     OSDS = auto()
@@ -22,7 +22,7 @@ class Phase(IntEnum):
     OSD_RESTARTS = auto()
     OSD_CLEANUP = auto()
     HOST_SERVICES = auto()
-    MGR_MODULES = auto()  # each change of them restarts the mgrs
+    MGR_MODULES = auto()  # each module change restarts the mgrs
     KEYS = auto()
     STRETCH_MODE = auto()
     DRAINED_HOSTS = auto()

@@ -62,20 +62,20 @@ class Change:
     """One line of the plan: what happens to which daemon or setting, on which host, and why.
 
     - `reason`: a text for people, which no code reads
-    - `object`: the resource that asks for it. None stands for the CephCluster, and in an
-      `ObjectPlan` for all resources of the kind.
+    - `object`: the resource that causes the change. None means the CephCluster, or, in an
+      `ObjectPlan`, all resources of the kind.
     - `differs`: the values that it replaces
-    - `takes_over`: it only makes ours what somebody else has set up
+    - `takes_over`: it only marks something that already exists as managed by us
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
-    - `loss`: set if the change makes something again that Ceph has lost
-    - `stops`: the name of the daemon or Deployment that it may stop for a moment
-    - `ends`: the name of one that may still be of use, and that it stops for good
-    - `moves`: the changes of Ceph's maps by which it makes data move
+    - `loss`: set if the change recreates something that Ceph has lost
+    - `stops`: the daemon or Deployment that the change may stop temporarily
+    - `ends`: the daemon or Deployment, possibly still in use, that the change stops permanently
+    - `moves`: the edits of Ceph's maps with which the change causes data movement
     - `ports`: where the daemon that it creates will listen
 
-    A change of a daemon or Deployment stops it, and a removal ends it, unless the planner says
-    otherwise. So a planner cannot bypass the safety checks by forgetting to declare that.
+    By default, changing a daemon or Deployment sets `stops`, and removing it sets `ends`. So a
+    planner cannot bypass the safety checks by forgetting to set these fields.
     """
 
     action: Action
@@ -116,9 +116,9 @@ class Change:
 class Reason:
     """A message for the user: a notice, or the reason why work is blocked.
 
-    `code` is a stable identifier. `message` also says how to fix the problem. `object` is as
-    in `Change`. It is not compared, so that a plan reports once what several resources share.
-    `dangling` says that it is about something that the manifests name and do not describe.
+    `code` is a stable identifier. `message` also says how to fix the problem. `object` is as in
+    `Change`. It is ignored in comparisons, so a reason shared by several resources is reported only
+    once. `dangling` means that the manifests refer to a resource that they do not define.
     """
 
     code: str
@@ -170,7 +170,7 @@ class PlacedMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Layout:
-    """Which cluster a plan is for, its mons, and the host on which `ceph` commands run.
+    """The fsid and the mons of a plan's cluster, and the host on which `ceph` commands run.
 
     Without an admin host, the cluster must not be changed. Only its mons may be repaired then.
     """
@@ -389,7 +389,7 @@ class Base:
 
     @property
     def stops(self) -> tuple[str, ...]:
-        """The names of the daemons that it restarts. The gate checks that they may stop."""
+        """The daemons that the step restarts. The safety gate checks that they may stop."""
         return tuple(change.stops for change in self.changes if change.stops)
 
     @property
@@ -433,7 +433,7 @@ class MonStep(Base):
 
     @property
     def needing_ok_to_stop(self) -> list[str]:
-        """The mons that stop only if Ceph agrees. A mon that must rejoin the quorum cannot wait."""
+        """The mons that need `ok-to-stop`. Mons that restart to repair the quorum are exempt."""
         names = (name.removeprefix("mon.") for name in self.stops)
         return [name for name in names if name not in (*self.readdressed, *self.restarts)]
 
@@ -444,9 +444,9 @@ class ConfigStep(Base):
 
     - `removed`: options that are unset
     - `released`: options that keep their value, but that we no longer manage
-    - `released_ratios`: full ratios that are no longer ours afterwards
+    - `released_ratios`: full ratios that we no longer manage
     - `osd_release`: the oldest release that OSDs may have from now on
-    - `autoscaler`: `held` before an upgrade, `released` after it
+    - `autoscaler`: `held` pauses the PG autoscaler before an upgrade, `released` resumes it
     - `device_classes`, `weights`: the new classes and CRUSH weights of OSDs
     - `restarts`: mgr modules to restart, because they only read their options when they start
     """
@@ -631,14 +631,14 @@ class MoveStep(ObjectStep):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImageStep(ObjectStep):
-    """Pulls Ceph's image, lets hosts use it or their packages, or removes former images."""
+    """Pulls Ceph's image, switches hosts between image and packages, or removes old images."""
 
     phase: Phase = field(default=Phase.IMAGES, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CephadmStep(ObjectStep):
-    """Takes the cluster from cephadm, or gives it to cephadm."""
+    """Takes over the cluster from cephadm, or hands it over to cephadm."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -664,7 +664,7 @@ class DecommissionStep(ObjectStep):
     """
 
     def without(self, dropped: Collection[Change]) -> "DecommissionStep":
-        """Return the step without these changes. A step that moves data has a task for each."""
+        """Return the step without these changes. It needs one role task per change, in order."""
         pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
         kept = {change: task for change, task in pairs if change not in dropped}
         roles = {"retirement": {"retirement_orders": list(kept.values())}}
@@ -709,7 +709,10 @@ class ObjectPlan:
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """Roles that must succeed in check mode before a deleted resource loses its finalizer."""
     checked: tuple[Subject, ...] = ()
-    """What the roles check before the changes. Its failures explain why these were not made."""
+    """What the roles check before the changes.
+
+    If such a check fails, that explains the skipped changes.
+    """
 
     def about(self, key: ObjectKey | None) -> "ObjectPlan":
         """Return this plan with all its changes and reasons assigned to the given resource."""
@@ -728,7 +731,7 @@ class Plan:
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None if the plan does not cover the OSDs yet
-    - `later`: changes to daemons that get their step when the daemon before them serves
+    - `later`: changes to daemons that are postponed until the previous daemon serves again
     - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
     - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
     - `package_queries`: hosts whose package repositories we must query before we can plan an

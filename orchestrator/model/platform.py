@@ -1,7 +1,7 @@
-"""Defines the platforms, and the questions that they answer differently.
+"""Defines the two platforms, bare hosts and Kubernetes, and the ways in which they differ.
 
-A rule of the plan never asks which platform it is on. It asks the question that it depends on, so
-each branch says why it exists.
+Planners never compare the platform itself. They test the specific property that they depend on, so
+that each branch shows why it exists.
 """
 
 from enum import StrEnum
@@ -20,9 +20,11 @@ class Platform(StrEnum):
 
     @property
     def has_inventory(self) -> bool:
-        """Whether people name, group and label the hosts. If not, each machine registers itself.
+        """Whether users name, group and label hosts in an inventory.
 
-        A name in an inventory may differ from those that the machine and the CRUSH map use.
+        If not, nodes register themselves.
+
+        A host's inventory name may differ from its hostname and from its name in the CRUSH map.
         """
         return self is Platform.HOSTS
 
@@ -33,12 +35,12 @@ class Platform(StrEnum):
 
     @property
     def assigns_addresses(self) -> bool:
-        """Whether daemons are given their addresses. If not, the plan picks one of the host's."""
+        """Whether the platform assigns daemon addresses. If not, the plan picks a host address."""
         return self is Platform.KUBERNETES
 
     @property
     def owns_all_daemons(self) -> bool:
-        """Whether each daemon in the facts is ours to manage, also before it is taken over."""
+        """Whether we manage every daemon in the facts, even before we have taken it over."""
         return self is Platform.KUBERNETES
 
     @property
@@ -63,7 +65,7 @@ class Platform(StrEnum):
 
     @property
     def has_tenants(self) -> bool:
-        """Whether objects outside the cluster's namespace come from people with fewer rights."""
+        """Whether objects outside the cluster's namespace may come from less privileged users."""
         return self is Platform.KUBERNETES
 
     @property
@@ -76,15 +78,15 @@ class Platform(StrEnum):
 
     @property
     def objects_may_follow(self) -> bool:
-        """Whether a missing object may still come. Files of manifests are read all at once."""
+        """Whether a missing object may still be created. Manifest files are all read at once."""
         return self is Platform.KUBERNETES
 
     @property
     def deletes_like_rook(self) -> bool:
-        """Whether things are deleted by Rook's rules, without a plan that somebody confirms.
+        """Whether deletion follows Rook's rules, with no plan for a user to confirm.
 
-        An object then takes with it what it has created or taken over, and nothing else. Rook's
-        switches for forced and automatic removal apply.
+        Deleting a resource then removes exactly what it has created or taken over. Rook's settings
+        for forced and automatic removal apply.
         """
         return self is Platform.KUBERNETES
 
@@ -94,5 +96,5 @@ class Platform(StrEnum):
         return self is Platform.KUBERNETES
 
     def place_of_secrets(self, namespace: str) -> str:
-        """Say where a user must put a Secret. `namespace` has the words for its namespace."""
+        """Return where a user must put a Secret. `namespace` is the text to use in Kubernetes."""
         return namespace if self.has_secrets else "ceph_secrets of the inventory"

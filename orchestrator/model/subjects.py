@@ -38,7 +38,7 @@ class Noun(StrEnum):
     VOLUME_CLAIM = "claim {}"
     ZONE = "zone {}"
     ZONE_GROUP = "zone group {}"
-    # These names speak for themselves.
+    # For these nouns, only the name is printed.
     DEVICE = "device"
     FILE = "file"
     PACKAGE = "package"
@@ -50,8 +50,8 @@ class Noun(StrEnum):
 class Subject(str):  # noqa: SLOT000 - it has attributes
     """A noun, a name, and the subject that it belongs to.
 
-    Like a member of a StrEnum, it is also its own text: `mon.a`, `size of pool images`. The text is
-    printed, stored and compared as a whole. To learn what it names, code asks the attributes.
+    Like a StrEnum member, a subject is also a string, such as `mon.a` or `size of pool images`.
+    That string is printed, stored and compared, but never parsed: code uses the attributes instead.
     """
 
     noun: Noun | DaemonType
@@ -80,5 +80,5 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
 
     @property
     def lineage(self) -> tuple["Subject", ...]:
-        """The subject itself, and all that it belongs to."""
+        """The subject itself, followed by its parent, its parent's parent, and so on."""
         return (self, *self.of.lineage) if self.of else (self,)

@@ -1,4 +1,4 @@
-"""The annotation of a CephCluster that does for the operator what `--thorough` does for a run."""
+"""The CephCluster annotation that is the operator's equivalent of `--thorough`."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,5 +7,5 @@ ANNOTATION = "ceph-orchestrator/thorough"
 
 
 def is_thorough(cluster: Mapping[str, Any]) -> bool:
-    """Return whether fact gathering must read everything each time, and not a share per pass."""
+    """Return whether each pass must gather all facts, instead of reading some of them in turns."""
     return bool((cluster["metadata"].get("annotations") or {}).get(ANNOTATION) == "true")

@@ -1,6 +1,7 @@
-"""Says which Secrets exist and cannot be used. Such a Secret is unknown, and never absent.
+"""Reports Secrets that exist but cannot be read, such as those with a failing lookup.
 
-The facts have no digests of it. So ask here before taking a Secret for missing, or for left out.
+The facts have no digests for such a Secret, so it looks absent. Check here before treating a Secret
+as missing or as removed.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -22,7 +23,7 @@ def find(name: str, facts: Facts) -> UnreadableSecret | None:
 
 
 def refusal(name: str, user: str, facts: Facts) -> Reason | None:
-    """Return why `user` cannot have this Secret, or None if it is sound or does not exist."""
+    """Return a blocker for the service `user`, or None if the Secret is readable or absent."""
     unreadable = find(name, facts)
     return reason(name, user, unreadable) if unreadable else None
 
@@ -44,7 +45,7 @@ def is_about_secret(cause: Reason) -> bool:
 
 
 def notices(blocked: Iterable[Reason], facts: Facts) -> Iterator[Reason]:
-    """Name the unreadable Secrets that hold up nothing now."""
+    """Yield a notice for each unreadable Secret that is not already named by a blocker."""
     named = {cause.subject for cause in blocked if is_about_secret(cause)}
     for name, unreadable in _by_name(facts).items():
         if Subject(Noun.SECRET, name) not in named and not (name == ALL and named):

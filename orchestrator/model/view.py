@@ -1,7 +1,7 @@
-"""The view: the facts as the planners need them, beside what is decided or under way.
+"""Defines the view: the facts plus what the plan has decided so far.
 
-Facts are what was observed, and no planner changes them. A view may leave out hosts, and show one
-as it will be after an earlier step. `reconcile/views.py` builds the views of a plan.
+Facts are observations, and planners never change them. A view may omit hosts, or show a host as it
+will be after an earlier step of the plan. `reconcile/views.py` builds the views.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,7 @@
-"""The facts about what is inside filesystems and the pool `.nfs`. The mons know none of it."""
+"""Facts about CephFS directories, subvolume groups and NFS exports.
+
+The mons cannot report these. They are read from the filesystems and from the pool `.nfs`.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -6,7 +9,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccessRule:
-    """What clients may do with an export. A rule without `clients` is for all others."""
+    """What clients may do with an export. A rule without `clients` is the default rule."""
 
     access: str
     squash: str
@@ -15,7 +18,7 @@ class AccessRule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NfsExport:
-    """An export, as a server reads it when it starts.
+    """An NFS export, as stored in RADOS.
 
     - `user`: the user of Ceph as which servers mount the filesystem
     - `has_key`: whether Ceph still has that user, with the key that is in the export

@@ -1,8 +1,8 @@
-"""Reports that a pool or another thing is new and empty, because Ceph had lost it.
+"""Reports that Ceph has lost a pool or another object, and that it is recreated empty.
 
-A planner marks the change that recreates the thing. All else follows from that mark: a notice in
-the plan, a condition in the status, an Event, and an entry in the mons' config-key store. The entry
-is written first, since afterwards nothing else distinguishes the new thing from the lost one.
+A planner calls `mark` on the change that recreates the object. The mark leads to a notice in the
+plan, a condition in the status, an Event, and an entry in the mons' config-key store. The entry is
+written before the change, because afterwards the new object cannot be told apart from the lost one.
 """
 
 import re
@@ -31,13 +31,13 @@ def planned(changes: Iterable[Change]) -> tuple[Loss, ...]:
 
 
 def records(changes: Iterable[Change]) -> dict[str, dict[str, str]]:
-    """Return what the mons must store before these changes are made."""
+    """Return the entries to write to the mons' store before these changes are applied."""
     return {_record_name(loss): asdict(loss) for loss in planned(changes)}
 
 
 @derived
 def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
-    """Return the losses of the last days, by their owner."""
+    """Return the recent losses from the mons' store, grouped by the resource that owns them."""
     losses = cluster.requests.losses.values() if cluster else ()
     return grouped(losses, lambda loss: loss.owner)
 
@@ -48,12 +48,15 @@ def notices(pending: Sequence[Loss], earlier: Iterable[Loss] = ()) -> tuple[Reas
     Losses with the same cost and time share one notice.
     """
     missing = {_record_name(loss) for loss in pending}
-    made = (loss for loss in earlier if _record_name(loss) not in missing)
-    texts = [*map(_before_the_run, _alike(pending)), *map(_after_the_run, _alike(made))]
+    recreated = (loss for loss in earlier if _record_name(loss) not in missing)
+    texts = [
+        *map(_pending_loss_message, _group_by_cost_and_time(pending)),
+        *map(_recreated_message, _group_by_cost_and_time(recreated)),
+    ]
     return tuple(Reason(code=CODE, message=text) for text in texts)
 
 
-def _alike(losses: Iterable[Loss]) -> Iterable[Sequence[Loss]]:
+def _group_by_cost_and_time(losses: Iterable[Loss]) -> Iterable[Sequence[Loss]]:
     return grouped(losses, lambda loss: (loss.cost, loss.written)).values()
 
 
@@ -63,18 +66,18 @@ def condition(pending: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, st
     return (CODE, "True", CODE, text) if text else None
 
 
-def _before_the_run(alike: Sequence[Loss]) -> str:
-    names = ", ".join(loss.subject for loss in alike)
-    verb, which = ("are", "Each") if alike[1:] else ("is", "It")
-    return f"{names} {verb} gone from Ceph. {which} is made again, new and empty: {alike[0].cost}"
+def _pending_loss_message(losses: Sequence[Loss]) -> str:
+    names = ", ".join(loss.subject for loss in losses)
+    verb, which = ("are", "Each") if losses[1:] else ("is", "It")
+    return f"{names} {verb} gone from Ceph. {which} is made again, new and empty: {losses[0].cost}"
 
 
-def _after_the_run(alike: Sequence[Loss]) -> str:
-    names = ", ".join(loss.subject for loss in alike)
-    verb, which = ("were", "each") if alike[1:] else ("was", "it")
+def _recreated_message(losses: Sequence[Loss]) -> str:
+    names = ", ".join(loss.subject for loss in losses)
+    verb, which = ("were", "each") if losses[1:] else ("was", "it")
     return (
-        f"{names} {verb} gone from Ceph at {alike[0].written}, so {which} is new and empty: "
-        f"{alike[0].cost}. This note stays for {DAYS} days, or until `orchestrator dismiss {CODE}`"
+        f"{names} {verb} gone from Ceph at {losses[0].written}, so {which} is new and empty: "
+        f"{losses[0].cost}. This note stays for {DAYS} days, or until `orchestrator dismiss {CODE}`"
     )
 
 

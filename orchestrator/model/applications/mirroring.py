@@ -7,10 +7,11 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImageGroup:
-    """All images with the same two states. `name` and `copied` describe the most outdated one.
+    """A group of RBD images that have the same mirroring state on both sites.
 
-    `here` and `there` are what the rbd-mirror of this cluster and that of the peer report, such as
-    `replaying`. It is `down` if none reports.
+    `here` and `there` are the states that the local and the peer's rbd-mirror report, such as
+    `replaying`, or `down` if there is no report. `name` and `copied` describe the most outdated
+    image of the group.
     """
 
     name: str
@@ -22,12 +23,12 @@ class ImageGroup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DirectoryCopy:
-    """The copy of a directory at one peer. A field is empty if there is no such thing.
+    """The state of a mirrored directory at one peer. Fields that do not apply are empty.
 
-    - `copied`: when the newest snapshot that has arrived was taken
-    - `waiting`: when the oldest snapshot after that one was taken
+    - `copied`: the creation time of the newest snapshot that has reached the peer
+    - `waiting`: the creation time of the oldest snapshot that is newer than that
     - `written`: when the copy last changed
-    - `foreign`: a snapshot that somebody has made at the peer
+    - `foreign`: a snapshot that somebody else created at the peer
     - `is_missing`: this cluster has no such directory
     """
 
@@ -41,7 +42,7 @@ class DirectoryCopy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Copies:
-    """The answer of one cluster about copies.
+    """What one cluster reports about its mirrored images or directories.
 
     `problem` is empty, `unreachable`, `refused`, `missing`, `unmarked` or `silent`.
     """

@@ -19,10 +19,10 @@ class Sync(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """Another zone, from which a zone copies objects, or users and buckets (`metadata`).
+    """A zone from which our zone syncs objects, or (with `metadata`) users and buckets.
 
-    `copied_until` is the time of the oldest change that waits. If the zone is unreachable, it is
-    that of the last change that came.
+    `copied_until` is the time of the oldest change that is not synced yet. If the source zone is
+    unreachable, it is the time of the last change received.
     """
 
     zone: str
@@ -36,10 +36,10 @@ class Source:
 class Zone:
     """A zone that exists in this cluster and is in the period of its realm.
 
-    - `other_keys`: its keys are not those that we last stored for the realm
-    - `lacks_user`: it is the master, and no user has its keys
+    - `other_keys`: the zone's system keys differ from those that we last stored for the realm
+    - `lacks_user`: this is the master zone, and no RGW user has the zone's system keys
     - `storage_classes`: their names, for each placement
-    - `sources`: None if the zone lacks the keys or the pools to ask
+    - `sources`: the zones that it syncs from; None if missing keys or pools prevent the query
     """
 
     checked: str = ""

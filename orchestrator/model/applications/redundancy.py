@@ -17,7 +17,11 @@ _MOST_NAMES = 10
 
 @dataclass(frozen=True, slots=True)
 class Spread:
-    """How a rule spreads copies: up to `each` in one `domain`, and no two in one `leaf`."""
+    """How a CRUSH rule spreads replicas.
+
+    It puts up to `each` replicas in one bucket of the type `domain`, and at most one in a bucket of
+    the type `leaf`.
+    """
 
     domain: str
     each: int = 1
@@ -44,7 +48,7 @@ def spread_of(rule: CrushRule | None) -> Spread | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Redundancy:
-    """A pool has `size` copies or chunks of each object, and can read it from `needed` of them."""
+    """A pool has `size` replicas or chunks, of which `needed` are enough to read the data."""
 
     size: int
     needed: int
@@ -61,7 +65,7 @@ class Redundancy:
 
     @property
     def fatal_for_new_writes(self) -> int:
-        """The fewest failed disks that lose what was written while the pool was degraded."""
+        """How many failed disks can lose data that was written with only `min_size` replicas."""
         return max(0, self.min_size - self.needed) + 1
 
     @property
@@ -110,21 +114,21 @@ UNCHECKED = {
     "nodeep-scrub": ("1", "damaged replicas go unnoticed without deep scrubs"),
     "csum_type": ("none", "damaged data can reach clients without checksums"),
 }
-"""The parameters that turn off a check of the data: each with that value, and what follows."""
+"""Pool parameters that turn off a data check, each with the value that does so and the risk."""
 
 
 def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, str] | None:
     """Return type, status, reason and message of the condition that says what can be lost.
 
-    Pools with the same risks are named together, and only the weak ones if there are any.
-    None if no pool has data.
+    Pools with the same risks are listed together. If some pools do not survive one failure, only
+    these are listed. The result is None if no pool has data.
     """
     groups: dict[tuple[bool, str], list[str]] = {}
     for pool in pools:
         if has_data(pool, cluster):
-            present = of_pool(pool, cluster)
-            risks = ", and ".join(_risks(pool, present))
-            groups.setdefault((present.survives_one_failure, risks), []).append(pool.name)
+            redundancy = of_pool(pool, cluster)
+            risks = ", and ".join(_risks(pool, redundancy))
+            groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:
         return None
     safe = all(survives for survives, _ in groups)
@@ -136,9 +140,9 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     return CONDITION, safe, "SurvivesOneFailure" if safe else "OneFailureCanLoseData", text
 
 
-def _risks(pool: Pool, present: Redundancy) -> Iterator[str]:
-    spread = present.spread
-    yield present.loss_text(max(spread.domain, HOST, key=LEVELS.index) if spread else OSD)
-    if present.size > present.min_size == present.needed:
-        yield present.new_writes_text()
+def _risks(pool: Pool, redundancy: Redundancy) -> Iterator[str]:
+    spread = redundancy.spread
+    yield redundancy.loss_text(max(spread.domain, HOST, key=LEVELS.index) if spread else OSD)
+    if redundancy.size > redundancy.min_size == redundancy.needed:
+        yield redundancy.new_writes_text()
     yield from (text for name, (off, text) in UNCHECKED.items() if pool.parameters.get(name) == off)

@@ -1,7 +1,7 @@
-"""Says how well a pool, a directory or a zone is copied between sites.
+"""Describes the health of replication between sites, for a pool, a directory or an RGW zone.
 
-Each resource kind evaluates its objects in `Kind.replicated`. The status, the condition
-Replicating, the metrics and the notes of the plan are all made from that one value.
+Each resource kind returns `Replication` values from its function `Kind.replicated`. The status, the
+condition Replicating, the metrics and the plan's notices are all derived from these values.
 """
 
 from collections.abc import Sequence
@@ -32,11 +32,12 @@ class Health(StrEnum):
 class Replication:
     """The state of one thing that is copied to or from another site.
 
-    - `subject`: the thing in Ceph, such as `pool vms`; unique within its object
+    - `subject`: what is replicated, such as `pool vms`; unique within the resource `object`
     - `last_copy`: the copy has all that was written before this time, such as
       `2026-01-31T12:00:00Z`; empty if that is unknown
-    - `why`: the cause and the remedy. It has no ages, because each new text is a new Event.
-    - `code`: the reason code of the note, if it is stuck and there is a more exact one
+    - `why`: the cause and the remedy. It must not contain an age, because each change of the text
+      creates a new Event.
+    - `code`: a more specific reason code for the notice about a stuck replication, if any
     """
 
     object: ObjectKey
@@ -48,7 +49,7 @@ class Replication:
 
     @property
     def problem(self) -> str:
-        """A sentence for the user. It is empty while the data is copied."""
+        """A message for the user. It is empty if replication works."""
         return {
             Health.STUCK: f"the replication of {self.subject} is stuck: {self.why}",
             Health.UNKNOWN: f"it is unknown whether {self.subject} is replicated: {self.why}",

@@ -11,7 +11,7 @@ CEPH_CLUSTER = Kind(
     about="A Ceph cluster: which daemons run where, and which disks hold its data.",
     spec=CephClusterSpec,
     status=Status,
-    # `kubectl get` shows the same columns as with Rook, in the same order, because scripts read
+    # Show Rook's columns in Rook's order, because scripts parse the output of `kubectl get`.
     # them.
     columns=(
         Column("DataDirHostPath", ".spec.dataDirHostPath", "Directory used on the nodes"),

@@ -53,7 +53,7 @@ def walk(root: dict[str, Any], path: str = "") -> Iterator[tuple[str, dict[str, 
 class _Writer:
     def __init__(self, definitions: Mapping[str, Any], free_form_paths: Collection[str]) -> None:
         self._definitions = definitions
-        self._opened = free_form_paths
+        self._free_form_paths = free_form_paths
 
     def write(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
         """Convert the JSON schema of one field to a structural schema.
@@ -68,7 +68,7 @@ class _Writer:
             written["items"] = self.write(raw["items"], f"{path}[]")
         for values in _map_value_schemas(raw):
             written["additionalProperties"] = self.write(values, f"{path}.*")
-        if path in self._opened:
+        if path in self._free_form_paths:
             written["x-kubernetes-preserve-unknown-fields"] = True
         return written
 

@@ -1,1 +1,1 @@
-"""What all daemons have: a type, a place, a version, a key and a supervisor."""
+"""Data types shared by all daemons: their type, placement, version, key and supervisor."""

@@ -1,4 +1,4 @@
-"""What hosts report about Ceph's image and containers, and the mons about cephadm."""
+"""Facts about Ceph's image and containers on a host, and about cephadm."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -23,7 +23,7 @@ class Runtime(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Image:
-    """An image on a host: the `name` that was asked for, and what that meant at the time."""
+    """An image on a host: the requested `name`, and the digest and Ceph version it resolved to."""
 
     name: str
     digest: str
@@ -37,7 +37,7 @@ class Image:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherContainer(Supervised):
-    """A container of a service that cephadm has left."""
+    """A container of a cephadm service that we do not manage."""
 
     name: str
     unit: str
@@ -76,7 +76,7 @@ class CephadmHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CephadmService:
-    """A spec of cephadm. Of its `settings` only the names are known."""
+    """A service spec of cephadm. `settings` has only the names of its settings, not the values."""
 
     placement: Mapping[str, Any] = field(default_factory=dict)
     settings: tuple[str, ...] = ()
@@ -84,7 +84,10 @@ class CephadmService:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cephadm:
-    """The state of cephadm while its module is on, with the blockers of a take-over."""
+    """The state of cephadm while its mgr module is on.
+
+    `obstacles` are the blockers of a take-over.
+    """
 
     hosts: Mapping[str, CephadmHost] = field(default_factory=dict)
     services: Mapping[str, CephadmService] = field(default_factory=dict)

@@ -1,4 +1,7 @@
-"""The directive for one daemon: what open operations ask of it. It is kept apart from the facts."""
+"""Defines the directive: what ongoing operations, such as an upgrade, require of one daemon.
+
+Directives are decided during planning, so they are stored in the `View` and not in the facts.
+"""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -14,7 +17,7 @@ class Suspension(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Directive:
-    """What an upgrade, a conversion or a maintenance asks of one daemon. By default, nothing.
+    """What an upgrade, a runtime conversion or a maintenance requires of one daemon.
 
     - `upgrade_to`: the Ceph version that it must get now
     - `held`: it is pinned to its version, because a restart would upgrade it too early

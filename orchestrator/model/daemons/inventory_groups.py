@@ -15,12 +15,12 @@ GROUPS = {kind: kind.about.group for kind in DaemonType}
 LISTED = f"{', '.join(_FIRST)} or {_LAST}"
 """The names of all inventory groups as text for messages, such as `mons, mgrs or osds`."""
 
-_WORDS = re.compile(r"[a-z]+")
-_OTHERS = frozenset({"no", "non", "not", "without", "client", "clients"})
+_WORD = re.compile(r"[a-z]+")
+_EXCLUDING_WORDS = frozenset({"no", "non", "not", "without", "client", "clients"})
 
 
 def alias(kind: DaemonType, group: str) -> str:
-    """Return the second name of a group that ceph-ansible's variable chooses for this type."""
+    """Return the label for a group named by a ceph-ansible variable such as `mon_group_name`."""
     return f"{group} (ceph-ansible's {kind}_group_name)"
 
 
@@ -50,8 +50,8 @@ def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
 
 
 def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
-    words = frozenset(_WORDS.findall(group.lower()))
-    if words & _OTHERS:
+    words = frozenset(_WORD.findall(group.lower()))
+    if words & _EXCLUDING_WORDS:
         return False
     if words & {f"{kind}s", f"ceph{kind}", f"ceph{kind}s"}:
         return True

@@ -31,7 +31,7 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
-    """Update `status.mgr` after a failover. The host is left out: only a full pass knows it."""
+    """Update `status.mgr` after a failover. Omit the host, which only a full reconcile can find."""
     before, mgr = status.get("mgr") or {}, cluster.mgr
     current = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
     if not (before and mgr.available) or all(

@@ -1,6 +1,7 @@
 """Builds `status.overview`: serving daemons, unreachable hosts, and open requests.
 
-What Ceph does not report now keeps its last value. Each count has the time at which it was made.
+A value that Ceph does not report this time keeps its previous value, so each count has a timestamp
+(`stamp`).
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -35,19 +36,21 @@ SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
 
 def in_maps(cluster: Cluster) -> dict[DaemonType, ServingById]:
     """Return the mons, mgrs and OSDs as the mons see them. A map that was not read is left out."""
-    rolls = {DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}}
+    serving_by_type = {
+        DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}
+    }
     if "mgr" not in cluster.unanswered:
         active = {cluster.mgr.active: cluster.mgr.available} if cluster.mgr.active else {}
-        rolls[DaemonType.MGR] = active | dict.fromkeys(cluster.mgr.standbys, True)
+        serving_by_type[DaemonType.MGR] = active | dict.fromkeys(cluster.mgr.standbys, True)
     if "osds" not in cluster.unanswered:
-        rolls[DaemonType.OSD] = {
+        serving_by_type[DaemonType.OSD] = {
             str(osd.id): osd.up for osd in cluster.osds if osd.uuid != decommissioning.DESTROYED
         }
-    return rolls
+    return serving_by_type
 
 
 def serving(facts: Facts) -> dict[DaemonType, ServingById]:
-    """Return the daemons of each type. Without a quorum, nothing is known of any."""
+    """Return which daemons of each type serve. Without a quorum, the result is empty."""
     if facts.cluster is None:
         return {}
     return in_maps(facts.cluster) | {
@@ -92,7 +95,7 @@ def after_gathering_facts(
         if (backup := facts.requests.last_backup) and backup.made:
             overview["lastBackup"] = backup.made
     if facts.cluster:
-        overview = _with_move(overview, facts.cluster, facts.pace)
+        overview = _with_backfill_progress(overview, facts.cluster, facts.pace)
     return with_counts({**status, FIELD: overview}, facts, wanted, stamp, dashboard)
 
 
@@ -103,10 +106,10 @@ def with_counts(
     stamp: str,
     dashboard: str = certificates.DASHBOARD,
 ) -> dict[str, Any]:
-    """Count the daemons again. A type that `wanted` lacks keeps its wanted number."""
-    counts = {kind: _count(roll, stamp) for kind, roll in serving(facts).items()}
+    """Recount the daemons. For a type that is not in `wanted`, keep the previous wanted count."""
+    counts = {kind: _count(serving_by_id, stamp) for kind, serving_by_id in serving(facts).items()}
     if facts.cluster and facts.platform.places_daemons:
-        # The facts have one Deployment for all replicas. Only Ceph counts each of them.
+        # These replicas share one Deployment in the facts, so take their number from Ceph.
         versions = status.get("ceph", {}).get("versions", {})
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
             if counts[kind]["running"] and (by_version := versions.get(kind)):
@@ -115,11 +118,11 @@ def with_counts(
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:
         rest = {name: value for name, value in status[FIELD].items() if name != "certificates"}
-        ends = [
+        expiries = [
             {"secret": name, "expires": end}
             for name, end in certificates.expiries(facts, dashboard).items()
         ]
-        status = {**status, FIELD: rest | ({"certificates": ends} if ends else {})}
+        status = {**status, FIELD: rest | ({"certificates": expiries} if expiries else {})}
     return _merged(status, counts)
 
 
@@ -127,11 +130,17 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
     if FIELD in status and (backup := cluster.requests.last_backup) and backup.made:
         status = {**status, FIELD: {**status[FIELD], "lastBackup": backup.made}}
     if FIELD in status:
-        status = {**status, FIELD: _with_move(status[FIELD], cluster, pace.shown(cluster, status))}
-    return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
+        status = {
+            **status,
+            FIELD: _with_backfill_progress(status[FIELD], cluster, pace.shown(cluster, status)),
+        }
+    return _merged(
+        status,
+        {kind: _count(serving_by_id, stamp) for kind, serving_by_id in in_maps(cluster).items()},
+    )
 
 
-def _with_move(overview: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
+def _with_backfill_progress(overview: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
     fresh = {
         "move": cluster.move and pace.progress_text(cluster.move, cluster, rate),
         pace.STATUS_FIELD: rate,
@@ -148,9 +157,13 @@ def numbers(status: Status) -> list[Status]:
     return [{**row, "lastChecked": ""} for row in rows]
 
 
-def _count(roll: ServingById, stamp: str) -> dict[str, Any]:
-    down = [name for name, serves in roll.items() if not serves]
-    return {"running": len(roll) - len(down), "down": down[:MOST_NAMES], "lastChecked": stamp}
+def _count(serving_by_id: ServingById, stamp: str) -> dict[str, Any]:
+    down = [name for name, serves in serving_by_id.items() if not serves]
+    return {
+        "running": len(serving_by_id) - len(down),
+        "down": down[:MOST_NAMES],
+        "lastChecked": stamp,
+    }
 
 
 def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, Any]:
@@ -165,7 +178,7 @@ def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, An
 def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
     """Yield the open requests for hosts and OSDs.
 
-    A drain or a maintenance lasts until somebody ends it. A removal is over when it is done.
+    A drain or a maintenance stays open until a user ends it. A removal closes when it is done.
     """
     for request in decommissioning.host_requests(facts):
         if not request.done or request.host in facts.hosts:

@@ -19,10 +19,10 @@ class Offers:
 
     - `versions`: maps a Ceph version, such as `18.2.7`, to the full version of each Ceph package
     - `others`: the newest version of each non-Ceph package, such as NFS-Ganesha
-    - `missing`: the non-Ceph packages that were asked for, and that are neither offered nor there
+    - `missing`: requested non-Ceph packages that are neither available nor installed
     - `installed`: the full version of each installed package, for Ceph and non-Ceph packages
     - `error`: why a repository could not be read
-    - `named_failed`: that repository is the one in `ceph_package_repository`, so nothing is offered
+    - `named_failed`: the failed repository is `ceph_package_repository`, so no version is offered
     - `conflicts`: for each version whose installation failed in a dry run, the reason
     """
 
@@ -58,7 +58,7 @@ class PackageRequest:
     - `release`: a Ceph version or release name; it only selects the package repository
     - `version`: the exact package version; empty until the repositories have been queried
     - `others`: non-Ceph packages, which have their own version numbers
-    - `tag`: how the version must begin, such as `20`; a query tries these versions in a dry run
+    - `tag`: the required version prefix, such as `20`; matching versions are tried in a dry run
     """
 
     names: tuple[str, ...]

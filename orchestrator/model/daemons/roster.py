@@ -1,4 +1,4 @@
-"""Lists each daemon with its host and its state, as people want to see them."""
+"""Lists all daemons and add-ons with their host and state, for display to the user."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -40,7 +40,7 @@ class Process:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row(Process):
-    """A daemon of Ceph. One without a `host` is known only from Ceph."""
+    """A Ceph daemon. `host` is None if Ceph lists the daemon but no reachable host has it."""
 
     type: DaemonType
     cephadm_service: str = ""
@@ -48,13 +48,13 @@ class Row(Process):
 
     @property
     def set_name(self) -> str:
-        """The name of the daemons that stand in for each other. Adopted gateways use their zone."""
+        """The name of its group of redundant daemons. Adopted gateways are grouped by zone."""
         is_adopted = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
         return f"{self.type}.{self.zone}" if self.zone and is_adopted else self.service
 
     @property
     def service(self) -> str:
-        """The name for it and its siblings in commands, such as `rgw.objects`."""
+        """The name of its service, as used in commands, such as `rgw.objects`."""
         mark = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}.get(self.type)
         owner = self.id.rpartition(mark)[0] if mark else ""
         if mark and self.cephadm_service:
@@ -63,9 +63,9 @@ class Row(Process):
 
 
 def rows(facts: Facts) -> list[Row]:
-    rolls = overview.serving(facts)
+    serving_by_type = overview.serving(facts)
     on_hosts = [
-        _row(host, daemon, rolls.get(daemon.type), facts)
+        _row(host, daemon, serving_by_type.get(daemon.type), facts)
         for host in facts.hosts.values()
         for daemon in host.daemons
     ]
@@ -83,7 +83,7 @@ def rows(facts: Facts) -> list[Row]:
 
 
 def _zones(facts: Facts, all_rows: Sequence[Row]) -> dict[str, str]:
-    """Return the zone of each RGW service. Only a running gateway reports it, for all siblings."""
+    """Return the zone of each RGW service. Only running gateways report their zone."""
     status = facts.cluster.status if facts.cluster else {}
     listed = mapping_at(status, "servicemap", "services", "rgw", "daemons").values()
     zones = {
@@ -95,7 +95,7 @@ def _zones(facts: Facts, all_rows: Sequence[Row]) -> dict[str, str]:
 
 
 def addons(facts: Facts) -> list[Process]:
-    """Return the add-ons, named with their host. Those that are only files or hooks are omitted."""
+    """Return the add-ons that run a process. Each name includes the host."""
     managed = (
         _addon(host, addon)
         for host in facts.hosts.values()
@@ -108,7 +108,7 @@ def addons(facts: Facts) -> list[Process]:
 
 
 def beside_daemons(facts: Facts) -> list[Process]:
-    """Return the crash collectors of hosts and the add-ons, for lists."""
+    """Return the processes that are not Ceph daemons: crash collectors and add-ons."""
     collectors = (
         Process(
             type=service.name,
@@ -147,14 +147,14 @@ def _container(host: Host, other: OtherContainer) -> Process:
 def _addon(host: Host, addon: FoundAddon) -> Process:
     program, _, rest = f"{addon.name}.{host.name}".partition(".")
     address = addon.described.get("address", "")
-    holds = program == "keepalived" and addon_requests.holds(host, address)
+    has_address = program == "keepalived" and addon_requests.holds(host, address)
     return Process(
         type=program,
         id=rest,
         host=host.name,
         state=_state(addon),
         serves=addon.running and not addon.not_serving,
-        detail=addon.not_serving or (f"has {address}" if holds else ""),
+        detail=addon.not_serving or (f"has {address}" if has_address else ""),
         ports=addon.ports,
         unit=supervisor.addon_unit(addon.name),
         memory_bytes=addon.memory_bytes or None,
@@ -162,7 +162,9 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
     )
 
 
-def _row(host: Host, daemon: Daemon, roll: overview.ServingById | None, facts: Facts) -> Row:
+def _row(
+    host: Host, daemon: Daemon, serving_by_id: overview.ServingById | None, facts: Facts
+) -> Row:
     runs = daemon.running and not supervisor.awaits_process(host, daemon)
     age = max(daemon.uptime, daemon.running_seconds)
     ports = {port.port for port in host.held_ports if port.daemon == daemon.name and port.listens}
@@ -175,7 +177,7 @@ def _row(host: Host, daemon: Daemon, roll: overview.ServingById | None, facts: F
         else "stopped"
         if daemon.stopped
         else supervisor.state_of(host, daemon),
-        serves=runs and (None if roll is None else roll.get(daemon.id, False)),
+        serves=runs and (None if serving_by_id is None else serving_by_id.get(daemon.id, False)),
         detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
         version=daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
@@ -203,9 +205,10 @@ def is_in_charge(daemon: Daemon, facts: Facts) -> bool:
 
 
 def _known_to_ceph(facts: Facts) -> Iterator[Row]:
-    """Yield the daemons that Ceph knows, from its maps and its cephx users.
+    """Yield the daemons that appear in Ceph's maps or have a cephx user.
 
-    Former daemons leave their users behind, so these count only while a host is unreachable.
+    The users of removed daemons may still exist, so users are considered only while a host is
+    unreachable.
     """
     if facts.cluster is None:
         return
@@ -216,5 +219,8 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
                 yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
-    for kind, roll in overview.in_maps(facts.cluster).items():
-        yield from (Row(type=kind, id=name, serves=roll[name], detail=detail) for name in roll)
+    for kind, serving_by_id in overview.in_maps(facts.cluster).items():
+        yield from (
+            Row(type=kind, id=name, serves=serving_by_id[name], detail=detail)
+            for name in serving_by_id
+        )

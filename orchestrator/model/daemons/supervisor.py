@@ -1,7 +1,7 @@
-"""All that the plan knows about who keeps a daemon alive, and where Ceph's programs are.
+"""Hides from the planners whether systemd or Kubernetes supervises a daemon.
 
-Only this file has the names of units, and the commands for their logs.
-The facts report an image's programs like a host's.
+Unit names and log commands are built only here. `host.pods` is true for a Kubernetes node.
+`host.binaries` lists Ceph's programs, whether they come from packages or from an image.
 """
 
 from dataclasses import replace
@@ -19,7 +19,7 @@ def unit_name(daemon: Daemon) -> str:
 
 
 def new_daemon(host: Host, kind: DaemonType, daemon_id: str) -> Daemon:
-    """Return what is known in advance of a daemon that a plan creates on this host."""
+    """Return the expected facts of a daemon that the plan is about to create on this host."""
     unit = f"ceph-{host.conf.fsid}@{kind}.{daemon_id}" if host.runtime.has_containers else ""
     return Daemon(
         type=kind,
@@ -64,7 +64,7 @@ def pods_command(namespace: str, selector: str) -> str:
 
 
 def runs_image(host: Host) -> bool:
-    """Whether each daemon brings its programs. If not, a restart gives it the host's packages."""
+    """Whether daemons run from their own image. If not, a restart picks up the host's packages."""
     return host.pods
 
 
@@ -79,7 +79,7 @@ def restarts_osd_for_key(host: Host) -> bool:
 
 
 def awaits_process(host: Host, daemon: Daemon) -> bool:
-    """Whether it has no process, whatever its state says: a Deployment is active without a pod."""
+    """Whether the daemon has no running pod. A Deployment counts as active even without a pod."""
     return host.pods and daemon.running_seconds < 0
 
 
@@ -97,7 +97,7 @@ def has_no_programs(host: Host) -> bool:
 
 
 def has_only_client(host: Host) -> bool:
-    """Whether it can ask a cluster and run no daemon, as each node of Proxmox."""
+    """Whether the host has the `ceph` CLI but no daemon programs, like a Proxmox node."""
     return host.binaries == ("ceph",)
 
 

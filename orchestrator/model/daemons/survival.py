@@ -1,6 +1,6 @@
-"""The parts of a cluster that can fail, and what the rules of the pools say about their loss.
+"""Estimates from the pools' CRUSH rules what the loss of an OSD, host or rack would do.
 
-The rules need no query of the PGs, so the usual facts are enough. They give the worst case.
+This needs no query of the PGs, so the normal facts are enough. The result is the worst case.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -33,11 +33,11 @@ _DOUBTS = {
     **_DAMAGED,
     "degraded": "PGs are degraded",
 }
-"""With PGs in these states, the rules do not tell how many copies there are, nor where."""
+"""PG states in which the CRUSH rules do not reliably give the number and location of replicas."""
 
 
 def levels(cluster: Cluster) -> list[str]:
-    """List the types of which one can be lost while others stay, the narrowest first."""
+    """Return `osd`, `host`, and each wider CRUSH type with several buckets, the narrowest first."""
     pairs = {pair for above in cluster.crush_hosts.values() for pair in above.items()}
     buckets = grouped(sorted(pairs), lambda pair: pair[0])
     wider = (kind for kind in buckets if kind != "root" and len(buckets[kind]) > 1)
@@ -88,7 +88,10 @@ class PoolGroup:
 
 
 class Rules:
-    """Counts the copies that each pool can have on the OSDs that are lost or down."""
+    """Counts how many replicas of each pool can be on lost or down OSDs.
+
+    `alike` groups the pools that have the same rule and sizes.
+    """
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster, self._osds = cluster, rule_places.weighted(cluster)
@@ -102,15 +105,15 @@ class Rules:
             for (rule, size, *_), pools in kinds.items()
         ]
         states = _pg_states(cluster.status)
-        lacks_one = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
+        is_degraded = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
         self._copies = [
-            min(group.copies_on(self._osds), group.pools[0].size - lacks_one)
+            min(group.copies_on(self._osds), group.pools[0].size - is_degraded)
             for group in self.alike
         ]
         self._doubt = next((_DOUBTS[state] for state in _DOUBTS if state in states), "")
         self.damage_today = next((_DAMAGED[state] for state in _DAMAGED if state in states), "")
         self.lacks_copies = "undersized" in states
-        self._moves = "remapped" in states
+        self._has_remapped_pgs = "remapped" in states
 
     def damage(self, lost: Collection[OsdId]) -> Damage:
         unavailable = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
@@ -122,27 +125,31 @@ class Rules:
                 may_lose += (pool.name for pool in group.pools)
             if left < max(needed, 1 if self._has_one_site(group, unavailable) else pool.min_size):
                 may_stop += (pool.name for pool in group.pools)
-        is_moving = self._moves and not self._is_harmless_anywhere(lost)
+        is_moving = self._has_remapped_pgs and not self._is_harmless_anywhere(lost)
         doubt = self._doubt or ("data is being moved" if is_moving else "")
         return Damage(may_stop=tuple(may_stop), may_lose=tuple(may_lose), doubt=doubt)
 
     def _is_harmless_anywhere(self, lost: Collection[OsdId]) -> bool:
-        """Return whether each pool can spare these OSDs, wherever its copies are.
+        """Return whether every pool survives the loss of these OSDs, wherever its replicas are.
 
-        A remapped PG follows no rule: it may be on OSDs that are out, or twice in one host. An OSD
-        has only one replica of a PG, but `pg_temp` can give it several erasure-coded shards.
+        A remapped PG does not follow its CRUSH rule: it may be on OSDs that are out, or twice on
+        one host. An OSD holds at most one replica of a PG, but `pg_temp` can give it several
+        erasure-coded shards.
         """
         pools = self._cluster.pools or ()
         spare = (0 if pool.data_chunks else pool.size - pool.min_size for pool in pools)
         return len(lost) <= min((1, *spare))
 
     def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
-        """Return which pools would lack failure domains to heal. Free capacity is not checked."""
-        staying = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
+        """Return the pools with too few failure domains left to recover.
+
+        Capacity is not checked.
+        """
+        remaining = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
         short = (
             pool
             for group in self.alike
-            if group.copies_on(staying) < group.pools[0].size
+            if group.copies_on(remaining) < group.pools[0].size
             for pool in group.pools
         )
         short_pgs = {pool.name: pool.pg_num for pool in short}

@@ -59,10 +59,11 @@ def describe(template: VolumeClaimTemplate) -> str:
 
 
 def is_outdated(claim: VolumeClaim, template: VolumeClaimTemplate | None) -> bool:
-    """Return whether a PVC still waits for a volume that the manifest no longer asks for.
+    """Return whether an unbound PVC was created from a template that has since changed.
 
-    Kubernetes lets nobody edit such a PVC, so it must be made anew. Its own spec cannot be
-    compared, because Kubernetes adds to it, for example the default storage class.
+    Kubernetes does not allow editing such a PVC, so it must be recreated. We compare the saved
+    template and not the PVC's spec, because Kubernetes adds fields to the spec, such as the default
+    storage class.
     """
     if not claim.unbound or claim.deleting or claim.template is None:
         return False

@@ -1,4 +1,7 @@
-"""What Ceph's CRUSH says about a change or a loss. `module_utils/placement` works it out."""
+"""The predicted effect of a map change, or of losing OSDs, on the placement of data.
+
+The forecast is computed with CRUSH on a host, in `module_utils/placement`.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -13,9 +16,9 @@ Edit = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdFill:
-    """The shares of an OSD that are used now and afterwards; None if it is out or not there.
+    """An OSD's utilization (0 to 1) `now` and `after` the change; None if it is out or absent.
 
-    `place` has its buckets from the root down, such as `rack r1`.
+    `place` lists its CRUSH buckets from the root down, such as `rack r1`.
     """
 
     id: OsdId
@@ -44,9 +47,10 @@ class PoolForecast:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Healing:
-    """The cluster after lost OSDs are out. `held_by` says why Ceph does not get there by itself.
+    """The predicted recovery after lost OSDs are marked out.
 
-    `unknown` says why it could not be worked out.
+    `held_by` says why Ceph would not recover by itself. `short_pgs` counts, by pool, the PGs that
+    would still lack replicas. `unknown` says why no prediction was possible.
     """
 
     unknown: str = ""
@@ -62,8 +66,8 @@ class Healing:
 class Damage:
     """What the loss of an OSD or a bucket does to the PGs of each pool.
 
-    For the pools in `may_stop` and `may_lose`, that cannot be ruled out. `doubt` says why it cannot
-    be ruled out for any pool.
+    `may_stop` and `may_lose` list the pools for which an outage or data loss cannot be ruled out.
+    If `doubt` is set, harm cannot be ruled out for any pool, and `doubt` says why.
     """
 
     name: str = ""
@@ -79,13 +83,13 @@ class Damage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Forecast:
-    """The answer to one question.
+    """The result of one forecast query.
 
-    - `harms`: why the edits with a key should not be made
+    - `harms`: why a group of edits should not be applied, by the key of the group
     - `no_upmaps`: why the backfill cannot be throttled with upmap entries
     - `error`, `transient`: why there is no answer, and whether waiting helps
     - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
-    - `flags`: those of the cluster's flags that hold data back, such as `nobackfill`
+    - `flags`: cluster flags that stop data movement, such as `nobackfill`
     """
 
     pools: tuple[PoolForecast, ...] = ()
@@ -119,9 +123,10 @@ class Move:
 
     - `osds`: the OSDs that are being filled or drained
     - `unborn`: new OSDs that are out, or have not started
-    - `waiting_pgs`: not sent yet. Of these, `stuck_pgs` need an OSD that is down.
+    - `waiting_pgs`: PGs whose backfill has not been started. `stuck_pgs` of them need an OSD that
+      is down.
     - `maintenances`: the hosts whose OSDs may stop at any moment; the backfill pauses for them
-    - `due`: whether the module ceph_move has pending work, such as sending the `next_pgs`
+    - `due`: whether the module ceph_move has work to do, such as starting the `next_pgs`
     """
 
     osds: tuple[OsdId, ...] = ()

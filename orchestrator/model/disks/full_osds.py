@@ -1,4 +1,4 @@
-"""Names the full OSDs of a cluster and the ways out, for the plan and for the status."""
+"""Builds the message about full OSDs and possible remedies, for the plan and the status."""
 
 from orchestrator.model.facts import Cluster
 from orchestrator.shared import wording

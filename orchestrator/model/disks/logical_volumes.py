@@ -1,4 +1,4 @@
-"""Knows which names of devices outlast the wipe of an OSD."""
+"""Finds a device name that is still valid after the device's OSD has been wiped."""
 
 from orchestrator.model.facts import Device
 
@@ -7,7 +7,7 @@ PV_LINK = "/dev/disk/by-id/lvm-pv-uuid-"
 
 
 def lasting_name(disk: Device) -> str:
-    """Return a name for the manifest that the device keeps when its last volume is deleted."""
+    """Return a path for the manifest that still exists after the disk's LVM data is removed."""
     if not disk.stable_path.startswith(PV_LINK):
         return disk.stable_path
     folders = ("/dev/disk/by-partuuid/", "/dev/disk/by-path/")

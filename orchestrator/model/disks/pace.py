@@ -1,4 +1,8 @@
-"""How fast data may move by the manifest, how fast it does move, and how far it is."""
+"""The settings, measured rate and progress of a throttled backfill (a "move").
+
+Annotations on the CephCluster limit the share of objects that may be misplaced at once, and the
+hours in which backfill may start.
+"""
 
 import difflib
 import re
@@ -21,13 +25,13 @@ _CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
 _SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
 _DAY = 24 * 60
 _WEIGHT_OF_LATEST_RATE = 0.2
-_TRICKLE = 1 << 16
-"""New pools and restarts recover a few tiny objects. That says nothing of the pace."""
+_MIN_MEANINGFUL_RATE = 1 << 16
+"""Lower rates are ignored: new pools and restarts recover just a few tiny objects."""
 
 
 @dataclass(frozen=True, slots=True)
 class Pace:
-    """The share of objects that may be misplaced, and the hours in which PGs are sent."""
+    """The share of objects that may be misplaced, and the hours in which backfill may start."""
 
     share: float = 1.0
     hours: str = ""
@@ -70,8 +74,8 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
             elif span[5] and span[5] not in zoneinfo.available_timezones():
                 yield name, "names no time zone", "write one such as Europe/Berlin, or none for UTC"
         elif name != SHARE:
-            for alike in difflib.get_close_matches(name, (SHARE, HOURS), n=1, cutoff=0.9):
-                yield name, "is not known", f"write {alike}"
+            for suggestion in difflib.get_close_matches(name, (SHARE, HOURS), n=1, cutoff=0.9):
+                yield name, "is not known", f"write {suggestion}"
 
 
 def record(cluster: Cluster) -> StoredMove:
@@ -87,17 +91,21 @@ def requested_state(cluster: Cluster) -> str:
 
 
 def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
-    """Return the bytes per second that Ceph has recovered lately, or 0 if it was never seen to."""
+    """Return the moving average of the recovery rate in bytes per second, or 0 if unknown."""
     now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)
-    rates = [rate for rate in (before, now) if isinstance(rate, int) and _TRICKLE < rate < 1 << 60]
+    rates = [
+        rate
+        for rate in (before, now)
+        if isinstance(rate, int) and _MIN_MEANINGFUL_RATE < rate < 1 << 60
+    ]
     return round(rates[0] + (rates[-1] - rates[0]) * _WEIGHT_OF_LATEST_RATE) if rates else 0
 
 
 def blocking_flags(cluster: Cluster) -> tuple[str, ...]:
-    """Return those of the cluster's flags that hold data back."""
-    holding = ("nobackfill", "norebalance", "norecover")
-    return tuple(flag for flag in cluster.osd_flags.get("", ()) if flag in holding)
+    """Return the cluster flags that are set and stop data movement."""
+    blocking = ("nobackfill", "norebalance", "norecover")
+    return tuple(flag for flag in cluster.osd_flags.get("", ()) if flag in blocking)
 
 
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
@@ -107,8 +115,8 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     if not (left := move.waiting_pgs + move.moving_pgs):
         if requested_state(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
-        unborn = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
-        return "all PGs have arrived" if move.osds else f"it waits for {unborn} to be up and in"
+        new_osds = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
+        return "all PGs have arrived" if move.osds else f"it waits for {new_osds} to be up and in"
     time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
     subject = f"for {names}" if names else "PGs return to the OSDs that CRUSH chooses"

@@ -1,4 +1,4 @@
-"""Counts the copies that a CRUSH rule can put on some OSDs. That needs no question to Ceph."""
+"""Counts how many replicas a CRUSH rule can place on a set of OSDs, without querying Ceph."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -14,9 +14,10 @@ Levels = tuple[tuple[int, str], ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Leaf:
-    """An OSD in the CRUSH map. `location` has its bucket of each type, and itself as `osd`.
+    """An OSD in the CRUSH map.
 
-    `links` has its locations in further trees.
+    `location` maps each bucket type to the OSD's bucket, and `osd` to the OSD itself. If its host
+    is linked into several trees, `links` has the other locations.
     """
 
     id: OsdId
@@ -54,16 +55,18 @@ class Take:
         return self._location(osd) is not None
 
     def places(self, osds: Sequence[Leaf]) -> int:
-        """Return how many copies find a place on these OSDs."""
+        """Return how many replicas can be placed on these OSDs."""
         return _places(list(filter(None, map(self._location, osds))), self.levels)
 
     def _location(self, osd: Leaf) -> Mapping[str, str] | None:
-        every = (osd.location, *osd.links) if self.device_class in {"", osd.device_class} else ()
-        return next((location for location in every if self.root in location.values()), None)
+        locations = (
+            (osd.location, *osd.links) if self.device_class in {"", osd.device_class} else ()
+        )
+        return next((location for location in locations if self.root in location.values()), None)
 
 
 def takes(rule: CrushRule, size: int) -> Iterator[Take]:
-    """Split a rule for a pool with `size` copies. A hybrid rule has two parts, others have one."""
+    """Split a rule into its `take` blocks, for a pool of this `size`. A hybrid rule has two."""
     left = size
     for root, device_class, chosen in _parts(rule):
         levels = tuple((count if count > 0 else size + count, kind) for count, kind in chosen)

@@ -15,7 +15,7 @@ _DEFECTS = f"""sum([
     {_NVME}.media_errors, scsi_grown_defect_list,
     ata_smart_attributes.table[?id==`5` || id==`197`].raw.value
 ][])"""
-"""The attributes 5 and 197 of ATA count sectors that were replaced, or wait for that."""
+"""The ATA attributes 5 and 197 count reallocated and pending sectors."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,7 +28,10 @@ class Smart:
 
 
 def read(report: object) -> Smart | None:
-    """Parse smartctl's report. Return None without a health, as for virtual or sleeping disks."""
+    """Parse smartctl's report.
+
+    Return None if it has no health status (virtual or sleeping disks).
+    """
     passed = jmespath.search("smart_status.passed", report)
     if passed is None:
         return None

@@ -84,7 +84,7 @@ class VolumeClaim:
 
     - `requested`, `capacity`: in bytes; the capacity is 0 until the claim has a volume
     - `volume`: the name of its PersistentVolume
-    - `template`: the spec that we made it from; only while it has no volume, and if that is known
+    - `template`: the spec that we created it from; None if it is bound or the spec is unknown
     - `fsid`: the cluster whose data is on the volume; empty until that is certain
     - `osd`, `job`, `rotation`: set only for the data claim of an OSD
     """

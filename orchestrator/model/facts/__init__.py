@@ -120,12 +120,12 @@ __all__ = [
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FactsQuery:
-    """What to ask besides the usual, when facts are gathered.
+    """Optional queries to add when facts are gathered.
 
     - `osds_to_stop`: the OSDs for which to ask `ok-to-stop`, in this order
     - `stops_at_once`: the maximum number of them that stop together
     - `osd_sizes`: whether to ask which OSDs are now larger than their CRUSH weight
-    - `thorough`: whether to read everything now, also what is otherwise spread over several runs
+    - `thorough`: read everything now, including what is normally read bit by bit over several runs
     - `placement_question`: what to ask CRUSH about the placement of data
     - `only_claims`: in Kubernetes, the OBCs whose buckets are read; None for all
     """
@@ -222,7 +222,7 @@ class Facts:
 
     @property
     def requests(self) -> StoredRequests:
-        """What the mons store for us. It is unknown if there is no `cluster`."""
+        """Our requests in the mons' config-key store. They are unknown if `cluster` is None."""
         return self.cluster.requests if self.cluster else UNKNOWN
 
     @property

@@ -70,7 +70,7 @@ class Pool:
     """A pool as the OSD map describes it.
 
     - `size`: the number of copies, or the number of chunks in an erasure-coded pool
-    - `sure_chunks`: with LRC and SHEC, how many chunks are enough, whichever they are
+    - `sure_chunks`: with LRC and SHEC, the number of chunks that always suffices to read the data
     - `max_bytes`, `max_objects`: the quotas; 0 means no limit
     - `parameters`: the values that were set with `ceph osd pool set`
     - `stored`: how many bytes users have written
@@ -105,7 +105,7 @@ class Filesystem:
     - `active`: the names of the active MDS daemons
     - `mds_states`: the state of each MDS of the cluster, by name; None if unknown
     - `ranks`: the current number of MDS ranks
-    - `reopened_by`: if an admin has closed it, the settings of `ceph fs set` that open it
+    - `reopened_by`: if an admin took it offline, the `ceph fs set` settings that bring it back
     - `standbys_wanted`: Ceph warns if there are fewer standby daemons than this
     """
 
@@ -141,10 +141,10 @@ class GrownOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopAnswer:
-    """Whether an OSD may stop, by the copies of its placement groups and by `ok-to-stop`.
+    """Whether an OSD may stop, according to `ok-to-stop` and the replicas of its PGs.
 
     - `osds`: the OSDs that may be stopped together with this OSD
-    - `answered`: false if Ceph gave no usable answer, which is no refusal
+    - `answered`: false if Ceph gave no usable answer; that does not mean that it refused
     """
 
     osd: OsdId
@@ -283,7 +283,7 @@ class Cluster:
       separately, so one invalid value does not affect the others.
     - `unanswered`: the queries that Ceph did not answer; their empty fields mean "unknown"
     - `crush_hosts`: for each host, the CRUSH buckets above it, such as `{"rack": "a"}`
-    - `crush_links`: the further places of the hosts that are in several trees
+    - `crush_links`: the additional locations of hosts that are linked into several CRUSH trees
     - `osd_flags`: flags such as `noout`, by OSD, bucket or device class; "" is the whole cluster
     - `crush_weights`: the weight of each OSD in the CRUSH map
     - `failure_domains`: the failure domains of the pools, such as `host`
@@ -293,7 +293,8 @@ class Cluster:
       maintain a host; the keys are the same as in `intents`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
     - `osd_usage`: empty if no mgr answered; None if the pools are too empty to ask
-    - `forecast`, `move`: None unless there was a question, or a throttled backfill is stored
+    - `forecast`: the predicted data movement; None unless it was requested. `move`: the progress of
+      a throttled backfill; None if there is none.
     - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest Ceph release that OSDs may run
     - `pg_limit`: what the mons say of `mon_max_pg_per_osd`; None if unknown
@@ -306,9 +307,9 @@ class Cluster:
       keys have the form "topic/name". None if unknown. Read them as `requests`.
     - `made`: our markers of the resources that we created, such as RGW users. The mons cannot list
       such resources. Maps kind and name to a hash of the settings. None if unknown.
-    - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
-    - `object_stores`: what Ceph has of the users, buckets and topics in `made`
-    - `realms`: those of CephObjectRealms; one that could not be read is left out
+    - `rados_namespaces`: the namespaces of each pool in which we manage any; None if unreadable
+    - `object_stores`: the current state of the RGW users, buckets and topics listed in `made`
+    - `realms`: the realms of CephObjectRealms; a realm that could not be read is left out
     - `gateways_with_peers`: the zone of each gateway whose realm has further zones; None if
       unknown. Ceph is asked only near the end of an upgrade.
     - `files`: NFS exports, their directories, and subvolume groups

@@ -41,16 +41,16 @@ class Daemon(Supervised):
 
     For all daemons:
 
-    - `described`: the settings behind `record`; empty if they were not stored
-    - `stale`: why its pod is outdated, whatever the settings behind `record` are
-    - `pod_settings`: of such a pod, what the CephCluster asks for and what it asked for before
+    - `described`: the settings from which `record` was computed; empty if they were not stored
+    - `stale`: why its pod is outdated even if `record` is unchanged
+    - `pod_settings`: for a stale pod, the CephCluster's current and previous settings
     - `record`: a hash of the configuration that we applied last; empty if we did not set up the
       daemon
     - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
-    - `uptime`, `memory_bytes`: of its process on a host. They are shown, and decide nothing.
+    - `uptime`, `memory_bytes`: of its process on a host; only for display
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
-    - `lost_secrets`: the Secrets that should hold its keyrings, and do not
+    - `lost_secrets`: the Secrets in which its keyring is missing
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
@@ -58,7 +58,7 @@ class Daemon(Supervised):
     For MDS, gateways, NFS servers and mirror daemons:
 
     - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
-    - `stuck`: its start has failed and the process stays, so that only a restart helps
+    - `stuck`: startup has failed but the process has not exited, so it needs a restart
 
     For mons:
 
@@ -199,7 +199,7 @@ class Service(Supervised):
 class FoundAddon(Supervised):
     """A program that we run beside Ceph, such as haproxy. Its fields mean the same as in `Daemon`.
 
-    `peers` has the addresses of the hosts that its files name, by host.
+    `peers` maps each host that its config files name to that host's address.
     """
 
     name: str

@@ -151,11 +151,11 @@ class Lock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class System:
-    """The programs of a host's distribution that would get in Ceph's way.
+    """Features of the host's Linux distribution that can interfere with Ceph.
 
-    - `needrestart`: it is installed, and may restart services after an update
-    - `selinux`: it enforces its policy
-    - `limits_haproxy`: that policy leaves haproxy only the usual ports of HTTP
+    - `needrestart`: needrestart is installed, and may restart services after an update
+    - `selinux`: SELinux is enforcing
+    - `limits_haproxy`: SELinux lets haproxy use only the standard HTTP ports
     - `ignored_groups`: the uuids of the OSDs in each volume group that LVM's devices file hides
     """
 
@@ -182,12 +182,12 @@ class Host:
     - `firewalls`: which of `firewalld` and `ufw` are turned on
     - `closed_ports`: all TCP ports that they close, as ranges such as `1-3299/tcp`
     - `firewall_managed`: the inventory allows the Ansible roles to open ports
-    - `firewall_unmanaged`: the inventory says that the admin's own rules let Ceph through
+    - `firewall_unmanaged`: the inventory says that the admin's own firewall rules allow Ceph
     - `volumes_error`: why the logical volumes could not be listed; `osds_lvm` is then incomplete
 
     In Kubernetes:
 
-    - `pods`: the daemons run in pods. Rules ask `platform` or the supervisor what that means.
+    - `pods`: the daemons run in pods. Planners use `platform` or `supervisor.py` instead of this.
     - `mon_services`: a new mon gets its own address, which is unknown until the mon is created
     - `free_volumes`: the storage class of each free local volume that a mon can use on this node
     - `data_dirs`: the data folders of the cluster's mons, as read from their pods

@@ -5,5 +5,8 @@ _MOST_DIGITS = 20
 
 
 def is_whole(text: str) -> bool:
-    """Return whether `int` reads the text as Ceph would. It raises for thousands of digits."""
+    """Return whether the text is a plain decimal number.
+
+    The length is limited, because `int()` raises an error for thousands of digits.
+    """
     return len(text) <= _MOST_DIGITS and text.isascii() and text.isdecimal()

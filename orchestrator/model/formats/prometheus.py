@@ -6,6 +6,6 @@ _ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "\n": "\\n"})
 
 
 def labels(values: Mapping[str, str]) -> str:
-    """Return the braces behind the name of a metric."""
+    """Format the label set that follows a metric's name, such as `{host="a"}`."""
     pairs = (f'{name}="{value.translate(_ESCAPES)}"' for name, value in values.items())
     return f"{{{','.join(pairs)}}}"

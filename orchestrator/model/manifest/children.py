@@ -32,7 +32,7 @@ class Object:
     - `place`: its location, for error messages
     - `errors`: what went wrong while it and its context were read
     - `lacks_context`: a Secret or ConfigMap could not be read, so a later attempt may succeed
-    - `defect`: an unexpected exception, after which nothing is known of the resource
+    - `defect`: the description of an unexpected exception; if set, the resource could not be read
     """
 
     kind: Kind
@@ -67,30 +67,34 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     return None
 
 
-def from_document(document: Document, kind: Kind, around: Surroundings) -> Object:
+def from_document(document: Document, kind: Kind, surroundings: Surroundings) -> Object:
     """Wrap a document from a YAML file as a resource that is ready for validation."""
-    context = _context(kind, document.with_namespace, around)
+    context = _context(kind, document.with_namespace, surroundings)
     return Object(
-        kind=kind, raw=document.raw, place=document.place, platform=around.platform, context=context
+        kind=kind,
+        raw=document.raw,
+        place=document.place,
+        platform=surroundings.platform,
+        context=context,
     )
 
 
-def cluster_namespace(document: Document, kind: Kind, around: Surroundings) -> str:
+def cluster_namespace(document: Document, kind: Kind, surroundings: Surroundings) -> str:
     """Return the namespace of the CephCluster to which a YAML document belongs.
 
     The result is empty if the document does not identify a namespace.
     """
     if kind.cluster_namespace is None:
         return document.key.namespace
-    return kind.cluster_namespace(document.with_namespace, around)
+    return kind.cluster_namespace(document.with_namespace, surroundings)
 
 
-def _context(kind: Kind, raw: Raw, around: Surroundings) -> object:
-    return kind.context(raw, around) if kind.context else None
+def _context(kind: Kind, raw: Raw, surroundings: Surroundings) -> object:
+    return kind.context(raw, surroundings) if kind.context else None
 
 
 def from_api_object(
-    raw: Mapping[str, object], kind: Kind, around: Surroundings | None = None
+    raw: Mapping[str, object], kind: Kind, surroundings: Surroundings | None = None
 ) -> Object:
     """Wrap an object from the API server as a resource that is ready for validation.
 
@@ -100,7 +104,7 @@ def from_api_object(
     named = mapping_at(cleaned, "metadata")
     source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
     cephx = mapping_at(cleaned, "status").get("cephx", {})
-    context = _context(kind, cleaned, around or Surroundings())
+    context = _context(kind, cleaned, surroundings or Surroundings())
     return Object(
         kind=kind, raw=cleaned, place=Place(source=source), cephx_status=cephx, context=context
     )
@@ -225,9 +229,9 @@ def _metadata_errors(
     On hosts, the annotation `keep-name` allows a name that is not a DNS name, such as
     `my_pool`.
     """
-    kept = platform is Platform.HOSTS and metadata.keeps_ceph_name(meta.model)
+    allows_ceph_name = platform is Platform.HOSTS and metadata.keeps_ceph_name(meta.model)
     for error in frame.check_metadata(meta):
-        if not (kept and error.path == ("metadata", "name")):
+        if not (allows_ceph_name and error.path == ("metadata", "name")):
             yield error
 
 

@@ -1,4 +1,4 @@
-"""Chooses the objects of a manifest that count: its CephCluster, and the last of two alike."""
+"""Selects the CephCluster of a manifest, and resolves objects that are defined in two files."""
 
 from collections.abc import Container, Sequence
 
@@ -11,9 +11,9 @@ from orchestrator.model.plan import Reason
 def apply_overrides(
     documents: Sequence[Document], overriding: Container[str]
 ) -> tuple[list[Document], list[Problem]]:
-    """Let an object in one of the `overriding` files replace itself in earlier files.
+    """Drop each object that a later file in `overriding` defines again.
 
-    Return the remaining documents, and a warning for each one that was replaced.
+    Return the remaining documents, and a warning for each dropped document.
     """
     last = {(document.group, document.kind, document.key): document for document in documents}
     kept, warnings = [], []

@@ -123,8 +123,10 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
     if isinstance(raw, Mapping):
         document = Document(node, raw, source)
         items = node.values.get("items") if isinstance(node, nodes.Fields) else None
-        nameless = document.kind and not document.key.name  # kubectl does not ask for a kind List
-        if encrypted := ciphertext.problem(document.kind):  # it may be one of ours
+        # Like kubectl, accept a list of any kind.
+        nameless = document.kind and not document.key.name
+        # The encrypted kind might be one that we read.
+        if encrypted := ciphertext.problem(document.kind):
             yield document.problem(encrypted, ciphertext.REMEDY, ("kind",))
         elif (nameless or document.kind.endswith("List")) and isinstance(items, nodes.Items):
             for item, value in zip(items.items, raw["items"], strict=True):
@@ -136,7 +138,7 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
 
 
 def _with_kind_of_list(item: object, holder: Document) -> object:
-    """Give an item of a list such as SecretList its kind, which the API server leaves out."""
+    """Add the `kind` to an item of a list such as SecretList. The API server omits it."""
     kind = holder.kind.removesuffix("List")
     if kind and isinstance(item, Mapping):
         return {"apiVersion": holder.api_version, "kind": kind, **item}

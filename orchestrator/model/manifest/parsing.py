@@ -87,23 +87,23 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     """
     written, broken = documents.read(files)
     effective, replaced = choice.apply_overrides(written, overriding)
-    earlier = (*broken, *unread.errors(effective, kinds))
+    earlier_errors = (*broken, *unread.errors(effective, kinds))
     try:
         chosen = choice.select_cluster(effective, source=source, name=name)
     except SpecError as error:
-        raise SpecError(earlier or error.problems) from None
+        raise SpecError(earlier_errors or error.problems) from None
     reader = _Reader(place=chosen.place, platform=platform)
-    manifest = reader.read(chosen.raw, earlier)
+    manifest = reader.read(chosen.raw, earlier_errors)
     index, namespace = documents.Index(effective), chosen.key.namespace
-    around = Surroundings(get=index.get, platform=platform, settings=settings)
+    surroundings = Surroundings(get=index.get, platform=platform, settings=settings)
     known = [
-        (document, kind, children.cluster_namespace(document, kind, around) or namespace)
+        (document, kind, children.cluster_namespace(document, kind, surroundings) or namespace)
         for document in effective
         if (kind := children.kind_of(document, kinds))
     ]
     resources = children.read(
         (
-            children.from_document(document, kind, around)
+            children.from_document(document, kind, surroundings)
             for document, kind, at in known
             if at == namespace
         ),
@@ -119,15 +119,22 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
         id(document) for document in (*options, *index.used, *(resource for resource, _ in objects))
     }
     clusters = [document for document in effective if document.is_cluster]
-    astray = children.wrong_namespace_warnings(objects, clusters, chosen)
+    namespace_warnings = children.wrong_namespace_warnings(objects, clusters, chosen)
     others = unread.warnings(document for document in effective if id(document) not in understood)
-    lost = (
+    override_warnings = (
         ()
         if platform is Platform.KUBERNETES
         else _override_warnings(options, manifest.cluster.spec)
     )
     warnings = sort_by_position(
-        (*replaced, *others, *astray, *lost, *resources.told, *manifest.warnings)
+        (
+            *replaced,
+            *others,
+            *namespace_warnings,
+            *override_warnings,
+            *resources.told,
+            *manifest.warnings,
+        )
     )
     return replace(manifest, children=resources.children, warnings=warnings)
 
@@ -166,10 +173,10 @@ class _Reader:
             *frame.check_metadata(meta),
             *_spec_errors(spec, unknown, self.platform),
         )
-        costly = [error for error in errors if effects.matters(error, self.platform)]
+        relevant = [error for error in errors if effects.matters(error, self.platform)]
         refused = (
             *earlier,
-            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw, unknown))),
+            *self.place.problems(texts.merge_findings(relevant, texts.check_strings(raw, unknown))),
         )
         if refused:
             raise SpecError(refused)

@@ -30,9 +30,9 @@ _SETTINGS = (
 )
 _SELECTORS = ("wholeDisks", *(filter_key(use, name) for use in FILTER_USES for name in FILTERS))
 # The pod types that may be used as keys in sections such as `spec.placement`.
-_KEPT = tuple(kind.about for kind in DaemonType if kind.about.kept)
+_CORE_DAEMONS = tuple(kind.about for kind in DaemonType if kind.about.kept)
 _PODS = ("all", *(str(kind) for kind in DaemonType if kind.about.kept))
-_BESIDE = ("crashcollector", "exporter")
+_AUXILIARY_PODS = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
 _OF_DEVICE_SETS = (
@@ -91,8 +91,8 @@ ACTED_ON = frozenset(
         "network.addressRanges.public",
         "placement.all",
         "placement.arbiter",
-        *(f"placement.{key}" for about in _KEPT for key in about.placement),
-        *(f"resources.{key}" for about in _KEPT for key in about.resources),
+        *(f"placement.{key}" for about in _CORE_DAEMONS for key in about.placement),
+        *(f"resources.{key}" for about in _CORE_DAEMONS for key in about.resources),
         "resources.crashcollector",
         "resources.logcollector",
         "network.connections.compression.enabled",
@@ -144,7 +144,7 @@ ACTED_ON = frozenset(
 # Fields for pods, which have no effect on hosts.
 _IN_PODS = frozenset(
     {
-        *(f"annotations.{kind}.*" for kind in (*_PODS, *_BESIDE, *_JOBS)),
+        *(f"annotations.{kind}.*" for kind in (*_PODS, *_AUXILIARY_PODS, *_JOBS)),
         "cephVersion.imagePullPolicy",
         "csi.cephfs.fuseMountOptions",
         "csi.cephfs.kernelMountOptions",
@@ -163,7 +163,7 @@ _IN_PODS = frozenset(
         ),
         *(f"healthCheck.{probe}.*.disabled" for probe in ("livenessProbe", "startupProbe")),
         *(f"healthCheck.{probe}.*.probe" for probe in ("livenessProbe", "startupProbe")),
-        *(f"labels.{kind}.*" for kind in (*_BESIDE, *_JOBS, "monitoring")),
+        *(f"labels.{kind}.*" for kind in (*_AUXILIARY_PODS, *_JOBS, "monitoring")),
         "mgr.hostNetwork",
         "monitoring.enabled",
         "monitoring.exporter.hostNetwork",
@@ -174,8 +174,8 @@ _IN_PODS = frozenset(
         "monitoring.exporter.statsPeriodSeconds",
         "network.hostNetwork",
         "network.provider",
-        *(f"placement.{kind}" for kind in (*_BESIDE, "cleanup")),
-        *(f"priorityClassNames.{kind}" for kind in (*_PODS, *_BESIDE, *_JOBS)),
+        *(f"placement.{kind}" for kind in (*_AUXILIARY_PODS, "cleanup")),
+        *(f"priorityClassNames.{kind}" for kind in (*_PODS, *_AUXILIARY_PODS, *_JOBS)),
         *(
             f"resources.{kind}"
             for kind in ("cleanup", "cmd-reporter", "exporter", "mgr-sidecar", "prepareosd")

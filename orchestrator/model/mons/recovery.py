@@ -1,4 +1,4 @@
-"""What is left of a cluster without a quorum, and the plan of its disaster recovery."""
+"""Data types for disaster recovery: what was found on the hosts, and the recovery plan."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
@@ -7,13 +7,13 @@ from enum import StrEnum
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 
-_FIRST_OSD = 3
-"""No OSD can be up in an earlier OSD map."""
+_FIRST_EPOCH_WITH_OSDS = 3
+"""The earliest OSD map epoch in which an OSD can be up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScannedStore:
-    """A mon's store. `version` is that of Paxos, and `epoch` that of its newest OSD map."""
+    """A mon's store. `version` is its last Paxos version, and `epoch` its newest OSD map epoch."""
 
     name: str
     version: int = 0
@@ -25,7 +25,7 @@ class ScannedStore:
 class MonStore:
     """The store of one mon, on a host or a node.
 
-    - `epoch`, `members`: its monmap. In Kubernetes it has the address and port of each mon.
+    - `epoch`, `members`: the epoch and the mons of its monmap; in Kubernetes with address and port
     - `commits`: the last version of Paxos that it has
     - `answers`: whether its mon runs, and the mons of its monmap have a quorum
     - `has_moved`: its host has another address now
@@ -43,18 +43,18 @@ class MonStore:
 
     @property
     def is_blank(self) -> bool:
-        """Whether the store has never known an OSD.
+        """Whether no OSD has ever been up in this store.
 
-        Mon pods with empty folders start a new history, and form a quorum without OSDs.
+        That happens if mon pods start on empty folders: they form a new quorum without OSDs.
         """
-        return self.osd_epoch < _FIRST_OSD
+        return self.osd_epoch < _FIRST_EPOCH_WITH_OSDS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScannedOsd:
     """An OSD that was found on a host. `epoch` is that of its newest OSD map.
 
-    `locked`: it is encrypted, and no passphrase at hand opens it.
+    `locked` means that it is encrypted, and that none of the available passphrases opens it.
     """
 
     id: int
@@ -72,7 +72,11 @@ class ScannedOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostScan:
-    """One host's answer to `ceph_recovery_info`. `users` are those whose keys it holds."""
+    """One host's result of `ceph_recovery_info`.
+
+    `begun` means that an unfinished recovery is marked on the host. `users` are the Ceph users
+    whose keys the host has.
+    """
 
     begun: bool = False
     mons: tuple[ScannedStore, ...] = ()
@@ -128,7 +132,7 @@ class RecoveryStep:
 class Recovery:
     """The plan of a recovery on hosts.
 
-    Each recovery ends with one mon, `first`. A usual run makes the others.
+    A recovery restores only one mon, `first`. A normal run then creates the other mons.
     """
 
     findings: tuple[str, ...] = ()

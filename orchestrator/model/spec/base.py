@@ -135,7 +135,7 @@ def _validate_regex(value: str) -> str:
 
 
 def limit_digits(amount: str) -> str:
-    """Refuse an amount so long that Python would not print it, and return any other."""
+    """Reject a number with more digits than Python can print. Otherwise return it unchanged."""
     if len(amount) > _LONGEST_QUANTITY:
         raise refuse("is too large", "write a number with an optional suffix, such as 500M")
     return amount

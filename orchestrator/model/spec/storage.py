@@ -17,10 +17,10 @@ FULL_RATIOS = {
 """Maps Ceph's name of each OSD full ratio to its field in `Storage`, lowest ratio first."""
 
 FILTERS = ("limit", "model", "rotational", "size", "vendor")
-"""cephadm's filters of devices. They stand in `config`, where Rook's CRD accepts any key."""
+"""cephadm's device filters. They are set in `config`, where Rook's CRD accepts any key."""
 
 FILTER_USES = ("", "metadata", "wal")
-"""A filter chooses devices for data, for databases or for write-ahead logs."""
+"""What a filter selects devices for: data (""), the BlueStore DB, or the WAL."""
 
 
 def filter_key(use: str, name: str) -> str:

@@ -6,9 +6,9 @@ values of `Cluster.requests`, and takes the keys that it writes from the same ro
     cluster.requests.reboots["store-a"].boot
     StoredRequests.reboots.key("store-a")
 
-Fields of a newer release are ignored. A value that is written back or published keeps its whole
-`document`. An invalid OSD request or host request is unreadable, and `unreadable_keys` names it. In
-all other documents, a field of a wrong type counts as missing.
+Fields written by a newer release are ignored. If a value must be written back or published, it
+keeps the complete JSON in its field `document`. An invalid OSD or host request is skipped and
+listed in `unreadable_keys`. In all other documents, a field of the wrong type counts as missing.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,7 +23,7 @@ from orchestrator.shared import stored
 
 
 class StoredRequests:
-    """What the mons store for us. Each row is parsed once, when it is first read.
+    """Our entries in the mons' config-key store. Each row below is parsed on first access.
 
     If the mons did not list the documents, `are_known` is false and all rows are empty.
     """

@@ -1,4 +1,4 @@
-"""The stored records of what was done to a cluster, or found in it."""
+"""Typed records that we store in the mons' config-key store about past work on the cluster."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -142,7 +142,7 @@ class CephadmRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EarlierValue:
-    """A setting's value `before` we changed it, and the values that count as `ours`."""
+    """A setting's value `before` we changed it, and the values that we have set (`ours`)."""
 
     before: str = ""
     ours: tuple[str, ...] = ()
@@ -158,7 +158,7 @@ class EarlierValue:
 class EarlierValues:
     """The settings that we have changed in one scope: a pool, the full ratios or the mgr modules.
 
-    The record of a pool has its `pool_id`, and so also says that Ceph has had this pool.
+    For a pool, `pool_id` is also stored. It proves that the pool existed in Ceph.
     """
 
     values: Mapping[str, EarlierValue] = field(default_factory=dict)
@@ -173,10 +173,10 @@ class EarlierValues:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Loss:
-    """Something that our record knows and Ceph has lost. See `applications.losses`.
+    """Something that we created earlier and that Ceph has lost. See `applications.losses`.
 
     - `owner`: the resource that it belongs to, as `Kind.label` names it
-    - `cost`: what does not come back with it
+    - `cost`: what cannot be restored by recreating it
     - `written`: when a run recorded the loss; empty before that run
     """
 
@@ -192,7 +192,7 @@ class Loss:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CertificateNote:
-    """The `digest` of the first certificate of a store's pods, and the `names` that they serve.
+    """The `digest` of an object store's first certificate, and the `names` that its pods serve.
 
     `document` has all stored fields.
     """
@@ -231,7 +231,7 @@ class MirroringRecord:
     It is false if nothing is stored.
 
     - `parent_id`: the id of the pool or filesystem
-    - `is_taken`: whether somebody else had turned mirroring on
+    - `is_taken`: whether we took over mirroring that somebody else had enabled
     - `mode`, `remote_namespace`: None until the first run has finished
     - `schedules`, `retention`: as they were given to the module `ceph_mirroring`
     """

@@ -21,7 +21,8 @@ class RebootRequest:
     """A request to reboot the host that its key names.
 
     - `names`, `hooks`: the hosts and the options `before` and `after` that the command was given
-    - `boot`, `daemons`: the host's boot and serving daemons, stored just before it goes down
+    - `boot`, `daemons`: a marker of the host's current boot, and its serving daemons; both are
+      stored just before the reboot
     - `marks_maintenance`: false in a request of release 0.2, which did not set `for_reboot`
     """
 
@@ -55,9 +56,9 @@ class RebootRequest:
 class StoredMove:
     """The stored state of a throttled backfill, for planning. The module `ceph_move` writes it.
 
-    - `share`, `hours`: the pace
-    - `replaced`: the ids of OSDs that come in again
-    - `options`: the former value of each option that the move has set, by "SECTION/NAME"
+    - `share`, `hours`: the share of objects that may be misplaced, and the allowed hours
+    - `replaced`: the ids of OSDs that are marked in again
+    - `options`: the previous value of each Ceph option that was changed, by "SECTION/NAME"
     """
 
     share: float = 1.0

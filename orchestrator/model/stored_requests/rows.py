@@ -1,7 +1,7 @@
-"""The two types of rows in the table of stored requests: for one key, and for a prefix.
+"""Descriptors for the attributes ("rows") of `StoredRequests`: one key, or a key prefix.
 
-Read from the class `StoredRequests`, a row is itself, and gives its key to writers. Read from an
-instance, it is the parsed value. The value is kept as `functools.cached_property` keeps it.
+Accessed on the class, a row returns itself, so that writers can get its key. Accessed on an
+instance, it returns the parsed value, which is cached as with `functools.cached_property`.
 """
 
 from collections.abc import Callable, Mapping
@@ -68,6 +68,6 @@ class Prefix(_Row, Generic[Value]):
         return values
 
     def parse(self, key: str, document: Raw) -> Value | None:
-        """Return the typed document. One that names another key than its own is unreadable."""
+        """Parse a document. Return None if its content belongs under a different key."""
         value = self._parse(document)
         return value if getattr(value, "key", key) == key else None

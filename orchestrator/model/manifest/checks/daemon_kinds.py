@@ -43,7 +43,7 @@ _RESOURCES = (
     "prepareosd",
     "rbdmirror",
 )
-_OF_A_CLASS = "osd-"
+_DEVICE_CLASS_PREFIX = "osd-"
 
 
 def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
@@ -59,7 +59,7 @@ def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
     )
     for field, values in named:
         yield from _unknown_key_warnings(field, values, _KINDS)
-    others = [key for key in spec.resources if not key.startswith(_OF_A_CLASS)]
+    others = [key for key in spec.resources if not key.startswith(_DEVICE_CLASS_PREFIX)]
     yield from _unknown_key_warnings("resources", others, _RESOURCES)
 
 

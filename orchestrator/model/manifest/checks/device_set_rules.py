@@ -38,8 +38,8 @@ def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
         yield from _check_names(path, device_set)
         yield from _check_roles((*path, "volumeClaimTemplates"), device_set)
         yield from _check_pods(path, device_set)
-        for place, template in enumerate(device_set.volume_claim_templates):
-            yield from _check_template((*path, "volumeClaimTemplates", place), template)
+        for template_index, template in enumerate(device_set.volume_claim_templates):
+            yield from _check_template((*path, "volumeClaimTemplates", template_index), template)
 
 
 def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
@@ -65,9 +65,9 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
 
 def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
     names = [template.metadata.name or DATA for template in device_set.volume_claim_templates]
-    alone = len(names) == 1 and names[0] not in {METADATA, WAL}
-    known = DATA in names and len(names) == len({DATA, METADATA, WAL}.intersection(names))
-    if not alone and not known:
+    is_single_data_template = len(names) == 1 and names[0] not in {METADATA, WAL}
+    are_roles_valid = DATA in names and len(names) == len({DATA, METADATA, WAL}.intersection(names))
+    if not is_single_data_template and not are_roles_valid:
         message = "must have one template named data, and may have one each named metadata and wal"
         yield Finding(path, message, "set metadata.name of each template", ", ".join(names))
 

@@ -69,9 +69,11 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
         yield Finding((*_DETAILS, key_stores.PROVIDER), "names no KMS", remedy)
     elif details:
         yield from check_details(name, details, _DETAILS)
-        by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
+        uses_service_account = (
+            name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
+        )
         secret_keys = _IN_TOKEN_SECRET.get(name)
-        if secret_keys and not by_account and not spec.security.kms.token_secret_name:
+        if secret_keys and not uses_service_account and not spec.security.kms.token_secret_name:
             yield Finding(
                 (*_KMS, "tokenSecretName"), "is required", f"name a Secret with {secret_keys}"
             )
@@ -102,8 +104,8 @@ def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, 
 
 def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
     rotation = spec.security.key_rotation
-    matters = key_stores.is_needed(spec) and rotation.enabled and rotation.schedule
-    if matters and not _SCHEDULE.fullmatch(rotation.schedule.strip()):
+    is_used = key_stores.is_needed(spec) and rotation.enabled and rotation.schedule
+    if is_used and not _SCHEDULE.fullmatch(rotation.schedule.strip()):
         path, remedy = ("security", "keyRotation", "schedule"), 'write "0 3 * * 0" or "@weekly"'
         yield Finding(path, "is no schedule in cron's format", remedy, rotation.schedule)
 

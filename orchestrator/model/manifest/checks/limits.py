@@ -1,7 +1,10 @@
-"""Refuses fields that are far larger than in any real manifest, before other checks read them.
+"""Rejects fields that are far larger than in any real manifest, before other checks read them.
 
-The CRDs do not have these limits. Rook's CRDs may be installed, and an API server would refuse to
-remove the finalizer of a stored object that is beyond a new limit.
+These limits are not in the CRDs, for two reasons. Rook's CRDs may be installed instead of ours. And
+the API server would refuse to remove the finalizer of a stored object that exceeds a new limit.
+
+A "tenant" object is one that users outside the cluster's namespace can create, such as an OBC. It
+gets stricter limits.
 """
 
 from collections.abc import Mapping
@@ -24,7 +27,7 @@ _DOCUMENTS = frozenset({"annotations", "bucketLifecycle", "bucketPolicy"})
 def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, object], list[Finding]]:
     """Return the object without its oversized fields, and an error for each of them.
 
-    The other fields stay, because they say what the deletion of the object removes.
+    The other fields are returned, because they determine what deleting the object removes.
     """
     kept, errors = dict(raw), []
     for section in ("metadata", "spec"):
@@ -33,7 +36,8 @@ def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, objec
         excesses = {
             name: excess
             for name, value in fields.items()
-            if name != "managedFields" and (excess := _excess(value, (section, name), most_values))
+            if name != "managedFields"
+            and (excess := _find_exceeded_limit(value, (section, name), most_values))
         }
         kept[section] = {name: value for name, value in fields.items() if name not in excesses}
         errors += list(excesses.values())
@@ -43,7 +47,10 @@ def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, objec
 def cut_resource(
     raw: Mapping[str, object], *, of_tenant: bool
 ) -> tuple[Mapping[str, object], list[Finding]]:
-    """Like `cut`, with the limits of a resource. A tenant's loses its largest fields if need be."""
+    """Like `cut`, with the limits for a child resource.
+
+    If a tenant object is too large in total, its largest fields are also removed.
+    """
     kept, errors = cut(raw, VALUES_OF_TENANT if of_tenant else VALUES_OF_CHILD)
     sections = {
         section: fields
@@ -76,10 +83,10 @@ def _bytes(value: object) -> int:
     return _BYTES_OF_VALUE + (sum(map(_bytes, value)) if isinstance(value, tuple | list) else 0)
 
 
-def _excess(field: object, root: Path, most_values: int) -> Finding | None:
-    waiting, count = [(root, field)], 0
-    while waiting:
-        path, value = waiting.pop()
+def _find_exceeded_limit(field: object, root: Path, most_values: int) -> Finding | None:
+    stack, count = [(root, field)], 0
+    while stack:
+        path, value = stack.pop()
         if len(path) > DEEPEST:
             return Finding(root, f"has more than {DEEPEST} levels", "remove the nested values")
         if len(str(path[-1])) > LONGEST_TEXT:
@@ -92,7 +99,7 @@ def _excess(field: object, root: Path, most_values: int) -> Finding | None:
             if (count := count + len(value)) > most_values:
                 return Finding(root, f"has more than {most_values:,} values", "write fewer")
             entries = value.items() if isinstance(value, Mapping) else enumerate(value)
-            waiting += [((*path, key), inner) for key, inner in entries]
+            stack += [((*path, key), inner) for key, inner in entries]
     return None
 
 

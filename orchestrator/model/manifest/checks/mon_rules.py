@@ -43,8 +43,8 @@ def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
         return
     for name in ("public", "cluster"):
         ranges: tuple[str, ...] = getattr(network.address_ranges, name)
-        there = {ipaddress.ip_network(text, strict=False).version for text in ranges}
-        if ranges and (lacking := sorted(wanted - there)):
+        ip_versions = {ipaddress.ip_network(text, strict=False).version for text in ranges}
+        if ranges and (lacking := sorted(wanted - ip_versions)):
             yield Finding(
                 ("network", "addressRanges", name),
                 f"has no range of IPv{lacking[0]}, which the manifest asks for",

@@ -62,11 +62,11 @@ def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
             yield Finding((*path, "walSizeMB"), message, "remove it, or set walDevice", value)
 
 
-def _unknown_key_message(path: Path, key: str, beside: Container[str]) -> tuple[str, str]:
+def _unknown_key_message(path: Path, key: str, sibling_keys: Container[str]) -> tuple[str, str]:
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
-    near = fields.suggest_name(key, _checks_by_key(path), beside)
+    near = fields.suggest_name(key, _checks_by_key(path), sibling_keys)
     return "is not a setting of OSDs: ignored", near or "remove it"
 
 
@@ -76,8 +76,8 @@ def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:
     Device filters such as `size` are allowed in the `config` of the cluster or of a node. They are
     not allowed in the `config` of a single device.
     """
-    narrows = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
-    return {**_CHECKS, **_SELECTORS} if narrows else _CHECKS
+    allows_filters = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
+    return {**_CHECKS, **_SELECTORS} if allows_filters else _CHECKS
 
 
 def _check_count(value: str) -> str:

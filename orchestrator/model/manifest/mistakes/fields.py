@@ -10,9 +10,9 @@ from pydantic import BaseModel, ValidationError
 from orchestrator.model.manifest.mistakes.problems import Path
 
 # How similar two names must be. With a lower value, unrelated fields are suggested.
-_ALIKE = 0.7
+_MIN_SIMILARITY = 0.7
 _QUALIFIERS = ("min", "max", "no", "dis", "un", "skip")
-"""Beginnings that give a name another meaning: `maxCount` is no misspelt `count`."""
+"""Prefixes that change a name's meaning: `maxCount` is not a misspelling of `count`."""
 
 
 def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
@@ -52,12 +52,12 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     """
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     plain = unicodedata.normalize("NFKC", name).lower().replace("_", "")
-    matches = difflib.get_close_matches(plain, by_lower, 1, _ALIKE)
+    matches = difflib.get_close_matches(plain, by_lower, 1, _MIN_SIMILARITY)
     return by_lower[matches[0]] if matches else ""
 
 
 def suggest_name(name: str, known: Collection[str], beside: Container[str]) -> str:
-    """Return the advice to write a similar name, unless that field is written already."""
+    """Return "did you mean X?" for a known name similar to `name`, unless X is in `beside`."""
     near = closest_match(name, known)
     if not near or near in beside or _qualifier(name) not in {"", _qualifier(near)}:
         return ""

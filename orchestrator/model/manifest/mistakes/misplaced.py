@@ -15,7 +15,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding, Path, path_te
 from orchestrator.model.spec import CephClusterSpec
 
 _STORAGE = "storage"
-_CHOOSING = (
+_DISK_SELECTION_FIELDS = (
     "config",
     "deviceFilter",
     "devicePathFilter",
@@ -25,9 +25,9 @@ _CHOOSING = (
     "useAllNodes",
 )
 """The fields of `spec.storage` that select nodes and disks."""
-_PLACED = ("all", "osd", "prepareosd")
+_OSD_PLACEMENT_KEYS = ("all", "osd", "prepareosd")
 """The keys of `spec.placement` that decide which hosts get OSDs."""
-_HOSTS = "nodeAffinity"
+_NODE_AFFINITY = "nodeAffinity"
 _PLACEMENT = "placement"
 _DROPPED = "remove it: Rook has dropped this field"
 _KNOWN_MISTAKES: Mapping[Path, str] = {
@@ -38,7 +38,7 @@ _KNOWN_MISTAKES: Mapping[Path, str] = {
     ("monitoring", "rulesNamespace"): _DROPPED,
     ("rbdMirroring",): "write a CephRBDMirror in its place",
 }
-"""Fields of old releases of Rook, by the end of their path."""
+"""Advice for fields that Rook has removed, by the last parts of their path."""
 _POOL_PARAMETERS = {"minsize": "min_size", "pgnum": "pg_num", "pgnummin": "pg_num_min"}
 """Settings of a pool that people expect to be fields, in lower case and without underscores."""
 
@@ -86,7 +86,11 @@ def _suggest_inner_section(
     `spec.useAllNodes` belongs in `spec.storage`.
     """
     sections = tuple(_sections_with_field(model, parent_path, name, value))
-    return wording.indentation_advice(name, *sections) if 0 < len(sections) <= len(_PLACED) else ""
+    return (
+        wording.indentation_advice(name, *sections)
+        if 0 < len(sections) <= len(_OSD_PLACEMENT_KEYS)
+        else ""
+    )
 
 
 def _sections_with_field(
@@ -114,19 +118,22 @@ def seems_to_limit_osds(finding: Finding) -> bool:
     if path[0] == _STORAGE:
         return True
     if path[0] == _PLACEMENT and len(path) > 1:
-        return path[1] in _PLACED and _is_node_affinity_path(path[2:])
+        return path[1] in _OSD_PLACEMENT_KEYS and _is_node_affinity_path(path[2:])
     if len(path) > 1:
         return False
     name = str(path[0])
-    known = (*fields.names_at(CephClusterSpec, ()), *_CHOOSING)
-    return fields.closest_match(name, known) in _CHOOSING or _sets_osd_node_affinity(
+    known = (*fields.names_at(CephClusterSpec, ()), *_DISK_SELECTION_FIELDS)
+    return fields.closest_match(name, known) in _DISK_SELECTION_FIELDS or _sets_osd_node_affinity(
         name, finding.value
     )
 
 
 def _is_node_affinity_path(path: Path) -> bool:
     """Return whether an element of `path` is `nodeAffinity` or a misspelling of it."""
-    return any(fields.closest_match(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
+    return any(
+        fields.closest_match(str(part), (_NODE_AFFINITY, "podAffinity")) == _NODE_AFFINITY
+        for part in path
+    )
 
 
 def _sets_osd_node_affinity(name: str, value: object) -> bool:
@@ -135,4 +142,4 @@ def _sets_osd_node_affinity(name: str, value: object) -> bool:
         return False
     if fields.closest_match(name, (_PLACEMENT,)):
         return any(_sets_osd_node_affinity(str(key), inner) for key, inner in value.items())
-    return name in _PLACED and _HOSTS in value
+    return name in _OSD_PLACEMENT_KEYS and _NODE_AFFINITY in value

@@ -23,7 +23,7 @@ _SERVICES: Mapping[str, str] = {
     "rbd-mirror": "a CephRBDMirror",
     "rgw": "a CephObjectStore",
 }
-"""What stands here for each `service_type` of cephadm."""
+"""The equivalent in our manifests for each cephadm `service_type`."""
 _VALUES = (
     "cephClusterSpec",
     "cephBlockPools",
@@ -31,7 +31,7 @@ _VALUES = (
     "cephFileSystems",
     "cephObjectStores",
 )
-"""The keys by which we know the values of Rook's cluster chart."""
+"""Keys that identify a values file of Rook's cluster chart."""
 _KUSTOMIZE_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
 
@@ -53,7 +53,7 @@ def cephadm_spec(document: Document) -> Problem | None:
 def chart_values(document: Document) -> Problem | None:
     """Recognise the values of Rook's cluster chart, also inside an object such as a HelmRelease.
 
-    Only Helm can turn them into objects: the chart has defaults, and pools are among them.
+    Only Helm can turn these values into objects, because the chart adds defaults, including pools.
     """
     path = next(_values_paths(document.raw, ()), None)
     if path is None:

@@ -10,7 +10,11 @@ from orchestrator.model.manifest.text import nodes
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """Where a resource was read from. A resource from the Kubernetes API has no line numbers."""
+    """Where a resource was read from. A resource from the Kubernetes API has no line numbers.
+
+    `locate` returns the line and column of a field. `spell` returns a value as it is written in the
+    file.
+    """
 
     source: str
     locate: Callable[[Path], tuple[int, int]] = lambda _: (0, 0)

@@ -45,7 +45,7 @@ class Finding:
     remedy: str = ""
     value: object = ABSENT
     ignored: bool = False
-    """The field is unknown, so no other warning needs to say that it has no effect."""
+    """True for an unknown field, which then needs no second warning that it has no effect."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,7 +108,7 @@ def from_finding(
 
 
 def _shortened(words: str) -> str:
-    """Cut and escape a value that a rule has repeated in its own words."""
+    """Shorten very long words and escape control characters, as a message may quote user input."""
     short = _LONG_WORD.sub(lambda word: f"{word[0][:_SHOWN]}…", words)
     return _CONTROL.sub(lambda control: f"\\u{ord(control[0]):04x}", short)
 

@@ -1,7 +1,7 @@
-"""Checks the documents of a manifest that are of no kind that we read.
+"""Checks the documents of a manifest whose kind we do not process.
 
-Most only get a warning, because Rook's files hold Services, roles and much else. A document is
-refused if it was meant for Ceph, and the cluster would be a different one without it.
+Most only cause a warning, because Rook's example files also contain Services, roles and more. A
+document is an error if it was meant for Ceph, and ignoring it would result in a different cluster.
 """
 
 from collections import defaultdict
@@ -24,7 +24,7 @@ _EDITS = (
     "replacements",
     "transformers",
 )
-"""The fields with which a kustomization changes objects. A patch may be what limits the disks."""
+"""The fields with which a kustomization changes objects, for example to limit the disks."""
 
 
 def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[Problem]:
@@ -52,7 +52,10 @@ def _lost_edits(kustomization: Document, namespaces: Collection[str]) -> Iterato
 
 
 def _misspelt_group(document: Document, kind: Kind) -> Iterator[Problem]:
-    """Refuse `v1` or `rook.io/v1` for one of our kinds. Other projects may use the same name."""
+    """Reject a mistyped API group, such as `v1` or `rook.io/v1`, on one of our kinds.
+
+    Unrelated groups are allowed, because other projects may have a kind of the same name.
+    """
     group = document.group
     if group not in {"", kind.group} and (
         group == kind.version or fields.closest_match(group, (kind.group,))
@@ -62,7 +65,7 @@ def _misspelt_group(document: Document, kind: Kind) -> Iterator[Problem]:
 
 
 def _unknown_kind(document: Document, kinds: Iterable[Kind]) -> Iterator[Problem]:
-    """Refuse a kind that its group does not have, as an API server does."""
+    """Reject a kind that does not exist in its API group, as the API server would."""
     names = [kind.name for kind in kinds if kind.group == document.group]
     if names and not document.kind:
         yield document.field_problem("kind", "is required", f"add it, such as kind: {names[0]}")
@@ -95,7 +98,10 @@ def _of_other_tool(document: Document) -> Problem | None:
 
 
 def _listed(documents: Sequence[Document]) -> str:
-    """Name each document with its place. Of many, name only the first of each kind."""
+    """List the documents with their locations.
+
+    If there are many, list only the first of each kind.
+    """
     groups: dict[str | int, list[Document]] = defaultdict(list)
     for number, document in enumerate(documents):
         groups[document.kind if len(documents) > _MOST_NAMED else number].append(document)

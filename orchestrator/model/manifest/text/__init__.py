@@ -1,1 +1,1 @@
-"""Reads YAML as people save it, and keeps the line of each value."""
+"""Parses hand-written YAML, and keeps the line number of each value for error messages."""

@@ -1,7 +1,7 @@
-"""Rewrites the two forms of JSON that kubectl reads, and a parser of YAML does not.
+"""Converts two forms of JSON that kubectl accepts, but a YAML parser does not.
 
-They are several objects in a row, as `jq` prints them, and characters that are escaped as a pair
-of surrogates. Lines keep their numbers, unless two objects share a line.
+The first is a sequence of objects, as `jq` prints them. The second is a character escaped as a
+surrogate pair. Line numbers are preserved, unless two objects share a line.
 """
 
 import json
@@ -12,14 +12,14 @@ _ESCAPE = re.compile(r"\\\\|(\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2})", re.IGN
 
 
 def as_yaml(text: str) -> str:
-    """Return a row of JSON objects as documents of YAML. Return any other text as it is."""
+    """Convert a sequence of JSON objects to YAML documents. Return other text unchanged."""
     decoder, end = json.JSONDecoder(), 0
     parts: list[str] = []
     while (gap := _SPACE.match(text, end)) and text.startswith("{", gap.end()):
         try:
             _, end = decoder.raw_decode(text, gap.end())
         except (ValueError, RecursionError):
-            end = len(text)  # the parser of YAML names the mistake
+            end = len(text)  # let the YAML parser report the error
             if not parts:
                 return text
         breaks = "\n" * max(gap.group().count("\n"), bool(parts))

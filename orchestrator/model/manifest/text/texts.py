@@ -10,7 +10,7 @@ from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path
 from orchestrator.model.manifest.text import traces, unfilled, unfit
 from orchestrator.shared import ciphertext
 
-_UNREAD = (("metadata", "managedFields"), ("status",))
+_SKIPPED_PATHS = (("metadata", "managedFields"), ("status",))
 _ANNOTATIONS, _OUR_PREFIX = ("metadata", "annotations"), "ceph-orchestrator/"
 _FREE = (
     _ANNOTATIONS,
@@ -51,7 +51,7 @@ def check_strings(
 ) -> tuple[Finding, ...]:
     """Check all strings in a resource. Return at most one finding for each string.
 
-    `unknown` has the unknown fields. Their text goes nowhere, so it may have any character.
+    `unknown` has the unknown fields. Their values are never used, so any character is allowed.
     """
     return tuple(_check_nested_strings(raw, (), {field.path for field in unknown}))
 
@@ -71,7 +71,7 @@ def merge_findings(
 def _check_nested_strings(
     value: object, path: Path, unknown: Collection[Path]
 ) -> Iterator[Finding]:
-    if path in _UNREAD or _is_foreign_annotation(path):
+    if path in _SKIPPED_PATHS or _is_foreign_annotation(path):
         return
     match value:
         case str():

@@ -184,7 +184,7 @@ class _Builder:
             )
 
     def _begin_next_object(self, frame: _Frame, key: Scalar) -> None:
-        """Report files that were joined with `cat`, and read on as if they were apart."""
+        """Report a missing `---`, as in files joined with `cat`, and start a new document."""
         message = "another object begins here, and the line --- before it is missing"
         remedy = "add that line, or give each file with its own -f"
         self.problems.append(self._problem((key.line, key.column), message, remedy))

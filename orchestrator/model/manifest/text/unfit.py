@@ -1,7 +1,8 @@
-"""Finds text that its target cannot hold: control characters, and names too long for Kubernetes.
+"""Finds control characters in a manifest's strings, and names that are too long for Kubernetes.
 
-A program's arguments end at NUL, a line of ceph.conf at a line break, and UTF-8 has no lone
-surrogates. Such text is refused here for every kind, so that no planner or module meets it.
+A NUL would cut off a command's argument, a line break would end a line of ceph.conf, and a lone
+surrogate cannot be encoded in UTF-8. Such strings are rejected here for all resource kinds, so that
+planners and Ansible modules never see them.
 """
 
 import re
@@ -19,7 +20,7 @@ _DOCUMENTS = re.compile(
     r"\.(annotations\.|exec\.command$|additionalConfig\.bucket(Lifecycle|Policy)$)"
     r"|^spec\.(caps\.|cephConfig\.|opaqueData$)"
 )
-"""The fields whose values may have lines and tabs. Ceph stores caps and options as they are."""
+"""The fields that may contain line breaks and tabs. Ceph stores caps and options unchanged."""
 
 _NAMESPACES = re.compile(
     r"\.(allowUsersInNamespaces|clusterNamespace|machineDisruptionBudgetNamespace|namespaces"
@@ -33,7 +34,7 @@ _OBJECTS = re.compile(
     r"|^spec\.(cephConfigFromSecret|gateway\.rgwConfigFromSecret|priorityClassNames)\."
 )
 _REFERENCES = ((_NAMESPACES, "a namespace", 63), (_OBJECTS, "a name in Kubernetes", 253))
-"""The fields that name something in Kubernetes, with the most characters that it allows."""
+"""The fields that refer to a Kubernetes name, each with the maximum length of that name."""
 
 
 def find_in_key(key: str) -> Words | None:
@@ -57,7 +58,7 @@ def find_in_value(text: str, path: Path) -> Words | None:
 
 @lru_cache(maxsize=256)
 def _purpose(field: str) -> tuple[bool, tuple[str, int] | None]:
-    """Return whether a field is a document, and what it names in Kubernetes."""
+    """Return whether the field may have several lines, and its entry in `_REFERENCES`, if any."""
     references = ((noun, most) for fields, noun, most in _REFERENCES if fields.search(field))
     return bool(_DOCUMENTS.search(field)), next(references, None)
 
