@@ -1,4 +1,8 @@
-"""Finds the risks that HEALTH_OK hides. `table` has the checks."""
+"""Finds risks that Ceph does not report even with HEALTH_OK, for `orchestrator audit`.
+
+The checks are listed in `table.py`. Many of them simulate a "loss": the failure of one OSD, host,
+rack or other CRUSH bucket. "Healing" is Ceph's recovery after such a loss.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -16,8 +20,11 @@ __all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "s
 METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
 _NOT_ASKED = Forecast(error="the PGs were not looked at")
-_HEALINGS = 1
-"""Recovery is worked out for so many losses of each level: those that leave the least space."""
+_RECOVERIES_PER_LEVEL = 1
+"""For how many losses per CRUSH level the recovery is simulated.
+
+Those that leave the least free space are chosen.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,7 +36,10 @@ class Audit:
 
 
 def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKED) -> Audit:
-    """Run all checks. `ask` queries the PGs, only if the pools' CRUSH rules leave a doubt."""
+    """Run all checks.
+
+    `ask` queries the PGs, and is called only if the CRUSH rules are not enough to decide.
+    """
     evaluator, levels, forecast = (
         LossEvaluator(facts, cluster),
         survival.levels(cluster),
@@ -43,13 +53,15 @@ def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKE
     if may_fill or any(
         loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
     ):
-        forecast = ask({"each": levels, "healings": _HEALINGS * may_fill})
+        forecast = ask({"each": levels, "healings": _RECOVERIES_PER_LEVEL * may_fill})
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast, ask) for level in levels}
     inputs = CheckInputs(facts=facts, cluster=cluster, judge=evaluator, today=today, losses=losses)
     findings = sorted(_findings(inputs), key=lambda finding: -finding.severity)
-    every = [result for results in losses.values() for result in results]
-    return Audit(findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(every, forecast))))
+    all_results = [result for results in losses.values() for result in results]
+    return Audit(
+        findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(all_results, forecast)))
+    )
 
 
 def severities(facts: Facts | None) -> dict[str, int]:
@@ -68,7 +80,10 @@ def is_known(cluster: Cluster) -> bool:
 
 
 def _may_fill(cluster: Cluster) -> bool:
-    """Return whether a recovery might lack space. It cannot if the smallest OSD holds all data."""
+    """Return whether a recovery might run out of space.
+
+    That is impossible if all data fits on the smallest OSD.
+    """
     usage = [osd for osd in (cluster.osd_usage or {}).values() if osd.size]
     if not usage:
         return cluster.osd_usage is not None
@@ -77,7 +92,7 @@ def _may_fill(cluster: Cluster) -> bool:
 
 
 def _findings(inputs: CheckInputs) -> Iterator[Finding]:
-    # In a cluster of ours, the finding's `field` stands in for the commands of cephadm.
+    # If we manage the cluster, omit `ceph orch` commands: the user edits the manifest instead.
     is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
     foreign = ("ceph orch ",) if is_ours else ()
     for check in CHECKS:
@@ -99,7 +114,7 @@ def _findings(inputs: CheckInputs) -> Iterator[Finding]:
 
 
 def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
-    """Yield what could not be evaluated. What may stop or be lost is a finding already."""
+    """Yield what could not be evaluated. Possible outages and data loss are findings instead."""
     if forecast.error and forecast is not _NOT_ASKED:
         yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"
     for result in results:

@@ -1,4 +1,4 @@
-"""What a check gets, and what it finds."""
+"""Defines the input and the results of the checks of `orchestrator audit`."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -24,8 +24,9 @@ class Severity(IntEnum):
 class CheckInputs:
     """The input of a check.
 
-    `losses` has the results of the single losses at each CRUSH level, the worst first. `today` is
-    the result without any loss.
+    `judge` simulates a loss: the failure of an OSD, host or rack. `losses` has the results of all
+    single losses for each CRUSH level, the worst first. `today` is the result for the cluster as it
+    is now.
     """
 
     facts: Facts
@@ -38,7 +39,8 @@ class CheckInputs:
 class Problem(NamedTuple):
     """One problem that a check has found.
 
-    `affected` has all names of a loss, of which the evidence may list only the first.
+    `evidence` is the message, which may abbreviate a list of names. `affected` has the complete
+    list. `commands` are the Ceph commands to suggest.
     """
 
     severity: Severity
@@ -49,7 +51,7 @@ class Problem(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Check:
-    """A row of the table. `field` is where a manifest has the remedy."""
+    """One check in `table.py`. `field` names the manifest field that fixes the problem."""
 
     name: str
     looks_for: str
@@ -61,7 +63,7 @@ class Check:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Finding:
-    """All that one check has found with one severity."""
+    """All problems of the same severity that one check has found."""
 
     check: Check
     severity: Severity

@@ -1,4 +1,8 @@
-"""Checks what the loss of a single OSD, host or rack would do."""
+"""Checks what the loss of a single OSD, host or rack would do.
+
+Each public function is one check of `table.py`. A "part" is an OSD or a CRUSH bucket, and
+`inputs.judge` simulates its loss.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
@@ -10,41 +14,41 @@ from orchestrator.model.disks.forecast import Damage
 from orchestrator.planning.moves.what_if import LossResult
 from orchestrator.shared.wording import join_limited
 
-_MOST_PARTS = 3
+_MAX_NAMES = 3
 _TREE = "ceph osd df tree"
 
 
 def lost_data(inputs: CheckInputs) -> Iterator[Problem]:
-    filled = {
+    pools_with_data = {
         pool.name
         for pool in inputs.cluster.pools or ()
         if redundancy.has_data(pool, inputs.cluster)
     }
 
     def pools(result: LossResult) -> set[str]:
-        return filled & {*result.damage.lost_pgs, *result.damage.may_lose}
+        return pools_with_data & {*result.damage.lost_pgs, *result.damage.may_lose}
 
-    for level, names, results in _first_hit(inputs, pools):
+    for level, names, results in _newly_affected_by_level(inputs, pools):
         verb = "loses" if any(result.pools_losing_data for result in results) else "can lose"
-        text = f"{_loss(results, inputs)} {verb} data of {_pools(names)}"
+        text = f"{_describe_loss(results, inputs)} {verb} data of {_pools(names)}"
         yield Problem(
             _severity(level, Severity.CRITICAL, inputs),
             text,
-            _for_pools(names, inputs),
-            _hit(results, names),
+            _commands_for_pools(names, inputs),
+            _affected_names(results, names),
         )
 
 
 def lost_quorum(inputs: CheckInputs) -> Iterator[Problem]:
-    for level, _, results in _first_hit(
+    for level, _, results in _newly_affected_by_level(
         inputs, lambda result: set() if result.has_quorum else {"mons"}
     ):
         text = f"{_parts(results)} leaves {results[0].mons_left} of {results[0].mons} mons"
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
-            ["ceph mon stat", _export("mon")],
-            _hit(results),
+            ["ceph mon stat", _export_spec_command("mon")],
+            _affected_names(results),
         )
 
 
@@ -52,47 +56,52 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
     def pools(result: LossResult) -> set[str]:
         return {*result.damage.inactive_pgs, *result.damage.may_stop}
 
-    for level, names, results in _first_hit(inputs, pools):
+    for level, names, results in _newly_affected_by_level(inputs, pools):
         verb = "stops" if any(result.damage.inactive_pgs for result in results) else "can stop"
-        text = f"{_loss(results, inputs)} {verb} {_pools(names)}"
+        text = f"{_describe_loss(results, inputs)} {verb} {_pools(names)}"
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
-            _for_pools(names, inputs),
-            _hit(results, names),
+            _commands_for_pools(names, inputs),
+            _affected_names(results, names),
         )
 
 
 def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the services that one loss stops, except those that stop with a pool or the quorum."""
+    """Yield the services that one loss stops, unless the cause is a stopped pool or lost quorum."""
 
     def services(result: LossResult) -> set[str]:
-        alone = inputs.judge.verdict(result.lost, Damage())
-        names = {*(f"mds.{name}" for name in alone.filesystems), *alone.gateways}
-        return names if alone.has_quorum else set()
+        ignoring_pools = inputs.judge.verdict(result.lost, Damage())
+        names = {*(f"mds.{name}" for name in ignoring_pools.filesystems), *ignoring_pools.gateways}
+        return names if ignoring_pools.has_quorum else set()
 
-    for level, names, results in _first_hit(inputs, services):
+    for level, names, results in _newly_affected_by_level(inputs, services):
         text = f"{_parts(results)} leaves nothing to stand in for {join_limited(names)}"
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
-            list(map(_export, names)),
-            _hit(results, names),
+            list(map(_export_spec_command, names)),
+            _affected_names(results, names),
         )
 
 
 def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
-    for level, _, results in _first_hit(
+    for level, _, results in _newly_affected_by_level(
         inputs, lambda result: {"room"} if result.healing.overfull else set()
     ):
         osd = results[0].healing.fullest
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
-        text = f"to recover from {_loss(results, inputs)}, Ceph would have to fill {fill}"
-        yield Problem(_severity(level, Severity.WARNING, inputs), text, [_TREE], _hit(results))
+        text = f"to recover from {_describe_loss(results, inputs)}, Ceph would have to fill {fill}"
+        yield Problem(
+            _severity(level, Severity.WARNING, inputs), text, [_TREE], _affected_names(results)
+        )
 
 
 def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield a hint if a pool has no spare failure domain. Three copies on three hosts are usual."""
+    """Yield a hint if a pool has no spare failure domain.
+
+    It is only a hint, because three replicas on three hosts are common.
+    """
     for part in (*inputs.judge.representatives("host"), *inputs.judge.representatives("osd")):
         if short := inputs.judge.rules.healing(part.osds, "").short_pgs:
             text = f"without {part}, no place is left for a replica of {_pools(sorted(short))}"
@@ -100,24 +109,26 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
             return
 
 
-def _first_hit(
-    inputs: CheckInputs, hit: Callable[[LossResult], Collection[str]]
+def _newly_affected_by_level(
+    inputs: CheckInputs, affected_by: Callable[[LossResult], Collection[str]]
 ) -> Iterator[tuple[str, list[str], list[LossResult]]]:
-    """Yield each CRUSH level with the names that a loss there first affects, and those losses.
+    """Yield (CRUSH level, affected names, harmful losses) for each level that does new harm.
 
-    `hit` returns the names that a loss affects. Those that are affected already are left out.
+    `affected_by` returns the names, such as pools, that a loss affects. Names are skipped if they
+    are affected today, or were already reported for an earlier level.
     """
-    named = set(hit(inputs.today))
+    reported = set(affected_by(inputs.today))
     for level, results in inputs.losses.items():
-        hits = [(result, set(hit(result)) - named) for result in results]
+        hits = [(result, set(affected_by(result)) - reported) for result in results]
         if names := sorted(set[str]().union(*(affected for _, affected in hits))):
-            named.update(names)
+            reported.update(names)
             harmful = [result for result, affected in hits if affected]
             are_samples = level == "osd" and len(results) < len(inputs.cluster.osds)
-            yield level, names, _with_alike(harmful, inputs) if are_samples else harmful
+            yield level, names, _with_equivalent_osds(harmful, inputs) if are_samples else harmful
 
 
-def _with_alike(results: Sequence[LossResult], inputs: CheckInputs) -> list[LossResult]:
+def _with_equivalent_osds(results: Sequence[LossResult], inputs: CheckInputs) -> list[LossResult]:
+    """Repeat the result of each sampled OSD for all OSDs that it represents."""
     return [
         replace(result, lost=(part,))
         for result in results
@@ -126,30 +137,31 @@ def _with_alike(results: Sequence[LossResult], inputs: CheckInputs) -> list[Loss
 
 
 def _severity(level: str, worst: Severity, inputs: CheckInputs) -> Severity:
-    """Return `worst`, or a lower severity for a level that no CRUSH rule spreads over.
+    """Return `worst`, or a lower severity if no CRUSH rule uses this level as failure domain.
 
-    With fewer than three such buckets it is only a hint: of two racks, one has the majority.
+    With fewer than three buckets at the level, it is only a hint: with two racks, one of them must
+    hold the majority.
     """
     if level in {"osd", "host", *inputs.cluster.failure_domains}:
         return worst
     return Severity.WARNING if len(inputs.losses[level]) >= remedies.COPIES else Severity.HINT
 
 
-def _hit(results: Sequence[LossResult], names: Sequence[str] = ()) -> list[str]:
+def _affected_names(results: Sequence[LossResult], names: Sequence[str] = ()) -> list[str]:
     return [*(str(result.lost[0]) for result in results), *names]
 
 
 def _parts(results: Sequence[LossResult]) -> str:
     names = [str(result.lost[0]) for result in results]
-    if len(names) < _MOST_PARTS:
+    if len(names) < _MAX_NAMES:
         return f"the loss of {' or '.join(names)}"
-    return f"the loss of any of {join_limited(names, _MOST_PARTS)}"
+    return f"the loss of any of {join_limited(names, _MAX_NAMES)}"
 
 
-def _loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
+def _describe_loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
     down = [f"osd.{osd.id}" for osd in inputs.cluster.osds if osd.in_ and not osd.up]
     if down:
-        return f"{_parts(results)} (with {join_limited(down, _MOST_PARTS)} down)"
+        return f"{_parts(results)} (with {join_limited(down, _MAX_NAMES)} down)"
     if not inputs.judge.rules.lacks_copies:
         return _parts(results)
     has_no_place = inputs.judge.rules.healing(frozenset(), "").short_pgs
@@ -158,10 +170,10 @@ def _loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
 
 
 def _pools(names: Sequence[str]) -> str:
-    return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MOST_PARTS)}"
+    return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MAX_NAMES)}"
 
 
-def _for_pools(names: Collection[str], inputs: CheckInputs) -> list[str]:
+def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> list[str]:
     pools = (pool for pool in inputs.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in inputs.cluster.osds):
         return ["ceph osd tree down"]
@@ -170,7 +182,7 @@ def _for_pools(names: Collection[str], inputs: CheckInputs) -> list[str]:
     return [command for pool in pools for command in remedies.survive(pool, inputs)] or [_TREE]
 
 
-def _export(service: str) -> str:
+def _export_spec_command(service: str) -> str:
     """Return the command that exports the service's cephadm spec, for editing.
 
     `ceph orch apply` with a count alone would drop the rest of the spec.

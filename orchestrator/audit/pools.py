@@ -1,4 +1,8 @@
-"""Checks the pools, and how their data is spread."""
+"""Checks the pools and how their data is spread, for `orchestrator audit`.
+
+Each public function is one check of `table.py`. `inputs.judge.rules.alike` has groups of pools
+whose CRUSH rules place data in the same way.
+"""
 
 from collections.abc import Iterator
 
@@ -18,10 +22,10 @@ _LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
     for pool in inputs.cluster.pools or ():
         present = redundancy.of_pool(pool, inputs.cluster)
-        if (fatal := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
+        if (fatal_losses := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
             has_data = redundancy.has_data(pool, inputs.cluster)
-            severity = Severity.CRITICAL if fatal == 1 and has_data else Severity.WARNING
-            shape = f"m={fatal - 1}" if pool.erasure_coded else f"size {pool.size}"
+            severity = Severity.CRITICAL if fatal_losses == 1 and has_data else Severity.WARNING
+            shape = f"m={fatal_losses - 1}" if pool.erasure_coded else f"size {pool.size}"
             text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
             yield Problem(
                 severity, text, [*remedies.more_copies(pool)] or [_new_profile(pool.data_chunks)]
@@ -33,23 +37,28 @@ def _new_profile(chunks: int) -> str:
 
 
 def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the pools that accept writes without redundancy. In stretch mode, the mons decide."""
+    """Yield the pools that accept writes without redundancy.
+
+    Skip stretch mode, where the mons set `min_size`.
+    """
     for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
         if pool.min_size <= needed < pool.size:
             text = f"pool {pool.name}: {redundancy.of_pool(pool, inputs.cluster).new_writes_text()}"
-            is_last = pool.erasure_coded and pool.size == needed + 1
-            raised = (
-                _new_profile(needed) if is_last else remedies.set_pool(pool, "min_size", needed + 1)
+            has_one_coding_chunk = pool.erasure_coded and pool.size == needed + 1
+            remedy = (
+                _new_profile(needed)
+                if has_one_coding_chunk
+                else remedies.set_pool(pool, "min_size", needed + 1)
             )
-            yield Problem(Severity.WARNING, text, [*remedies.more_copies(pool), raised])
+            yield Problem(Severity.WARNING, text, [*remedies.more_copies(pool), remedy])
 
 
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
-    for alike in inputs.judge.rules.alike:
-        level = remedies.wider_level(alike.pools[0], inputs)
-        for pool in alike.pools if level else ():
-            text = f"pool {pool.name} spreads by {alike.domain}, and could by {level}"
+    for pool_group in inputs.judge.rules.alike:
+        level = remedies.wider_level(pool_group.pools[0], inputs)
+        for pool in pool_group.pools if level else ():
+            text = f"pool {pool.name} spreads by {pool_group.domain}, and could by {level}"
             severity = Severity.WARNING if level == redundancy.HOST else Severity.HINT
             yield Problem(severity, text, list(remedies.spread(pool, level, inputs)))
 
@@ -67,14 +76,14 @@ def too_many_pgs(inputs: CheckInputs) -> Iterator[Problem]:
 def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools with too few PGs for their data.
 
-    As in the autoscaler, a pool gets the share of the PGs that it has of the disks.
+    As in Ceph's autoscaler, a pool's share of the PGs should equal its share of the capacity.
     """
     cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
     osds, weights = rule_places.weighted(cluster), cluster.crush_weights
-    for alike in inputs.judge.rules.alike if total and any(weights.values()) else ():
-        pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in alike.takes)]
+    for pool_group in inputs.judge.rules.alike if total and any(weights.values()) else ():
+        pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]
         size = total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
-        for pool in alike.pools if size else ():
+        for pool in pool_group.pools if size else ():
             ideal = (
                 pool.stored / (pool.data_chunks or 1) / size * len(pool_osds) * _PGS_FOR_EACH_OSD
             )
@@ -88,7 +97,10 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the device classes that lose capacity: writes stop when the fullest OSD is full."""
+    """Yield the device classes whose uneven usage wastes capacity.
+
+    Writes stop as soon as the fullest OSD is full.
+    """
     cluster, usage = inputs.cluster, inputs.cluster.osd_usage or {}
     osds = (osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size)
     for (_, kind), class_osds in grouped(
@@ -103,6 +115,6 @@ def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
                 f"osd.{fullest} is {most:.0%} full, the {kind or 'other'} OSDs {mean:.0%} on "
                 f"average: {raw} of raw capacity cannot be used"
             )
-            hurts = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
+            is_serious = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
             commands = ["ceph balancer mode upmap", "ceph balancer on"]
-            yield Problem(Severity.WARNING if hurts else Severity.HINT, text, commands)
+            yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, commands)

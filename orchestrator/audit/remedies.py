@@ -1,4 +1,4 @@
-"""The commands of Ceph that make a pool safer."""
+"""Builds the Ceph commands that `orchestrator audit` suggests to make a pool safer."""
 
 import shlex
 from collections.abc import Iterator
@@ -24,10 +24,12 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
     rule = redundancy.find_rule(pool.rule, inputs.cluster)
     spread = redundancy.spread_of(rule)
     if rule is None or spread is None or rule.steps or pool.sure_chunks:
-        return ""  # somebody has written this rule with care
-    osds, known = rule_places.weighted(inputs.cluster), redundancy.LEVELS
+        return ""  # a custom rule: don't suggest replacing it
+    osds, all_levels = rule_places.weighted(inputs.cluster), redundancy.LEVELS
     for level in (
-        level for level in inputs.losses if level in known[known.index(spread.domain) + 1 :]
+        level
+        for level in inputs.losses
+        if level in all_levels[all_levels.index(spread.domain) + 1 :]
     ):
         take = rule_places.Take(
             root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
@@ -38,6 +40,7 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
 
 
 def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[str]:
+    """Yield the commands that give the pool a CRUSH rule with the failure domain `level`."""
     if not (rule := redundancy.find_rule(pool.rule, inputs.cluster)):
         return
     classes = [rule.device_class] if rule.device_class else []
@@ -59,7 +62,7 @@ def more_copies(pool: Pool) -> Iterator[str]:
 
 
 def survive(pool: Pool, inputs: CheckInputs) -> Iterator[str]:
-    """Yield what helps a pool that a single loss can stop."""
+    """Yield the commands that let a pool survive the loss of one OSD, host or rack."""
     if level := wider_level(pool, inputs):
         yield from spread(pool, level, inputs)
     yield from more_copies(pool)

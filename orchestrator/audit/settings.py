@@ -1,4 +1,4 @@
-"""Checks flags, versions, memory and cephx."""
+"""Checks flags, versions, memory and cephx. Each public function is one check of `table.py`."""
 
 from collections.abc import Iterator
 
@@ -38,11 +38,11 @@ _INSECURE_OPTIONS = {
     "cephx_sign_messages": ("false", "true"),
     _RECLAIM: ("true", "false"),
 }
-"""The value that is insecure, and the one that is not."""
+"""For each option: its insecure value, and its secure value."""
 
 
 def flags(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the flags that were left on. Those of an open maintenance or upgrade do not count."""
+    """Yield the flags that were left on, except those of a running maintenance or upgrade."""
     planned = {
         (request.bucket, "noout")
         for request in decommissioning.host_requests(inputs.facts)

@@ -1,4 +1,4 @@
-"""All checks. Among findings of one severity, the first here comes first."""
+"""Lists all checks of `orchestrator audit`. Findings of equal severity are shown in this order."""
 
 from orchestrator.audit import losses, pools, settings
 from orchestrator.audit.findings import Check
