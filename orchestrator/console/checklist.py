@@ -1,7 +1,8 @@
-"""Ticks off the lines of the plan during a run.
+"""Tracks which changes of the plan are done during a run, and prints a line for each.
 
-A playbook that succeeds proves little. A line is done when the plan from new facts no longer has
-it. If it sets up a daemon, those facts must also show that the daemon serves.
+A successful playbook does not prove that a change is done. A change counts as done when a plan from
+fresh facts no longer contains it. If it sets up a daemon, those facts must also show that the
+daemon serves.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -29,7 +30,7 @@ from orchestrator.reconcile.one_round import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
-_ONE_HOST = {"HostUnreachable", "HostFailed"}
+_SINGLE_HOST_BLOCKERS = {"HostUnreachable", "HostFailed"}
 _SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
 
@@ -56,7 +57,8 @@ class Checklist:
 
     @property
     def awaited(self) -> list[str]:
-        return [name for name, _ in tuple(self._open)]  # a copy, as another thread may tick
+        # Copy, because another thread may modify the dict.
+        return [name for name, _ in tuple(self._open)]
 
     def begin(self, plan: Plan, step: Step) -> None:
         for change in phrases.shown_changes(step, verbose=self._verbose):
@@ -67,16 +69,16 @@ class Checklist:
         self.time_left = self._estimate(plan, step)
 
     def after_task(self, task: Progress) -> Iterator[str]:
-        """Tick off new daemons when they come up, because their playbook may go on for long."""
+        """Mark new daemons as done once they are up, because their playbook may run much longer."""
         up = {*(Subject(DaemonType.MON, name) for name in task.quorum), *task.ready}
         for line in tuple(self._open.values()) if up else ():
             change, disk = line.change, line.change.subject.of
             if change.action is Action.CREATE and change.subject in up:
-                yield self._tick(line, [change.subject])
+                yield self._mark_done(line, [change.subject])
             elif change.action is Action.PREPARE and disk and change.host == task.host:
                 names = [name for name, path in task.ready.items() if path == disk.name]
                 if osds := [Subject(DaemonType.OSD, name.removeprefix("osd.")) for name in names]:
-                    yield self._tick(line, osds)
+                    yield self._mark_done(line, osds)
 
     def after_round(self, result: Result) -> Iterator[str]:
         """Yield a text for each line that the result proves to be done."""
@@ -104,9 +106,9 @@ class Checklist:
             )
             serve = (serving.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
             if (line.applied or proven) and all(serve):
-                yield self._tick(line, daemons)
+                yield self._mark_done(line, daemons)
 
-    def _tick(self, line: _Line, daemons: list[Subject]) -> str:
+    def _mark_done(self, line: _Line, daemons: list[Subject]) -> str:
         change = line.change
         del self._open[_key(change)]
         self.done += 1
@@ -136,7 +138,7 @@ class Checklist:
         self.total = self.done + len(set(map(_key, changes))) + len(unlisted)
 
     def _estimate(self, plan: Plan, step: Step) -> str:
-        """Say how long rolling restarts will take: at this run's pace, or at the last upgrade's."""
+        """Estimate the time left for rolling restarts, from this run or the last upgrade."""
         parts = plan.upgrade.parts if plan.upgrade else ()
         for kind, queue in _queues(plan).items():
             if any(change.subject in queue for change in step.changes):
@@ -157,15 +159,15 @@ def label(change: Change) -> str:
 
 
 def _was_compared(line: _Line, plan: Plan) -> bool:
-    """Return whether the planner has compared the line's subject with its desired state.
+    """Return whether the planner has compared the change's subject with its desired state.
 
-    Only then does a missing line prove that a failed playbook has done this part. A line is also
-    missing from a plan that is blocked.
+    Only then does the change's absence from the plan prove that a failed playbook applied it. A
+    change can also be absent because the plan is blocked.
     """
     change, kind = line.change, type(line.step)
     causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]
     if kind is OsdStep and plan.restarts is not None and not plan.upgrade:
-        return all(why.code in _ONE_HOST and why.host != change.host for why in causes)
+        return all(why.code in _SINGLE_HOST_BLOCKERS and why.host != change.host for why in causes)
     if change.object and change.object.kind in {"CephBlockPool", "CephClient"}:  # need no daemon
         return all(why.code in {"NotServing", "RestartWaits"} for why in causes)
     return kind in {ObjectStep, ConfigStep} and not causes
@@ -180,7 +182,7 @@ def _participle(action: str) -> str:
 
 
 def _queues(plan: Plan) -> dict[DaemonType, set[str]]:
-    """Return the daemons that await a rolling restart. A plan may lack lines for some of them."""
+    """Return the daemons that await a rolling restart, even those with no planned change yet."""
     queues = {part.type: set(part.waiting) for part in plan.upgrade.parts} if plan.upgrade else {}
     for osd in plan.restarts.waiting if plan.restarts else ():
         queues.setdefault(DaemonType.OSD, set()).add(Subject(DaemonType.OSD, osd))
@@ -193,7 +195,9 @@ def _daemons(
     """Return the daemons that must serve before a line is done. None if they do not exist yet."""
     change, subject = line.change, line.change.subject
     if change.action is Action.PREPARE and change.host and subject.of:
-        made = osds.get((change.host, subject.of.name), ())
-        return [Subject(DaemonType.OSD, osd) for osd in made] or None
-    stays = change.action in _STARTS | _REDEPLOYS and not isinstance(line.step, DecommissionStep)
-    return [subject] if stays and isinstance(subject.noun, DaemonType) else []
+        created = osds.get((change.host, subject.of.name), ())
+        return [Subject(DaemonType.OSD, osd) for osd in created] or None
+    starts_daemon = change.action in _STARTS | _REDEPLOYS and not isinstance(
+        line.step, DecommissionStep
+    )
+    return [subject] if starts_daemon and isinstance(subject.noun, DaemonType) else []

@@ -49,7 +49,7 @@ def as_text(credentials: Credentials) -> str:
 
 
 def _example(credentials: Credentials) -> str:
-    """Return a comment. A line break would end it, and a shell would run the rest."""
+    """Return the example as a one-line comment. After a line break, a shell would run the rest."""
     return escaping.line(f"# for example: {credentials.access.example}")
 
 

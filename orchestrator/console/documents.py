@@ -14,7 +14,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
 
-# A subject and the hash of a daemon are texts with attributes.
+# Subjects and config hashes are subclasses of str. Dump them as plain strings.
 yaml.SafeDumper.add_multi_representer(str, lambda dumper, text: dumper.represent_str(str(text)))
 
 

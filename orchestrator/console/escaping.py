@@ -6,12 +6,15 @@ Characters that move the cursor, or hide or reorder text, are shown as escapes s
 import unicodedata
 from collections.abc import Iterable
 
-_STEERING = frozenset({"Cc", "Cf", "Cs", "Zl", "Zp"})
+_UNSAFE_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Zl", "Zp"})
 """Unicode's categories of controls, format marks, surrogates and separators of lines."""
 
 
 def line(text: str) -> str:
-    """Return a text as one line. A line break in it is escaped too, so it can forge no line."""
+    """Escape a text as one line.
+
+    Line breaks are escaped too, so the text cannot fake other output.
+    """
     return text if text.isprintable() else "".join(map(_escape, text))
 
 
@@ -21,15 +24,15 @@ def lines(texts: Iterable[str]) -> str:
 
 
 def paragraph(text: str) -> str:
-    """Return a text whose line breaks are our own, and stay."""
+    """Escape a text, but keep its line breaks. Use this only if we wrote the line breaks."""
     return lines(text.split("\n"))
 
 
 def quoted(text: str) -> str:
-    """Return a foreign text of several lines, such as a log. All but the first get a margin."""
+    """Escape external text such as a log, and prefix each line after the first with `|`."""
     return paragraph(text.replace("\r\n", "\n")).replace("\n", "\n  | ")
 
 
 def _escape(character: str) -> str:
-    steers = character != "\t" and unicodedata.category(character) in _STEERING
-    return repr(character)[1:-1] if steers else character
+    is_unsafe = character != "\t" and unicodedata.category(character) in _UNSAFE_CATEGORIES
+    return repr(character)[1:-1] if is_unsafe else character

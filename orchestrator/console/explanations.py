@@ -1,7 +1,7 @@
 """Reads the table that says what each reason code means and what to do about it.
 
-The manual's page of the codes is made from it. The HTML report quotes it, because it can't link
-to the manual.
+The manual's page about reason codes is generated from this table. The HTML report quotes the table,
+because the report can't link to the manual.
 """
 
 import re

@@ -15,13 +15,16 @@ from orchestrator.planning.upgrades import releases
 from orchestrator.shared.wording import pluralize
 
 _UNMANAGED = "ceph_orchestrator_unmanaged_daemon_up", "1 while a daemon that cephadm has left runs"
-_IN_FULL, _MOST_LINES = 2, 3
-"""How many findings are shown in full, and how many lines of each list. More fill the screen."""
+_DETAILED_FINDINGS, _MOST_LINES = 2, 3
+"""How many findings are shown in detail, and how many lines per list, to fit on one screen."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AuditReport:
-    """The findings of an audit, apart from the accepted ones. `unknown` lists unchecked things."""
+    """The result of an audit. `accepted` findings were waived by the user with `--accept`.
+
+    `unknown` lists what could not be checked.
+    """
 
     cluster: Cluster
     findings: Sequence[Finding]
@@ -63,7 +66,9 @@ def _count(findings: Sequence[Finding]) -> str:
 
 def text(shown: AuditReport, *, whole: bool) -> str:
     findings = shown.findings
-    full, rest = (findings, ()) if whole else (findings[:_IN_FULL], findings[_IN_FULL:])
+    full, rest = (
+        (findings, ()) if whole else (findings[:_DETAILED_FINDINGS], findings[_DETAILED_FINDINGS:])
+    )
     paragraphs = (
         [shown.headline],
         *(list(_in_full(finding, None if whole else _MOST_LINES)) for finding in full),

@@ -1,4 +1,4 @@
-"""Shows what a change does to the data."""
+"""Formats the forecast of a change: how much data moves, for how long, and the capacity left."""
 
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -29,18 +29,18 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
 
 
 def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
-    whole = document(forecast)
+    totals = document(forecast)
     yield (
         "moves",
-        f"{format_bytes(whole['moved_bytes'])} in {whole['moved_pgs']} of {whole['pgs']} PGs",
+        f"{format_bytes(totals['moved_bytes'])} in {totals['moved_pgs']} of {totals['pgs']} PGs",
     )
-    if work := sum(pool.recovered_bytes for pool in forecast.pools):
+    if recovered_bytes := sum(pool.recovered_bytes for pool in forecast.pools):
         why = (
             f" at {format_bytes(forecast.pace)}/s"
             if forecast.pace
             else ": no recovery was seen here"
         )
-        yield "time", f"{time_text(work, forecast.pace)}{why}"
+        yield "time", f"{time_text(recovered_bytes, forecast.pace)}{why}"
         if flags := ", ".join(forecast.flags):
             yield "flags", f"{flags}: data can wait until you unset that"
     if osd := forecast.fullest:
@@ -50,12 +50,12 @@ def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
 
 def document(forecast: Forecast) -> dict[str, Any]:
     pools, osd = forecast.pools, forecast.fullest
-    work = sum(pool.recovered_bytes for pool in pools)
+    recovered_bytes = sum(pool.recovered_bytes for pool in pools)
     return {
         "pgs": sum(pool.pgs for pool in pools),
         "moved_pgs": sum(pool.moved_pgs for pool in pools),
         "moved_bytes": sum(pool.moved_bytes for pool in pools),
-        "seconds": round(work / forecast.pace) if forecast.pace else None,
+        "seconds": round(recovered_bytes / forecast.pace) if forecast.pace else None,
         "flags": list(forecast.flags),
         "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
         "pools": list(map(asdict, pools)),

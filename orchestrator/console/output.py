@@ -1,6 +1,7 @@
-"""Writes to standard output and standard error. Nothing else in a command does.
+"""Writes to standard output and standard error. All output of a command passes through here.
 
-JSON and YAML pass unchanged, because their writers have encoded every control character.
+Control characters are escaped. JSON and YAML pass unchanged, because their encoders have already
+escaped them.
 """
 
 import click
@@ -9,7 +10,7 @@ from orchestrator.console import escaping
 
 
 def echo(text: str, *, err: bool = False, nl: bool = True) -> None:
-    """Print a text whose line breaks are our own. Build it with `escaping.lines`."""
+    """Print a text and keep its line breaks. Build multi-line texts with `escaping.lines`."""
     click.echo(escaping.paragraph(text), err=err, nl=nl)
 
 

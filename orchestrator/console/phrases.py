@@ -1,4 +1,4 @@
-"""Names steps and changes in an admin's words. JSON keeps the names of playbooks and actions."""
+"""Chooses the wording for steps and changes in text output. JSON output keeps the raw names."""
 
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.phases import Phase
@@ -68,10 +68,13 @@ def title(step: Step) -> str:
 
 
 def verb(change: Change, plan: Plan) -> str:
-    """Return the action for people: an update for which an OSD must stop is a restart."""
+    """Return the verb to display.
+
+    For example, an update that stops an OSD is shown as a restart.
+    """
     if phrase := _phrase_of_part(change):
         return phrase[0]
-    if change.action is Action.RELEASE:  # that is also the command that gives a cluster up
+    if change.action is Action.RELEASE:  # avoid confusion with the command `orchestrator release`
         step = next((step for step in plan.steps if change in step.changes), None)
         if isinstance(step, MoveStep):
             return "backfill"
@@ -99,7 +102,7 @@ def _phrase_of_part(change: Change) -> tuple[str, str] | None:
 
 
 def shown_changes(step: Step, *, verbose: bool = False) -> tuple[Change, ...]:
-    """Return the changes of a step, with one for all options that a new cluster gets by default."""
+    """Return a step's changes, with a new cluster's default options summarized as one change."""
     first = step.parts[0] if isinstance(step, CreationStep) else step
     settings = first.settings if isinstance(first, MonStep) and not verbose else ()
     defaults = {

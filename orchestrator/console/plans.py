@@ -15,7 +15,8 @@ def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
     first = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
     second = [*_reason_lines(plan)]
-    if any(change.takes_over for change in plan.changes):  # the old tool can still be kept
+    # Show the notices first, while the user can still decide against the take-over.
+    if any(change.takes_over for change in plan.changes):
         first, second = second, first
     return escaping.lines([_headline(key, plan), *path, *first, *second])
 

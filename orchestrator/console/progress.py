@@ -17,7 +17,7 @@ from orchestrator.shared import wording
 MOST_NAMES = 4
 """The maximum number of changes or hosts that are listed by name. The rest are only counted."""
 SUMMARY_TASK = "Report what could not be made"
-"""The task of objects.yml that repeats the failures before it."""
+"""The task in objects.yml that only repeats earlier failures."""
 
 
 class ProgressView(Protocol):
@@ -40,8 +40,8 @@ class ProgressView(Protocol):
 class Plain:
     """Prints a line when a step begins, and one for each change when it is done.
 
-    With `verbose`, it also prints Ansible's tasks, the hosts that each has changed, and the
-    cause of a failure, which the end of the command prints anyway.
+    With `verbose`, it also prints Ansible's tasks, the hosts that each task changed, and the cause
+    of a failure. Otherwise the cause is printed only when the command ends.
     """
 
     def __init__(

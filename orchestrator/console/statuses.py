@@ -19,7 +19,7 @@ HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "r
 _TWO_HOURS = 7200
 _FRESH_SECONDS = 120
 _MOST_NAMES = 8
-_AT_WORK = {"mon": "in quorum", "mgr": "up", "osd": "up"}
+_HEALTHY_STATE = {"mon": "in quorum", "mgr": "up", "osd": "up"}
 
 
 def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = "") -> RenderableType:
@@ -34,7 +34,7 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
         *map(styled.text, (key.namespace, key.name, str(status.get("phase", "")))),
         styled.text(health + _as_of(ceph.get("lastChecked", "")), HEALTH_STYLES.get(health, "red")),
     )
-    # Rook's message for a ready cluster is false after an adoption or a recovery.
+    # Hide Rook's "Cluster created successfully", which is untrue after an adoption or recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
     details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
     return Group(table, Rows([("", message and f"\n{escaping.quoted(message)}\n")]), Rows(details))
@@ -72,7 +72,7 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
         )
         if count:
             release = f"Ceph {_version_number(*by_version)}" if len(by_version) == 1 else text
-            text = _count_text(count, _AT_WORK.get(kind, "serving"))
+            text = _count_text(count, _HEALTHY_STATE.get(kind, "serving"))
             text += f", {release}" if release and count.get("running") else ""
         text = f"was {text}" if _is_unreachable(ceph) and "running" in count else text
         age = _as_of(count.get("lastChecked", ""), outdated=_is_unreachable(ceph))
@@ -202,7 +202,7 @@ def _replication_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield a row for each condition that adds to the phase, health, message and `survives`."""
+    """Yield a row for each condition that is not already covered by other rows."""
     message = str(status.get("message", ""))
     for condition in status.get("conditions") or ():
         is_safe = (condition.get("type"), condition.get("status")) == ("Redundant", "True")
@@ -214,7 +214,7 @@ def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _as_of(stamp: str, *, outdated: bool = False) -> str:
-    """Return the age of a value that is old, or that the last check could not refresh."""
+    """Return a suffix with a value's age, if the value is old or could not be refreshed."""
     seconds = _seconds_since(stamp)
     if seconds is None:
         return " (last known)" if outdated else ""

@@ -1,4 +1,4 @@
-"""Gives text to rich, which would otherwise read `[red]` as markup and pass escape codes on."""
+"""Passes text safely to the library rich, which would interpret markup and escape codes."""
 
 from rich.console import Console
 from rich.text import Text

@@ -1,4 +1,4 @@
-"""Shows a run on a terminal: the lines of a log, and below them a live line."""
+"""Shows the progress of a run on a terminal: log lines, with a live status line below them."""
 
 import textwrap
 from collections.abc import Iterator
@@ -47,7 +47,8 @@ class Terminal(Plain):
         state = f"{lines.done} of {lines.total} done" if lines.total else "looking at the hosts"
         names = wording.join_limited(lines.awaited or tuple(self._busy_hosts), MOST_NAMES)
         awaited = f"waiting: {reason_text(reason)}" if reason else names and f"waiting for {names}"
-        awaited = textwrap.shorten(awaited, 120, placeholder=" …")  # the end of a run has it whole
+        # The full text is printed when the run ends.
+        awaited = textwrap.shorten(awaited, 120, placeholder=" …")
         elapsed = duration_text(self._clock() - self._began)
         return "; ".join(filter(None, (f"{state}, {elapsed}", lines.time_left, awaited)))
 

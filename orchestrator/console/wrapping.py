@@ -19,7 +19,7 @@ def has_command(text: str) -> bool:
 
 
 def lines(text: str, width: int) -> Iterator[str]:
-    """Yield the wrapped lines. A command or a word that is longer than `width` sticks out."""
+    """Yield the wrapped lines. A command or word that is longer than `width` is not broken."""
     for line in text.split("\n"):
         parts = escaping.line(line.expandtabs()).split("`")
         parts[1:-1:2] = [command.replace(" ", _GLUE) for command in parts[1:-1:2]]
@@ -29,7 +29,7 @@ def lines(text: str, width: int) -> Iterator[str]:
 
 @dataclass(frozen=True)
 class Rows:
-    """Texts, each behind its name if it has one. Print it with `crop=False`."""
+    """A two-column list of (name, text) for rich. Print it with `crop=False`."""
 
     rows: Sequence[tuple[str, str]]
 
