@@ -37,12 +37,12 @@ from orchestrator.console import escaping
 
 def main() -> NoReturn:
     """Run the `orchestrator` command. This is the program's entry point."""
-    # Most objects are modules and facts, which never become garbage. Searching them is slow.
+    # Collect garbage rarely. Most objects are modules and facts, which stay alive anyway.
     gc.set_threshold(100_000, 1, 1)
     try:
         cli(prog_name="orchestrator", obj=options.PROGRAM)
     finally:
-        gc.freeze()  # Python would search once more at its exit
+        gc.freeze()  # skip the final garbage collection at exit
     sys.exit(ending.CONVERGED)
 
 
@@ -102,7 +102,7 @@ def cli() -> None:
 
 
 def _keep_whole_summaries(group: click.Group) -> None:
-    """Give each command its first sentence, which click would cut at the end of the line."""
+    """Use each command's full first sentence as its summary. click would truncate it."""
     for command in group.commands.values():
         command.short_help = command.get_short_help_str(limit=sys.maxsize)
         if isinstance(command, click.Group):

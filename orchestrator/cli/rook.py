@@ -38,7 +38,7 @@ def remove(osd_ids: str, *, force: bool) -> None:
     """Call `orchestrator osd remove` for OSDs that are down."""
     conf = _conf_of_cluster()
     ids = sorted({click.INT(word) for word in osd_ids.split(",")})
-    # As with Rook, a mistyped id must not remove an OSD that works.
+    # As in Rook, refuse OSDs that are up, so that a mistyped id cannot remove a working OSD.
     if up := sorted(_osds_up(conf).intersection(ids)):
         raise click.ClickException(
             f"osd.{up[0]} is up, so nothing is purged. To move its data away and then remove it, "
@@ -51,8 +51,8 @@ def remove(osd_ids: str, *, force: bool) -> None:
 def _conf_of_cluster() -> Path:
     """Return the config file of the cluster whose admin key is in ROOK_CEPH_SECRET.
 
-    The kubectl plugin names no namespace, and gives only this key. The variable is removed,
-    because Ansible must not inherit it.
+    The kubectl plugin passes only this key, and no namespace. The variable is then unset, because
+    Ansible must not inherit it.
     """
     key = os.environ.pop("ROOK_CEPH_SECRET", "")
     keyrings = Path(os.environ.get("ROOK_CONFIG_DIR", "/var/lib/rook")).glob("*/*.keyring")

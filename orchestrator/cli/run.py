@@ -109,7 +109,7 @@ def _write_metrics(path: Path | None, workstation: on_hosts.Workstation, result:
     labels = {"namespace": workstation.cluster.key.namespace, "name": workstation.cluster.key.name}
     try:
         report.write_whole(path, findings.metrics(labels, result.facts))
-    except click.FileError as error:  # the cluster is kept all the same
+    except click.FileError as error:  # a missing metrics file must not stop the reconciliation
         ending.print_to_stderr(f"Warning: {error.format_message()}")
 
 

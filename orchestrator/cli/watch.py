@@ -100,7 +100,8 @@ def watch(
         where = texts.source_name(streams[0])
         words = f"--watch reads the manifest again and again, but {where} can be read only once"
         raise click.UsageError(f"{words}; save it to a file, and name that with -f")
-    given = passwords.prompt_for_passwords(target.asked)  # ask now: later nobody may be there
+    # Prompt now, because later runs are unattended.
+    given = passwords.prompt_for_passwords(target.asked)
     reader = Manifest(target=target)
     loop = Watch(
         manifest=str(target.manifest),

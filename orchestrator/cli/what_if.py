@@ -1,4 +1,7 @@
-"""`orchestrator what-if`: says what a loss would do. It only reads."""
+"""`orchestrator what-if`: predicts the effect of losing an OSD, host or rack.
+
+It changes nothing.
+"""
 
 from __future__ import annotations
 
@@ -88,14 +91,18 @@ def what_if(  # noqa: PLR0913 - one for each option
         except UnknownPartError as error:
             raise click.UsageError(str(error)) from None
         if parts:
-            results = [_lose(evaluator, parts, source.ask)]
+            results = [_evaluate_loss(evaluator, parts, source.ask)]
         else:
-            results = list(_worst(evaluator, levels or survival.levels(source.cluster), source.ask))
+            results = list(
+                _worst_loss_per_level(
+                    evaluator, levels or survival.levels(source.cluster), source.ask
+                )
+            )
         losses = [loss for loss, _ in results]
         code = _exit_code(losses, must_heal=must_heal)
         _show(losses, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
         if page:
-            _draw(page, source, evaluator, *max(results, key=lambda pair: pair[0].rank))
+            _write_html_page(page, source, evaluator, *max(results, key=lambda pair: pair[0].rank))
     sys.exit(code)
 
 
@@ -119,7 +126,7 @@ def _show(
         echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
 
 
-def _draw(
+def _write_html_page(
     page: Path,
     source: sources.Source,
     evaluator: LossEvaluator,
@@ -128,43 +135,52 @@ def _draw(
 ) -> None:
     from orchestrator.console import what_if_answers
 
-    predicted = predicted if predicted.osds else _lose(evaluator, worst.lost, source.ask)[1]
+    predicted = (
+        predicted if predicted.osds else _evaluate_loss(evaluator, worst.lost, source.ask)[1]
+    )
     rows, title = what_if_answers.rows(worst, source.facts.pace), what_if_answers.headline(worst)
     report.write_picture(page, source.cluster, f"{source.name} {title}", rows, predicted)
 
 
 def forecast(ask: Ask, edits: Sequence[Edit], pace: int) -> Forecast:
     predicted = ask({"edits": edits})
-    _refuse(predicted.error)
+    _fail_if_error(predicted.error)
     return replace(predicted, asked=tuple(edits), pace=pace)
 
 
-def _refuse(why: str) -> None:
+def _fail_if_error(why: str) -> None:
     if why:
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")
 
 
-def _lose(evaluator: LossEvaluator, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
+def _evaluate_loss(
+    evaluator: LossEvaluator, parts: Sequence[Part], ask: Ask
+) -> tuple[LossResult, Forecast]:
     """Evaluate the loss of these parts. Fail if the forecast has a transient error.
 
-    That happens without a mgr. The PG states are then stale too, so CRUSH rules alone do not help.
+    That happens if no mgr is active. The PG states are then stale too, so we cannot fall back on
+    the CRUSH rules alone.
     """
     loss, predicted = evaluator.lose(parts, ask)
-    _refuse(predicted.error if predicted.transient else "")
+    _fail_if_error(predicted.error if predicted.transient else "")
     return loss, predicted
 
 
-def _worst(
+def _worst_loss_per_level(
     evaluator: LossEvaluator, levels: Sequence[str], ask: Ask
 ) -> Iterator[tuple[LossResult, Forecast]]:
     known = dict.fromkeys(part.level for part in evaluator.parts.values())
     if unknown := [level for level in levels if level not in known]:
         raise click.UsageError(f"the cluster has no level {unknown[0]}; it has {', '.join(known)}")
     predicted = ask({"each": list(levels)})
-    _refuse(predicted.error if predicted.transient else "")
+    _fail_if_error(predicted.error if predicted.transient else "")
     for level in levels:
         worst = evaluator.each(level, predicted, ask)[0]
-        yield (worst, predicted) if worst.damage.healing else _lose(evaluator, worst.lost, ask)
+        yield (
+            (worst, predicted)
+            if worst.damage.healing
+            else _evaluate_loss(evaluator, worst.lost, ask)
+        )
 
 
 def _show_moves(
@@ -175,10 +191,10 @@ def _show_moves(
     predicted = forecast(source.ask, edits, source.facts.pace)
     places = source.cluster.crush_hosts.values()
     known = {" ".join(pair) for above in places for pair in above.items()}
-    tops = sorted({osd.place[0] for osd in predicted.osds} - known)
+    unknown_roots = sorted({osd.place[0] for osd in predicted.osds} - known)
     harms = [
         *predicted.harms.values(),
-        *(f"{top} would be outside all roots in use" for top in tops),
+        *(f"{top} would be outside all roots in use" for top in unknown_roots),
     ]
     if output == "text":
         echo(

@@ -1,4 +1,4 @@
-"""Reads the output of `ceph report`, however it was saved."""
+"""Reads a saved `ceph report`, which may be compressed, in UTF-16, or surrounded by other text."""
 
 import bz2
 import gzip
@@ -40,16 +40,16 @@ class UnreadableError(click.ClickException):
     exit_code = 2
 
 
-def _only_member(packed: IO[bytes]) -> IO[bytes]:
+def _largest_zip_member(packed: IO[bytes]) -> IO[bytes]:
     archive = zipfile.ZipFile(packed)
     return archive.open(max(archive.infolist(), key=lambda member: member.file_size))
 
 
-_PACKED: Mapping[bytes, Callable[[IO[bytes]], Any]] = {
+_DECOMPRESSORS: Mapping[bytes, Callable[[IO[bytes]], Any]] = {
     b"\x1f\x8b": gzip.open,
     b"BZh": bz2.open,
     b"\xfd7zXZ": lzma.open,
-    b"PK\x03\x04": _only_member,
+    b"PK\x03\x04": _largest_zip_member,
 }
 _ZSTD = b"\x28\xb5\x2f\xfd"
 
@@ -89,7 +89,7 @@ def _unpacked(content: bytes, name: str) -> bytes:
         raise UnreadableError(
             f"{name} is packed with zstd; use `zstdcat FILE | orchestrator audit -`"
         )
-    for opened in (opened for mark, opened in _PACKED.items() if content.startswith(mark)):
+    for opened in (opened for mark, opened in _DECOMPRESSORS.items() if content.startswith(mark)):
         try:
             return _limited(opened(io.BytesIO(content)), name)
         except (
@@ -146,7 +146,7 @@ def _describe_parse_error(text: str, error: Exception, *, is_report: bool) -> st
 
 
 def split_answers(printed: str, name: str) -> dict[str, Any]:
-    """Parse what ask_ceph.sh has printed. An answer that is not understood counts as not given."""
+    """Split the output of ask_ceph.sh by command, and parse each part. Skip unparsable parts."""
     _, *parts = _HEADING.split(printed)
     given = dict(zip(parts[::2], parts[1::2], strict=True))
     answers: dict[str, Any] = {"report": parse(given.pop("report", ""), f"the report of {name}")}

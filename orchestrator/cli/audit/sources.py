@@ -32,15 +32,16 @@ USAGE = (
     "name a cluster: `ceph report | orchestrator {0} -`, `orchestrator {0} root@HOST`, "
     "--kubeconfig, or the inventory with -i"
 )
-# Seconds before each try. After a split, or a change of the mgr, PGs take some seconds to report.
+# Seconds to wait before each attempt. After a PG split or a mgr failover, the PGs need a few
+# seconds to report their state.
 _PAUSES = (0, 5, 10, 15)
 _FILE_ENDINGS = (".json", ".txt", ".log", ".gz", ".bz2", ".xz", ".zip", ".zst", ".yml", ".yaml")
-_LACKS = {
+_UNKNOWN_WITHOUT = {
     "pg ls": "the size of each PG and the fill of each OSD, which are estimated",
     "config dump": "the options for memory and cephx",
     "mgr metadata": "where the mgrs are",
 }
-"""What is not known without the answer to a command."""
+"""For each Ceph command, what is unknown if its output is missing."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,9 +90,9 @@ def opened(
         yield _of_answers("Kubernetes", _run_and_parse(namespace, ask))
     elif target.inventories and not (target.manifest or target.kubeconfig):
         with tempfile.TemporaryDirectory() as scratch:
-            yield ending.report_user_errors(_of_inventory)(target, Path(scratch))
+            yield ending.report_user_errors(_source_from_inventory)(target, Path(scratch))
     else:
-        yield ending.report_user_errors(_of_manifest)(target)
+        yield ending.report_user_errors(_source_from_manifest)(target)
 
 
 def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, Any]:
@@ -123,7 +124,8 @@ def _run_and_parse(name: str, ask: Callable[[], str]) -> dict[str, Any]:
 
     try:
         return report_files.split_answers(ask(), name)
-    except UnreachableError as error:  # its usual exit code, 3, means findings here
+    # The normal exit code for this error, 3, means a warning in `audit`.
+    except UnreachableError as error:
         raise click.ClickException(str(error)) from None
 
 
@@ -158,8 +160,8 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     if not answers.get("orch ps"):
         cluster = replace(cluster, unanswered=(*cluster.unanswered, OTHER_SERVICES))
     hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
-    facts = _with_osds(Facts(hosts=hosts, cluster=cluster))
-    lacks = [text for command, text in _LACKS.items() if command not in answers]
+    facts = _require_osds(Facts(hosts=hosts, cluster=cluster))
+    lacks = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]
     return Source(
         name=cluster.fsid if name == "-" else name,
         facts=facts,
@@ -169,7 +171,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     )
 
 
-def _of_manifest(target: options.Target) -> Source:
+def _source_from_manifest(target: options.Target) -> Source:
     from orchestrator.cli.common import kubernetes, reading, workstations
     from orchestrator.cli.daily import daemons
 
@@ -178,12 +180,13 @@ def _of_manifest(target: options.Target) -> Source:
     workstation = workstations.build_workstation(
         target, reading.quiet_progress_view(), reads_secrets=False
     )
-    return _of_facts(
+    return _source_from_facts(
         str(workstation.cluster.key), daemons.gather_facts(workstation), asker(workstation)
     )
 
 
 def asker(workstation: on_hosts.Workstation) -> Ask:
+    """Return a function that asks the cluster for a forecast of its data placement."""
     from orchestrator.reconcile import one_round
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
@@ -193,7 +196,7 @@ def asker(workstation: on_hosts.Workstation) -> Ask:
     return lambda question: _forecast_with_retries(query, question)
 
 
-def _of_inventory(target: options.Target, scratch: Path) -> Source:
+def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.ansible.results import facts as parsing
     from orchestrator.cli.common import reading
     from orchestrator.model.facts import FactsQuery
@@ -208,14 +211,14 @@ def _of_inventory(target: options.Target, scratch: Path) -> Source:
             hosts.observe(FactsQuery(placement_question=question))
         )
 
-    return _of_facts(
+    return _source_from_facts(
         str(target.inventories[0]),
         hosts.facts(),
         lambda question: _forecast_with_retries(query, question),
     )
 
 
-def _of_facts(name: str, facts: Facts, ask: Ask) -> Source:
+def _source_from_facts(name: str, facts: Facts, ask: Ask) -> Source:
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     lacks = tuple(
         f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
@@ -223,10 +226,12 @@ def _of_facts(name: str, facts: Facts, ask: Ask) -> Source:
     )
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
-    return Source(name=name, facts=_with_osds(facts), cluster=facts.cluster, ask=ask, lacks=lacks)
+    return Source(
+        name=name, facts=_require_osds(facts), cluster=facts.cluster, ask=ask, lacks=lacks
+    )
 
 
-def _with_osds(facts: Facts) -> Facts:
+def _require_osds(facts: Facts) -> Facts:
     from orchestrator import audit
 
     if not (facts.cluster and audit.is_known(facts.cluster)):

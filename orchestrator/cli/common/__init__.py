@@ -1,1 +1,1 @@
-"""What commands share: their options, the reading of manifests, questions, and exit codes."""
+"""Code shared by the commands: options, reading manifests, prompts, and exit codes."""

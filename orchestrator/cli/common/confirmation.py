@@ -1,7 +1,7 @@
-"""Asks at the terminal before a recovery, or before a run takes a pool with data down to one copy.
+"""Asks for confirmation before a recovery, or before a pool with data is reduced to one replica.
 
-The question comes between two runs. So no lock is held while it waits, and the second run gathers
-facts again. An answer counts only for the changes that were shown.
+For a pool, the prompt comes between two runs. So no lock is held while it waits, and the second run
+gathers fresh facts. A confirmation applies only to the changes that were shown.
 """
 
 import sys
@@ -20,7 +20,7 @@ from orchestrator.reconcile.one_round import Result, World
 
 
 def has_terminal(target: Target) -> bool:
-    """Return whether somebody can be asked. With `-f -`, standard input cannot tell."""
+    """Return whether the user can be prompted. With `-f -`, stdin is a pipe, so check stderr."""
     piped = target.manifest is not None and texts.STANDARD_INPUT in target.manifest.paths
     return sys.stdin.isatty() or (piped and sys.stderr.isatty())
 
@@ -55,7 +55,7 @@ def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
 def block_unconfirmed_steps(plan: Plan) -> Plan:
     """Return the plan with the steps that need confirmation turned into blockers.
 
-    This is for `--watch`, where a question would stop repairs.
+    This is for `--watch`, where waiting at a prompt would hold up all repairs.
     """
     steps = (
         step for step in plan.steps if not any(change.needs_consent for change in step.changes)

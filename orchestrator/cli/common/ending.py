@@ -79,7 +79,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 def if_interrupted(advice: str) -> None:
-    """Set what a Ctrl-C says from now on: what is left, and how to go on."""
+    """Set the advice to print if the user presses Ctrl-C from now on."""
     click.get_current_context().meta[_ADVICE] = advice
 
 
@@ -147,25 +147,25 @@ def exit_code_and_messages(
 
     key = workstation.cluster.key
     unwritten = (notice for notice in result.plan.notices if notice.code == "StateNotWritten")
-    lacking = tuple(plans.note_lines(unwritten))
+    state_notes = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
         seconds = workstation.world.owner.seconds
         lock = f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         is_locked = key in workstation.world.cache.locks
-        left = (failure_text(result.outcome), *lacking, lock if is_locked else "")
+        left = (failure_text(result.outcome), *state_notes, lock if is_locked else "")
         return INTERRUPTED + workstation.interruption.number, (
             *filter(None, left),
             f"{key}: {text}",
         )
     if result.failed and result.outcome:
         place = workstation.home.runs(key) / result.outcome.run / "stdout"
-        output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
+        output = (f"Ansible's own output: {place}",) if place.exists() or not state_notes else ()
         shown_reasons = (
             reason for reason in result.plan.blocked if reason.code in SHOWN_AFTER_FAILURE
         )
         blocked = plans.blocked_lines(shown_reasons)
-        return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
+        return FAILED, (failure_text(result.outcome), *blocked, *state_notes, *output)
     deleting = workstation.cluster.deleting or isinstance(
         workstation.world.memory.mode, ObjectDeletion
     )

@@ -1,4 +1,4 @@
-"""A folder as `orchestrator init` writes it. In it, commands need neither -f nor -i."""
+"""Provides defaults for -f and -i inside a folder that `orchestrator init` has written."""
 
 from pathlib import Path
 
@@ -8,22 +8,24 @@ from click.core import ParameterSource
 from orchestrator.workstation.init import INVENTORY, MANIFESTS
 
 SCHEMA = "manifests.jsonschema"  # with the ending .json, `-f .` would take it for a manifest
-_NAMING = ("manifest", "inventories", "kubeconfig", "namespace")
+_CLUSTER_OPTIONS = ("manifest", "inventories", "kubeconfig", "namespace")
 
 
 def default(name: str) -> tuple[str, ...]:
     """Return the default of -f or -i: `name`, if the current folder was written by `init`.
 
-    There is no default if the command line names a cluster in any way, because a manifest must not
-    meet another cluster's hosts. click reads the given options first, so it knows them all by now.
+    There is no default if any option on the command line selects a cluster. Otherwise a manifest
+    could be applied to another cluster's hosts. click processes the given options before the
+    defaults, so they are all known here.
     """
     is_here = Path(INVENTORY).is_file() and Path(MANIFESTS).is_dir()
     return (name,) if is_here and not is_overruled() else ()
 
 
 def is_overruled() -> bool:
+    """Return whether an option on the command line selects a cluster."""
     source = click.get_current_context().get_parameter_source
-    return ParameterSource.COMMANDLINE in map(source, _NAMING)
+    return ParameterSource.COMMANDLINE in map(source, _CLUSTER_OPTIONS)
 
 
 def schema() -> str:

@@ -47,7 +47,7 @@ def refuse_options_for_hosts(target: Target) -> None:
 
 
 def served_namespace(operator_namespace: str) -> str:
-    """Return the only namespace that the operator looks after, or "" if it looks after all."""
+    """Return the only namespace that the operator manages, or "" if it manages all."""
     only_own_namespace = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
     return operator_namespace if only_own_namespace else ""
 
@@ -111,7 +111,7 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
 
 
 def resources_not_ready(target: Target, key: ClusterKey) -> str:
-    """Name the cluster's resources that are not ready; the CephCluster's status lacks them."""
+    """List the child resources that are not ready. The CephCluster's status does not show them."""
     from orchestrator.stores import StoreError
     from orchestrator.stores.kubernetes import children, connection
 
@@ -134,7 +134,7 @@ def stored_cluster(target: Target) -> dict[str, Any]:
 
 
 def stored_or_given_cluster(target: Target) -> dict[str, Any]:
-    """If Kubernetes lacks the CephCluster of -f, return that one. It has no uid."""
+    """Return the CephCluster from Kubernetes, or else the one from -f, which has no uid."""
     from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, connect
 
     manifest = _manifest(target, warn=False)

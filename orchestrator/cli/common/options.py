@@ -21,7 +21,7 @@ R = TypeVar("R")
 
 VERBOSE = "orchestrator.verbose"
 PROGRAM = object()
-"""The `obj` of click's context if the command is the whole process, and no call from Python."""
+"""The value of click's `context.obj` if we run as a program, and not as a call from Python."""
 FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
@@ -183,7 +183,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
 
 
 def gathers_facts_early(command: Callable[..., R]) -> Callable[..., R]:
-    """Start Ansible while the command loads. For commands that begin by gathering facts."""
+    """Start Ansible while the command loads, for commands that begin by gathering facts."""
 
     @wraps(command)
     def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options

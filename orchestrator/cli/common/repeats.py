@@ -1,7 +1,7 @@
 """Warns when an option that takes one value is given several times.
 
-The last value counts, as with kubectl, so that a command line can override an alias. But who
-writes `--namespace a --namespace b` may have meant both.
+As with kubectl, the last value wins, so that a command line can override an alias. But a user who
+writes `--namespace a --namespace b` may expect both to apply.
 """
 
 from collections import Counter
@@ -20,7 +20,7 @@ class Group(click.Group):
     ) -> tuple[str | None, click.Command | None, list[str]]:
         """Find the command as click does, and print the warnings about its options."""
         name, command, words = super().resolve_command(ctx, args)
-        if not ctx.resilient_parsing:  # else the shell only asks for completions
+        if not ctx.resilient_parsing:  # resilient parsing means shell completion
             for warning in _warnings(ctx, command, words):
                 ending.print_to_stderr(warning)
         return name, command, words

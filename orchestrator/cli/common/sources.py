@@ -15,8 +15,8 @@ from orchestrator.workstation.watching.fingerprints import VARIABLES
 
 _NAMED = 3
 _ENDINGS = (".yaml", ".yml", ".json")
-_BY_PRODUCTS = (".#", "._")
-"""How the names of Emacs' locks and of macOS' attribute files begin. They end like their file."""
+_IGNORED_PREFIXES = (".#", "._")
+"""Prefixes of Emacs lock files and macOS attribute files, which may also end in `.yaml`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,13 +39,13 @@ class Sources:
         return frozenset(map(texts.source_name, self.paths))
 
     def files(self) -> tuple[Path, ...]:
-        """Return the files that are there now, each once. Raises click.UsageError."""
+        """Return the files that currently match, without duplicates. Raises click.UsageError."""
         by_real_path: dict[str, Path] = {}
         try:
             for path in self.paths:
                 for file in self._files_of(path):
                     real = os.path.realpath(file)
-                    by_real_path.pop(real, None)  # it counts where it is named last
+                    by_real_path.pop(real, None)  # a repeated file takes its last position
                     by_real_path[real] = file
         except OSError as error:
             raise click.UsageError(f"{error.filename}: cannot be read: {error.strerror}") from error
@@ -67,11 +67,11 @@ class Sources:
             if not entry.is_dir():
                 if _is_manifest(entry):
                     yield entry
-            elif self.recursive and not entry.is_symlink():  # a link can lead in a circle
+            elif self.recursive and not entry.is_symlink():  # symlinks could form a loop
                 yield from self._files_in(entry)
 
     def warnings(self) -> Iterator[str]:
-        """Name the folders whose manifests are read only with `-R`."""
+        """Yield a warning if subfolders contain manifests that are skipped without `-R`."""
         with suppress(click.UsageError):  # a folder that we need not read may be unreadable
             deeper = set(replace(self, recursive=True).files()) - set(self.files())
             if folders := sorted({str(file.parent) for file in deeper}):
@@ -103,7 +103,7 @@ def parse_paths(values: Iterable[str]) -> Iterator[Path]:
 
 
 def _exists(word: str) -> bool:
-    # An empty word comes from a variable that is not set. As a Path, it is the current folder.
+    # Reject "", as from an unset shell variable. Path("") would be the current folder.
     return bool(word and _matches(Path(word)))
 
 
@@ -115,5 +115,5 @@ def _matches(path: Path) -> list[Path]:
 
 
 def _is_manifest(file: Path) -> bool:
-    named = file.suffix.lower() in _ENDINGS and not file.name.startswith(_BY_PRODUCTS)
+    named = file.suffix.lower() in _ENDINGS and not file.name.startswith(_IGNORED_PREFIXES)
     return named and not texts.is_stream(file)

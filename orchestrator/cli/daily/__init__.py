@@ -1,1 +1,1 @@
-"""The commands of every day: `daemons`, `logs`, `bundle`, `monitoring`, and Ceph's own tools."""
+"""Everyday commands: `daemons`, `logs`, `bundle`, `monitoring`, and Ceph's own tools."""

@@ -1,4 +1,4 @@
-"""`orchestrator bundle`: one archive for somebody who helps."""
+"""`orchestrator bundle`: writes a support bundle with status and logs."""
 
 import os
 import time

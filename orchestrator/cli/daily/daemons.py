@@ -65,9 +65,9 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
 
 
 def quiet_workstation(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
-    """Build a Workstation that shows no progress. It reads `ceph_secrets` only if it `plans`.
+    """Build a Workstation that shows no progress. It reads `ceph_secrets` only if `plans` is set.
 
-    Only a plan needs these secrets, and their files may be on another workstation.
+    Only planning needs these secrets, and their files may not exist on this workstation.
     """
     from orchestrator.cli.common import reading, workstations
 
@@ -111,7 +111,7 @@ def gather_facts(workstation: on_hosts.Workstation) -> Facts:
 
 
 def named(rows: Sequence[Listed], name: str) -> list[Listed]:
-    """Return the daemon of this name, or all of a resource for a name such as `rgw.objects`."""
+    """Return the daemon with this name, or all daemons of a service such as `rgw.objects`."""
     matches = [row for row in rows if row.name == name]
     matches = matches or [row for row in rows if row.service == name and name not in TYPES]
     if not matches:
@@ -124,7 +124,7 @@ def named(rows: Sequence[Listed], name: str) -> list[Listed]:
 
 
 def complete(_context: click.Context, _option: click.Parameter, begun: str) -> list[str]:
-    """Complete a daemon's name from the last gathered facts: a shell cannot wait for hosts."""
+    """Complete a daemon name from cached facts, because shell completion cannot wait for hosts."""
     from orchestrator.stores import files
 
     names: set[str] = set()

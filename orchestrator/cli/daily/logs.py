@@ -39,8 +39,8 @@ class _Command(click.Command):
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         def is_manifest(word: str) -> bool:
             marks = ("/", ".yaml", ".yml", ".json")
-            looks_so = not word.startswith("-") and any(mark in word for mark in marks)
-            return word == "-" or looks_so or os.path.lexists(word)
+            looks_like_path = not word.startswith("-") and any(mark in word for mark in marks)
+            return word == "-" or looks_like_path or os.path.lexists(word)
 
         pairs = zip(args, [*args[1:], ""], strict=False)
         words = ["--follow" if a == "-f" and not is_manifest(b) else a for a, b in pairs]

@@ -1,4 +1,4 @@
-"""`orchestrator monitoring`: prints files for a Prometheus or a Grafana that exists."""
+"""`orchestrator monitoring`: prints config files for the user's own Prometheus or Grafana."""
 
 import click
 

@@ -1,4 +1,7 @@
-"""Chooses the zone for radosgw-admin. Without one, it makes the zone `default` and its pools."""
+"""Chooses the zone flags for `orchestrator radosgw-admin`.
+
+Without a zone, radosgw-admin would create the zone `default` and its pools.
+"""
 
 from collections.abc import Sequence
 
@@ -10,15 +13,23 @@ from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.model.facts import Facts
 from orchestrator.workstation import on_hosts
 
-_ABOUT_SITES = {"realm", "zonegroup", "zone", "period"}
-_CHOICES = ("--rgw-zone", "--rgw-realm", "--zone-id", "--realm-id", "--help", "--version")
+_MULTISITE_COMMANDS = {"realm", "zonegroup", "zone", "period"}
+_FLAGS_THAT_NEED_NO_ZONE = (
+    "--rgw-zone",
+    "--rgw-realm",
+    "--zone-id",
+    "--realm-id",
+    "--help",
+    "--version",
+)
 
 
 def arguments(words: Sequence[str], workstation: on_hosts.Workstation) -> list[str]:
+    """Return the zone flags to add to the user's arguments, or [] if none are needed."""
     if (
         not words
-        or words[0] in _ABOUT_SITES
-        or any(word.replace("_", "-").startswith(_CHOICES) for word in words)
+        or words[0] in _MULTISITE_COMMANDS
+        or any(word.replace("_", "-").startswith(_FLAGS_THAT_NEED_NO_ZONE) for word in words)
     ):
         return []
     facts, children = (

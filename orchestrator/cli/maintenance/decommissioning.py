@@ -81,7 +81,7 @@ def store_only(call: Invocation, propose: Propose, final_message: str) -> NoRetu
     if call.check:
         sys.exit(ending.PENDING)
     if call.target.inventories:  # in Kubernetes the operator writes the status
-        with suppress(StoreError):  # the request stands, also if the workstation's disk is full
+        with suppress(StoreError):  # the request is stored, even if the local disk is full
             session.workstation.refresh(wait_seconds=0)
     session.print_result(Result(plan=warnings))
     ending.stop(ending.CONVERGED, final_message)
@@ -164,9 +164,10 @@ class _Session:
         The cluster is busy while the operator or another run works on it. Our request, such as an
         OSD drain, is already stored in the mons. So that other process will carry it out.
         """
-        if sys.stdin.isatty():  # the user has confirmed the request, and not fewer copies
+        if sys.stdin.isatty():  # the user confirmed the request, but not a reduction to one replica
             self.workstation.world.review = confirmation.block_unconfirmed_steps
-        if not self._call.target.kubeconfig or find_spec("rados"):  # or only the operator can
+        # Without librados, only the operator can reconcile.
+        if not self._call.target.kubeconfig or find_spec("rados"):
             with suppress(BusyError), self._view.showing():
                 return self.workstation.run(
                     patience_seconds=0, lock_seconds=self._call.lock_seconds

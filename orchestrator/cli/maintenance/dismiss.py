@@ -1,4 +1,4 @@
-"""`orchestrator dismiss`: ends a note, or removes a request that nobody can read."""
+"""`orchestrator dismiss`: clears the notice NewAndEmpty, or removes an unreadable request."""
 
 import click
 

@@ -1,4 +1,4 @@
-"""`orchestrator move`: pauses a throttled backfill, or takes it back."""
+"""`orchestrator move`: pauses, resumes or undoes a throttled backfill."""
 
 import sys
 from typing import NoReturn

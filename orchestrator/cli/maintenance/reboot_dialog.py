@@ -1,4 +1,4 @@
-"""Checks the arguments of `host reboot` in `host.py`, asks, and calls the procedure."""
+"""The interactive part of `host reboot`: checks arguments, asks for confirmation, and runs it."""
 
 import signal
 import sys

@@ -1,4 +1,4 @@
-"""`orchestrator restart`: stores a request for each daemon, and sees it carried out."""
+"""`orchestrator restart`: stores a restart request per daemon, and waits until all are done."""
 
 from __future__ import annotations
 

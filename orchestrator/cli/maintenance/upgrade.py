@@ -38,7 +38,8 @@ def status(target: options.Target, output: str) -> NoReturn:
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
-    if plan.upgrade is None:  # only the CephCluster's own blockers can keep one from beginning
+    # Only the CephCluster's own blockers can prevent an upgrade from starting.
+    if plan.upgrade is None:
         plan = replace(
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
         )

@@ -1,4 +1,4 @@
-"""`orchestrator backup`: saves what the OSDs cannot give back, and checks such a file."""
+"""`orchestrator backup`: saves the state that cannot be rebuilt from OSDs, and verifies backups."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
 
 
 def list_what_is_newer(saved: Backup, target: options.Target) -> None:
-    """Say after a recovery what the cluster has kept, although the backup lacks it."""
+    """After a recovery, print the items that are newer in the cluster than in the backup."""
     from orchestrator.backups import BackupError, contents
     from orchestrator.stores import StoreError
     from orchestrator.workstation.procedures.backup import read_cluster

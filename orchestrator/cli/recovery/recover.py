@@ -1,4 +1,4 @@
-"""`orchestrator recover`: brings a cluster back whose mons cannot get a quorum by themselves."""
+"""`orchestrator recover`: recovers a cluster whose mons cannot form a quorum by themselves."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`orchestrator recover` on hosts: shows the plan, asks, and ends with a usual run."""
+"""`orchestrator recover` on hosts: shows the plan, asks for confirmation, recovers, reconciles."""
 
 import sys
 import time
@@ -19,7 +19,7 @@ from orchestrator.stores import files
 from orchestrator.workstation.procedures.recovery_on_hosts import Recover
 
 FRESH_SECONDS = 30.0
-"""After a slower answer, the hosts are asked again whether the plan still holds."""
+"""If the user takes longer than this to confirm, the hosts are scanned again to check the plan."""
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ class Command:
             say=echo,
         )
         try:
-            plan = self._until_quorum(recover, check=check, yes=yes)
+            plan = self._restore_quorum(recover, check=check, yes=yes)
             workstation.world.review = confirmation.block_unconfirmed_steps
             with view.showing():
                 result = workstation.run(
@@ -54,7 +54,7 @@ class Command:
             echo(recoveries.plan_text(workstation.cluster.key, Recovery(blocked=(error.reason,))))
             sys.exit(ending.BLOCKED)
 
-    def _until_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
+    def _restore_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
         home, key = recover.workstation.home, recover.workstation.cluster.key
         with nullcontext() if check else files.FileLock(home).hold(key):
             plan = recover.propose()

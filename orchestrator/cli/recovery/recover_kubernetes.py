@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from orchestrator.backups.contents import Backup
     from orchestrator.cli.common import options
 
-_GOES_ON = "the same command goes on from here. What it has stopped stays stopped until then"
+_HOW_TO_RESUME = "the same command goes on from here. What it has stopped stays stopped until then"
 
 
 def recover(  # noqa: PLR0913 - one for each option
@@ -61,9 +61,9 @@ def recover(  # noqa: PLR0913 - one for each option
     except RefusedError as error:
         ending.stop(ending.BLOCKED, f"refused: {error}\nnothing was changed")
     except FactsError as error:
-        ending.stop(ending.FAILED, f"Error: {error}\n{_GOES_ON}")
+        ending.stop(ending.FAILED, f"Error: {error}\n{_HOW_TO_RESUME}")
     except KeyboardInterrupt:
-        ending.print_to_stderr(f"interrupted; {_GOES_ON}")
+        ending.print_to_stderr(f"interrupted; {_HOW_TO_RESUME}")
         raise
     if check:
         sys.exit(ending.PENDING)
@@ -79,10 +79,10 @@ def recover(  # noqa: PLR0913 - one for each option
 
 def _await_operator(target: options.Target, backup: Backup | None, timeout: float) -> NoReturn:
     echo("the mons are ready to start. The operator does the rest, also if you interrupt this")
-    looker = kubernetes.build_workstation(
+    workstation = kubernetes.build_workstation(
         target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
     )
-    if missing := recovery_waiting.until_served(looker, timeout, echo):
+    if missing := recovery_waiting.until_served(workstation, timeout, echo):
         lines = "".join(f"blocked: {escaping.line(text)}\n" for text in missing)
         lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
         later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""
@@ -90,7 +90,7 @@ def _await_operator(target: options.Target, backup: Backup | None, timeout: floa
     if backup:
         backups.list_what_is_newer(backup, target)
     ending.stop(
-        ending.CONVERGED, f"{looker.cluster.key}: recovered; all placement groups are active"
+        ending.CONVERGED, f"{workstation.cluster.key}: recovered; all placement groups are active"
     )
 
 
