@@ -16,7 +16,7 @@ MAX_LABELED_OSDS = 60
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bucket:
-    """A CRUSH bucket. `now` and `after` are the utilization of its fullest OSD."""
+    """A CRUSH bucket. `now` and `after` are its fullest OSD's usage before and after the change."""
 
     name: str
     buckets: Sequence["Bucket"]
@@ -68,7 +68,10 @@ def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
 
 
 def current_fills(cluster: Cluster) -> tuple[OsdFill, ...]:
-    """Return the fills for a run that moves nothing. Nearly empty OSDs are not measured."""
+    """Return the current utilization of each OSD, for a run that moves no data.
+
+    The result is empty if usage was not measured, which is the case when the OSDs are nearly empty.
+    """
     if cluster.osd_usage == {}:
         return ()
     order = ["root", *survival.levels(cluster)[:0:-1]]

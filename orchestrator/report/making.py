@@ -15,10 +15,10 @@ def render_last_run(
     home: files.Home, key: ClusterKey, status: Mapping[str, Any], created_at: datetime
 ) -> str:
     """Return the HTML report of the cluster's last run, or "" if no run was recorded."""
-    noted = files.LastRunFile(home).get(key)
-    if not noted:
+    stored = files.LastRunFile(home).get(key)
+    if not stored:
         return ""
-    record = parse(noted)
+    record = parse(stored)
     if record is None:
         raise StoreError(f"{key}: another version noted the last run; run again and then report")
     tasks = {run.run: read(home.runs(key), run.run, run.playbook) for run in record.runs}

@@ -81,7 +81,7 @@ def picture(
     ratios: Mapping[str, float],
     created_at: datetime,
 ) -> str:
-    """Return the page of `plan` and `what-if`."""
+    """Render the HTML page of `plan` and `what-if`, with the forecast usage of pools and OSDs."""
     return _template("picture.html.j2").render(
         title=title,
         rows=rows,

@@ -93,7 +93,7 @@ class RunRecord:
 
 @cache
 def _adapter() -> TypeAdapter[RunRecord]:
-    return TypeAdapter(RunRecord)  # slow, and most commands need none
+    return TypeAdapter(RunRecord)  # slow to build, and most commands don't need it
 
 
 def document(record: RunRecord) -> dict[str, Any]:

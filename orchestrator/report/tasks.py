@@ -41,8 +41,8 @@ def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
 
     The result is empty if the artifacts have been removed.
     """
-    fold = EventCollector(run=run, playbook=playbook)
-    results = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
+    collector = EventCollector(run=run, playbook=playbook)
+    results = (_result(collector, event) for event in _read_events(artifacts / run / "job_events"))
     return tuple(result for result in results if result)
 
 
@@ -62,16 +62,16 @@ def _event_number(path: Path) -> int:
     return int(digits) if digits.isdecimal() else 0
 
 
-def _result(fold: EventCollector, event: dict[str, Any]) -> TaskResult | None:
+def _result(collector: EventCollector, event: dict[str, Any]) -> TaskResult | None:
     """Return the task result in an event, or None if the event has no task result."""
-    progress = fold.feed(event)
+    progress = collector.feed(event)
     data = event.get("event_data") or {}
     start = _parse_timestamp(data.get("start"))
     if progress is None or progress.kind in {"task", "start"} or start is None:
         return None
     changed = progress.kind == "ok" and progress.changed
     return TaskResult(
-        run=fold.run,
+        run=collector.run,
         role=str(data.get("role") or ""),
         task=progress.task,
         host=progress.host,
