@@ -109,7 +109,7 @@ _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
 }
-"""The notices that UpToDate tells first, because neither a step nor Ceph's health shows them."""
+"""Notices that come first in the UpToDate condition, as no step or health check shows them."""
 
 
 def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
@@ -179,7 +179,7 @@ def end_of_pass_condition(
     for code, cause in _ALARMS.items():
         condition = _with_alarm(condition, plan, code, cause)
     condition = replace(condition, lost=losses.planned(plan.changes))
-    # If the plan has no step, the condition's message already has all that is blocked.
+    # If the plan has no steps, the condition's message already lists the blockers.
     unreported = (*(plan.blocked if plan.steps else ()), *plan.notices)
     outages = [format_reason(reason) for reason in unreported if reason.code in _OUTAGES]
     if not outages:
@@ -215,8 +215,8 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
     if plan.blocked:
         worst_first = sorted(plan.blocked, key=lambda reason: reason.code != "NoQuorum")
         text = "; ".join(map(format_reason, worst_first))
-        passing = all(reason.transient for reason in plan.blocked)
-        if passing:
+        all_transient = all(reason.transient for reason in plan.blocked)
+        if all_transient:
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
         return _error_condition(text, Cause.BLOCKED)
     refused = "; ".join(_unused_disk_messages(plan.devices))
@@ -323,7 +323,7 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     text = f"no run is active; `orchestrator run` continues with this: {message}"
     lacking = str(up_to_date.get("message", message))
     idle = _error_condition(text, Cause.CHANGES_PENDING)
-    if lacking != message:  # it tells more, such as a daemon that does not serve
+    if lacking != message:  # it has more detail, such as a daemon that does not serve
         idle = replace(idle, lacking=lacking)
     return {**previous, **condition_times.status_fields(idle, previous, now)}
 
@@ -397,12 +397,16 @@ def after_health_check(
     )
     if not ceph:
         return dict(previous)
-    known = previous.get("conditions") or ()
+    conditions = previous.get("conditions") or ()
     if cluster:
-        known = condition_times.with_redundancy(known, cluster, now)
+        conditions = condition_times.with_redundancy(conditions, cluster, now)
         previous = overview.after_health_check(previous, cluster, timestamp(now))
         previous = mgr_report.after_health_check(mon_outages.ended(previous, cluster), cluster)
-    return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
+    return {
+        **previous,
+        "ceph": ceph,
+        "conditions": condition_times.with_health(conditions, ceph, now),
+    }
 
 
 def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict[str, Any]:
@@ -436,7 +440,8 @@ def _ceph_status(
             **readable,
         }
     details = _health_details(values["checks"])
-    if "OSD_FULL" in details and (full := full_osds.describe(cluster)):  # Ceph only counts them
+    # Ceph reports only their number, so add which OSDs are full.
+    if "OSD_FULL" in details and (full := full_osds.describe(cluster)):
         details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
     return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
 

@@ -5,7 +5,7 @@ There is at most one condition of each type, with the time of its last change.
 - Progressing, Ready, Deleting: the state of the orchestrator's work, as in Rook
 - Healthy: whether Ceph itself reports no problem
 - Redundant: which failures can lose the data of the pools
-- NewAndEmpty: only there if Ceph has lately lost something that the manifest names
+- NewAndEmpty: only present if something in the manifest was recently lost and is recreated empty
 - Replicating: whether pools, directories and zones are copied between sites
 - UpToDate: whether the hosts match the manifest
 - VolumesServed: in Kubernetes, whether CSI drivers run and know the cluster
@@ -62,9 +62,9 @@ class Cause(StrEnum):
 class Condition:
     """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    A reconcile pass can succeed and still leave a problem, for example a refused disk.
-    The field `lacking` describes that problem. Its text becomes the message of the
-    condition UpToDate. `lost` has what the plan makes again.
+    A reconcile pass can succeed and still leave a problem, for example a refused disk. The field
+    `lacking` describes that problem. Its text becomes the message of the condition UpToDate. `lost`
+    lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
     """
 
     type: str
@@ -131,7 +131,7 @@ def with_health(
 def with_redundancy(
     conditions: Sequence[Mapping[str, Any]], cluster: Cluster, now: datetime
 ) -> list[Mapping[str, Any]]:
-    """Update the condition Redundant, unless Ceph did not tell which pools have data."""
+    """Update the condition Redundant. Leave it unchanged if the pools' usage is unknown."""
     if cluster.pools is None or "pools" not in cluster.df:
         return list(conditions)
     others = [entry for entry in conditions if entry.get("type") != redundancy.CONDITION]
@@ -149,7 +149,10 @@ def with_losses(
     cluster: Cluster,
     now: datetime,
 ) -> list[Mapping[str, Any]]:
-    """Update the condition NewAndEmpty, unless Ceph did not tell what is recorded."""
+    """Update the condition NewAndEmpty.
+
+    Leave it unchanged if the stored losses could not be read.
+    """
     if not cluster.requests.are_known:
         return list(conditions)
     others = [entry for entry in conditions if entry.get("type") != losses.CODE]
