@@ -1,5 +1,6 @@
-"""Finds what the files alone decide, for `orchestrator validate`.
+"""Finds the errors that can be seen in the files alone, for `orchestrator validate`.
 
-It has no rules of its own for a cluster. It asks the planner for the first plan on hosts where
-nothing is in the way (`assumptions`), and keeps the reasons that need no facts (`codes`).
+This package has no cluster rules of its own. It runs the planner on imaginary hosts that meet all
+requirements (`assumptions`). Of the planner's blockers and notices, it reports those that do not
+depend on real hosts (`codes`).
 """

@@ -1,4 +1,8 @@
-"""Makes the facts of empty hosts on which nothing is in the way of the manifests."""
+"""Builds facts for imaginary empty hosts that meet all requirements.
+
+`orchestrator validate` runs the planner on these facts, so that any blocker must come from the
+user's files.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,16 +25,16 @@ from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.upgrades import host_target, releases
 
 _PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
-_PLENTY = 32
-"""The number of hosts without an inventory."""
-_BEFORE_FIRST = (ip_address("198.18.0.0"), ip_address("2001:2::"))
-"""Ranges for benchmarks, which no manifest has."""
-_NAMES_HOSTS = re.compile(r"ceph-orchestrator/[a-z]+-hosts")
-_WHOLE_VERSION = 3
+_ASSUMED_HOST_COUNT = 32
+"""The number of hosts to assume if there is no inventory."""
+_ADDRESS_BASES = (ip_address("198.18.0.0"), ip_address("2001:2::"))
+"""Assumed hosts get addresses from these benchmarking ranges, which no manifest uses."""
+_HOST_LIST_ANNOTATION = re.compile(r"ceph-orchestrator/[a-z]+-hosts")
+_FULL_VERSION_PARTS = 3
 
 
 def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
-    """Return hosts that stand in for an inventory: all that annotations name, and many more."""
+    """Return hosts to use instead of an inventory: those named in annotations, and many more."""
     named = (
         name
         for annotations in (
@@ -38,18 +42,18 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
             *(child.annotations for child in objects.children),
         )
         for key, value in annotations.items()
-        if _NAMES_HOSTS.fullmatch(key)
+        if _HOST_LIST_ANNOTATION.fullmatch(key)
         for name in value.replace(",", " ").split()
     )
-    names = dict.fromkeys((*(f"assumed-{number}" for number in range(_PLENTY)), *named))
+    names = dict.fromkeys((*(f"assumed-{number}" for number in range(_ASSUMED_HOST_COUNT)), *named))
     pods = platform.places_daemons
     return [Host(name=HostName(name), pods=pods, mon_services=pods) for name in names]
 
 
 def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
-    """Return the facts in which these hosts have Ceph's programs, and are in every network."""
+    """Return facts in which these hosts have Ceph installed, and are in every network."""
     tag = host_target.image_tag(objects.cluster.spec)
-    version = releases.format_version(tag) if len(tag) == _WHOLE_VERSION else ""
+    version = releases.format_version(tag) if len(tag) == _FULL_VERSION_PARTS else ""
     ready = {host.name: _ready(host, number, version) for number, host in enumerate(hosts, start=1)}
     assumed = Facts(hosts=ready, namespace=objects.cluster.key.namespace)
     unrelated = (assumed.hosts[name] for name, _ in cluster_hosts.unrelated_hosts(assumed))
@@ -59,7 +63,7 @@ def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
 
 
 def _ready(host: Host, number: int, version: str) -> Host:
-    assumed = [f"{first + number}/0" for first in _BEFORE_FIRST]
+    assumed = [f"{first + number}/0" for first in _ADDRESS_BASES]
     listed = [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
     return replace(
         supervisor.with_programs(host, *_PROGRAMS),
@@ -71,15 +75,15 @@ def _ready(host: Host, number: int, version: str) -> Host:
 
 
 def without_host_dependencies(objects: Objects) -> Objects:
-    """Take out what only real hosts could fulfil: addresses in given ranges, and adopted MDS."""
+    """Remove the settings that only real hosts can satisfy: address ranges and adopted MDS."""
     spec = objects.cluster.spec
     anywhere = {"address_ranges": AddressRanges(), "ip_family": None, "dual_stack": False}
     spec = spec.model_copy(update={"network": spec.network.model_copy(update=anywhere)})
-    children = tuple(map(_with_own_mds, objects.children))
+    children = tuple(map(_without_adopted_mds, objects.children))
     return Objects(cluster=replace(objects.cluster, spec=spec), children=children)
 
 
-def _with_own_mds(child: Child[Any]) -> Child[Any]:
+def _without_adopted_mds(child: Child[Any]) -> Child[Any]:
     if child.key.kind != "CephFilesystem":
         return child
     kept = {key: value for key, value in child.annotations.items() if key != adoption.DAEMONS}
@@ -87,7 +91,7 @@ def _with_own_mds(child: Child[Any]) -> Child[Any]:
 
 
 def without_placements(objects: Objects) -> Objects:
-    """Take out what asks for labels, as hosts that no inventory describes may have any."""
+    """Remove placements and mon zones. Without an inventory, the hosts' labels are unknown."""
     spec = objects.cluster.spec
     mon = spec.mon.model_copy(update={"zones": (), "stretch_cluster": None})
     spec = spec.model_copy(update={"placement": {}, "mon": mon})

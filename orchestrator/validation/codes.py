@@ -1,21 +1,22 @@
-"""The reason codes that files can decide, by what must be known for them.
+"""Lists the planner's reason codes that `orchestrator validate` can report without real hosts.
 
-All other codes need facts. A code may have several causes, of which only some are in the files:
-the others cannot occur on the hosts of `assumptions`.
+`NEEDS` maps each code to the input that must be known for it. All other codes need facts from real
+hosts. Some listed codes also have causes outside the files, but those cannot occur on the imaginary
+hosts of `assumptions`.
 """
 
 from enum import Enum, auto
 
 
 class Input(Enum):
-    """What the files may tell."""
+    """A kind of information that the user's files may provide."""
 
     MANIFESTS = auto()
     INVENTORY = auto()
     SECRET_KEYS = auto()
     """The names and keys in `ceph_secrets`, unless a template hides them."""
     SECRET_VALUES = auto()
-    """All its values, if none is a template or encrypted with Ansible Vault."""
+    """All values in `ceph_secrets`, if none is a template or encrypted with Ansible Vault."""
 
 
 _OF_MANIFESTS = """
@@ -44,7 +45,10 @@ NEEDS = {
 OF_REFERENCES = frozenset(
     {"RadosNamespaceWaits", "SubVolumeGroupWaits", "WorkloadWaits", "ZoneWaits"}
 )
-"""The manifests decide these if the reason is `dangling`. Otherwise they follow from another."""
+"""Codes that are reported only if the reason is `dangling`: it refers to a missing resource.
+
+Otherwise they are just a consequence of another reason.
+"""
 
 DOUBTFUL = frozenset(
     {
@@ -55,7 +59,7 @@ DOUBTFUL = frozenset(
         "PortInUse",  # daemons that exist may be on other hosts than new ones would be
     }
 )
-"""What stops a new cluster, and may be right for one that exists."""
+"""Blockers that are only warnings here, because they may be fine for an existing cluster."""
 
 GRAVE = frozenset({"MgrPortsClash", "SecretEncrypted"})
-"""What is a mistake even while the plan only notes it."""
+"""Codes that are errors here, even if the plan has them only as notices."""

@@ -1,4 +1,4 @@
-"""Reads what an inventory says of its hosts and Secrets, and evaluates no template or lookup."""
+"""Reads the hosts and Secrets of an Ansible inventory, without evaluating templates or lookups."""
 
 import json
 import re
@@ -14,35 +14,38 @@ from orchestrator.validation.codes import Input
 
 Variables = Mapping[str, Any]
 _VARIABLE = re.compile(r"\{\{\s*([A-Za-z_][\w.]*)\s*\}\}")
-_DEEPEST = 5
+_MAX_REFERENCE_DEPTH = 5
 _HIDDEN = "(hidden)"
-"""Stands for what a template gives, or Ansible Vault holds."""
+"""The placeholder for a value that comes from a template or from Ansible Vault."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inventory:
-    """The hosts of an inventory, and how much it `tells` about their Secrets."""
+    """The hosts of an inventory. `tells` says whether its Secrets' keys and values are known."""
 
     hosts: Sequence[Host]
     tells: Collection[Input]
 
 
 def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) -> Inventory:
-    """Return the inventory. `variables` has those of each host, from `ansible-inventory --list`."""
-    hosts, tells = [], {Input.SECRET_KEYS, Input.SECRET_VALUES}
+    """Return the inventory.
+
+    `variables` has each host's variables, from `ansible-inventory --list`.
+    """
+    hosts, known_inputs = [], {Input.SECRET_KEYS, Input.SECRET_VALUES}
     secret_facts = cache(_secret_facts)  # most hosts have the same Secrets
     for member in members:
         host_variables = variables.get(member.name, {})
-        secrets = _revealed(host_variables.get("ceph_secrets", {}), host_variables)
-        tells -= _hidden_inputs(secrets)
+        secrets = _resolve(host_variables.get("ceph_secrets", {}), host_variables)
+        known_inputs -= _hidden_inputs(secrets)
         host = facts.parse_host(member.name, secret_facts(json.dumps(secrets)))
         hosts.append(
             replace(host, **{name: getattr(member, name) for name in facts.INVENTORY_FIELDS})
         )
-    return Inventory(hosts=hosts, tells=tells)
+    return Inventory(hosts=hosts, tells=known_inputs)
 
 
-def _revealed(value: object, variables: Variables, depth: int = 0) -> Any:  # noqa: ANN401 - JSON
+def _resolve(value: object, variables: Variables, depth: int = 0) -> Any:  # noqa: ANN401 - JSON
     """Replace `{{ name }}` by the value of that variable, and hide all other templates."""
     match value:
         case {"__ansible_unsafe": text}:
@@ -52,9 +55,11 @@ def _revealed(value: object, variables: Variables, depth: int = 0) -> Any:  # no
         case Mapping():
             if any(map(_is_template, value)):
                 return _HIDDEN
-            return {key: _revealed(inner, variables, depth) for key, inner in value.items()}
-        case str() if depth < _DEEPEST and (reference := _VARIABLE.fullmatch(value.strip())):
-            return _revealed(_variable(reference[1], variables), variables, depth + 1)
+            return {key: _resolve(inner, variables, depth) for key, inner in value.items()}
+        case str() if depth < _MAX_REFERENCE_DEPTH and (
+            reference := _VARIABLE.fullmatch(value.strip())
+        ):
+            return _resolve(_variable(reference[1], variables), variables, depth + 1)
     return _HIDDEN if _is_template(value) else value
 
 

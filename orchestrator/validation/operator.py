@@ -1,4 +1,4 @@
-"""Finds what the API server or the operator would refuse before any plan is made."""
+"""Finds what the Kubernetes API server or the operator would reject before planning starts."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -25,16 +25,18 @@ from orchestrator.shared.kube_names import LABEL_LIMIT
 
 SETTINGS = "rook-ceph-operator-config"
 _MAPS = ("annotations", "labels")
-_INTEGERS = 2**63
+_INT64_LIMIT = 2**63
 _ANNOTATION_BYTES = 256 * 1024
 _FORM = "up to 63 letters, digits, '-', '_' and '.', with a letter or a digit at both ends"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Admission:
-    """What is refused in the objects, and why the operator would do nothing for the cluster.
+    """The result of `admit`.
 
-    `by_default` is refused unless the operator has other settings, which the files do not show.
+    `problems` are errors in the objects. `reasons` say why the operator would ignore the cluster.
+    `by_default` are errors under the operator's default settings, reported if the files lack its
+    ConfigMap.
     """
 
     problems: tuple[Problem, ...]
@@ -43,7 +45,10 @@ class Admission:
 
 
 def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCluster) -> Admission:
-    """Check files that the parser has accepted. `cluster` is the CephCluster that is meant."""
+    """Check files that the parser has accepted.
+
+    `cluster` is the CephCluster that the user selected.
+    """
     objects, _ = choice.apply_overrides(documents.read(files)[0], overriding)
     given = _settings(objects)
     forbidden: tuple[Problem, ...] = ()
@@ -74,7 +79,7 @@ def _settings(objects: Sequence[Document]) -> OperatorSettings | None:
 
 
 def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
-    """Yield what the parser takes and the API server refuses, in our objects or in their pods."""
+    """Yield what our parser accepts but the API server rejects, in our objects or their pods."""
     for document in (document for document in objects if children.kind_of(document, KINDS)):
         sections = {key: document.raw.get(key) for key in ("metadata", "spec")}
         yield from document.place.problems(list(_findings(sections, ())))
@@ -88,20 +93,22 @@ def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
 
 def _findings(value: object, path: Path) -> Iterator[Finding]:
     if isinstance(value, Mapping):
-        # The CephCluster has its labels and annotations by the type of daemon.
+        # In a CephCluster, labels and annotations are nested under the daemon type.
         for noun in (noun for noun in _MAPS if path[-1:] == (noun,) or path[:-1] == ("spec", noun)):
             texts = {key: text for key, text in value.items() if isinstance(text, str)}
-            yield from _of_map(noun, texts, path)
+            yield from _check_labels_or_annotations(noun, texts, path)
         for key, inner in value.items():
             yield from _findings(inner, (*path, key))
     elif isinstance(value, tuple):
         for index, inner in enumerate(value):
             yield from _findings(inner, (*path, index))
-    elif isinstance(value, int) and not -_INTEGERS <= value < _INTEGERS:
+    elif isinstance(value, int) and not -_INT64_LIMIT <= value < _INT64_LIMIT:
         yield Finding(path, "is too large for Kubernetes", "write a smaller number", value)
 
 
-def _of_map(noun: str, entries: Mapping[str, str], path: Path) -> Iterator[Finding]:
+def _check_labels_or_annotations(
+    noun: str, entries: Mapping[str, str], path: Path
+) -> Iterator[Finding]:
     are_labels = noun == "labels"
     for key, value in entries.items():
         if not host_labels.KEY.fullmatch(key if are_labels else key.lower()):
@@ -116,9 +123,11 @@ def _of_map(noun: str, entries: Mapping[str, str], path: Path) -> Iterator[Findi
 
 def _blockers(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Reason]:
     """Yield why the operator would do nothing for this CephCluster."""
-    beside = (doc.key for doc in objects if doc.is_cluster and doc.key != cluster.key)
-    if rivals := [key.name for key in beside if key.namespace == cluster.key.namespace]:
-        yield choice.several_clusters_reason(rivals)
+    other_clusters = (doc.key for doc in objects if doc.is_cluster and doc.key != cluster.key)
+    if in_same_namespace := [
+        key.name for key in other_clusters if key.namespace == cluster.key.namespace
+    ]:
+        yield choice.several_clusters_reason(in_same_namespace)
     version = cluster.spec.ceph_version
     if not cluster.spec.external.enable and (
         why := tag_error(version.image, allow_unsupported=version.allow_unsupported)

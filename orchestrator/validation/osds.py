@@ -1,4 +1,4 @@
-"""Asks the plan's rules for the CRUSH map about hosts whose disks are unknown."""
+"""Runs the planner's CRUSH checks for `orchestrator validate`, where the disks are unknown."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -17,37 +17,43 @@ from orchestrator.planning.osds import osd_reasons
 
 
 def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
-    """Yield the reasons that a plan has once the selected hosts have disks."""
-    survey = DiskInventory(
+    """Yield the blockers and notices that a plan would have if the selected hosts had disks."""
+    disk_inventory = DiskInventory(
         spec=host_names.resolve_in_spec(objects.cluster.spec, facts), facts=facts, fsid=None
     )
     shared = (
-        pair for pair in survey.buckets.shared.items() if pair[0] in survey.assignment.selectors
+        pair
+        for pair in disk_inventory.buckets.shared.items()
+        if pair[0] in disk_inventory.assignment.selectors
     )
     yield ObjectPlan(blocked=tuple(starmap(osd_reasons.bucket_taken, shared)))
     if not objects.cluster.spec.mon.stretch_cluster:
-        yield _failure_domains(objects, facts, survey)
+        yield _failure_domains(objects, facts, disk_inventory)
 
 
-def _failure_domains(objects: Objects, facts: Facts, survey: DiskInventory) -> ObjectPlan:
-    """Check the pools as if each host that may get OSDs had enough disks of every class.
+def _failure_domains(objects: Objects, facts: Facts, disk_inventory: DiskInventory) -> ObjectPlan:
+    """Check the pools, assuming that each host selected for OSDs has enough disks of every class.
 
-    OSDs that exist may be on other hosts too, and in racks that no label names. So a pool is
-    surely impossible only if all hosts of the inventory are too few.
+    An existing cluster may also have OSDs on other hosts, and in racks that no label names. So a
+    pool is certainly impossible only if even all hosts of the inventory are too few. Other blockers
+    are marked as `dangling`, which turns them into warnings.
     """
     pools = [(key, _of_any_class(pool)) for key, pool in first_pools.described(objects)]
-    pools = [(key, pool) for key, pool in pools if not _counts_disks(pool)]
-    everyone = list(facts.hosts.values())
-    selected = [host for host in everyone if survey.selector(host)] or everyone
-    planned = _on_hosts(pools, objects, facts, selected)
+    pools = [(key, pool) for key, pool in pools if not _spreads_over_osds(pool)]
+    all_hosts = list(facts.hosts.values())
+    selected = [host for host in all_hosts if disk_inventory.selector(host)] or all_hosts
+    planned = _check_with_one_osd_per_host(pools, objects, facts, selected)
     root = {"crush_root": crush_roots.of_cluster(objects)}
     over_hosts = [
         (key, replace(pool, spec=pool.spec.model_copy(update=root)))
         for key, pool in pools
         if pool.spec.failure_domain == feasible.HOST
     ]
-    hopeless = {why.object for why in _on_hosts(over_hosts, objects, facts, everyone).blocked}
-    blocked = (replace(why, dangling=why.object not in hopeless) for why in planned.blocked)
+    impossible_pools = {
+        why.object
+        for why in _check_with_one_osd_per_host(over_hosts, objects, facts, all_hosts).blocked
+    }
+    blocked = (replace(why, dangling=why.object not in impossible_pools) for why in planned.blocked)
     return replace(planned, blocked=tuple(blocked))
 
 
@@ -57,13 +63,13 @@ def _of_any_class(pool: WantedPool) -> WantedPool:
     return replace(pool, spec=spec)
 
 
-def _counts_disks(pool: WantedPool) -> bool:
+def _spreads_over_osds(pool: WantedPool) -> bool:
     replicated = pool.spec.replicated
     several = (replicated.replicas_per_failure_domain or 1) > 1
     return feasible.OSD in {pool.spec.failure_domain, several and replicated.sub_failure_domain}
 
 
-def _on_hosts(
+def _check_with_one_osd_per_host(
     pools: Sequence[tuple[ObjectKey, WantedPool]], objects: Objects, facts: Facts, hosts: list[Host]
 ) -> ObjectPlan:
     osds = [

@@ -1,4 +1,7 @@
-"""Asks the planner, and sorts the reasons that need no facts into mistakes and warnings."""
+"""Runs the planner on imaginary hosts, and sorts its reasons into errors and warnings.
+
+A reason is a blocker or a notice of a plan. Reasons that depend on real hosts are dropped.
+"""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
@@ -16,14 +19,14 @@ from orchestrator.validation.inventory import Inventory
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ValidationResult:
-    """`mistakes` block a plan on any cluster. `warnings` are notes, or may be right on some."""
+    """`mistakes` block the plan on any cluster. `warnings` may be harmless on some clusters."""
 
     mistakes: tuple[Reason, ...] = ()
     warnings: tuple[Reason, ...] = ()
 
 
 def validate(objects: Objects, platform: Platform, inventory: Inventory | None) -> ValidationResult:
-    """Return the reasons that a plan will have, whatever the hosts say."""
+    """Return the reasons that a plan will have, regardless of the state of the real hosts."""
     if objects.cluster.deleting:
         return ValidationResult()
     objects = assumptions.without_host_dependencies(objects)
@@ -37,15 +40,18 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
         plans = [*_plans(objects, facts), *osds.check(objects, facts)]
         named = (why for plan in plans for why in (*plan.blocked, *plan.notices))
         plans.append(Plan(notices=tuple(unreadable_secrets.notices(named, facts))))
-    blocked = [why for plan in plans for why in plan.blocked if _is_decided(why, known)]
-    notices = [why for plan in plans for why in plan.notices if _is_decided(why, known)]
-    mistakes = (*filter(_is_sure, blocked), *(why for why in notices if why.code in codes.GRAVE))
+    blocked = [why for plan in plans for why in plan.blocked if _follows_from_files(why, known)]
+    notices = [why for plan in plans for why in plan.notices if _follows_from_files(why, known)]
+    mistakes = (
+        *filter(_blocks_every_cluster, blocked),
+        *(why for why in notices if why.code in codes.GRAVE),
+    )
     warnings = tuple(why for why in (*blocked, *notices) if why not in mistakes)
     return ValidationResult(mistakes=mistakes, warnings=warnings)
 
 
 def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
-    """Yield the first plan. If it ends at the cluster, also yield that of the resources."""
+    """Yield the first plan. If it stops before the child resources, also yield a plan for them."""
     plan = Plan()
     if not (objects.cluster.spec.external.enable and facts.platform.stores_objects):
         yield (plan := planner.plan(objects, facts, planner.Memory()))
@@ -53,11 +59,11 @@ def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
         yield planner.plan(objects, facts, planner.Memory(mode=planner.Validation()))
 
 
-def _is_decided(reason: Reason, known: Collection[Input]) -> bool:
+def _follows_from_files(reason: Reason, known: Collection[Input]) -> bool:
     if reason.code in codes.OF_REFERENCES:
         return reason.dangling
     return codes.NEEDS.get(reason.code) in known
 
 
-def _is_sure(reason: Reason) -> bool:
+def _blocks_every_cluster(reason: Reason) -> bool:
     return not (reason.dangling or reason.transient or reason.code in codes.DOUBTFUL)
