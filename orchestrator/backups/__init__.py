@@ -1,8 +1,9 @@
-"""Opens backups on the workstation, and compares them.
+"""Decrypts and compares backups on the admin's workstation.
 
-A host makes them, and deletes the expired ones: see `plugins/module_utils/cluster/backup_*.py`.
+Backups are created on a host, which also deletes the expired ones: see
+`plugins/module_utils/cluster/backup_*.py`.
 """
 
 
 class BackupError(Exception):
-    """A backup or a key cannot be used. The message has no secret."""
+    """A backup or a key cannot be used. The message never contains a secret."""

@@ -1,4 +1,4 @@
-"""Checks public keys, and decrypts with the program `age`. What it opens stays in memory."""
+"""Validates public keys, and decrypts with the program `age`. Plaintext stays in memory."""
 
 import re
 import subprocess
@@ -11,7 +11,10 @@ _PRIVATE = ("AGE-SECRET-KEY-", "PRIVATE KEY")
 
 
 def recipients(text: str, source: str) -> list[str]:
-    """Return the public keys in the lines of a text. An error shows no line: it may be a secret."""
+    """Return the public keys in `text`, one per line.
+
+    Errors never quote a line, because it may be a secret.
+    """
     if any(mark in text for mark in _PRIVATE):
         remedy = "give the public one: what `age-keygen -y FILE` prints, or SSH's .pub file"
         raise BackupError(f"{source} is a private key; {remedy}")
@@ -30,23 +33,29 @@ def recipients(text: str, source: str) -> list[str]:
 def new_key() -> tuple[bytes, str]:
     """Return a private key and its public key."""
     private = _run("age-keygen")
-    return private, _run("age-keygen", "-y", given=private).decode().strip()
+    return private, _run("age-keygen", "-y", stdin=private).decode().strip()
 
 
 def decrypt(file: Path, identity: Path | bytes) -> bytes:
-    """Open a file with a private key, or with the file of one. age asks for its passphrase."""
-    words = ("age", "--decrypt", "--identity")
+    """Decrypt a file.
+
+    `identity` is a private key, or the path of a key file. If the key has a passphrase, age prompts
+    for it.
+    """
+    command = ("age", "--decrypt", "--identity")
     if isinstance(identity, bytes):
-        return _run(*words, "-", str(file.absolute()), given=identity)
-    return _run(*words, str(identity), str(file.absolute()))
+        return _run(*command, "-", str(file.absolute()), stdin=identity)
+    return _run(*command, str(identity), str(file.absolute()))
 
 
-def _run(*words: str, given: bytes | None = None) -> bytes:
+def _run(*command: str, stdin: bytes | None = None) -> bytes:
     try:
-        # Open descriptors stay open for `--identity <(pass show ceph)`.
-        done = subprocess.run(words, input=given, capture_output=True, check=False, close_fds=False)
+        # Inherit the open file descriptors, so that `--identity <(pass show ceph)` works.
+        done = subprocess.run(
+            command, input=stdin, capture_output=True, check=False, close_fds=False
+        )
     except FileNotFoundError:
-        raise BackupError(f"{words[0]} is not on this machine; install the package age") from None
+        raise BackupError(f"{command[0]} is not on this machine; install the package age") from None
     if done.returncode:
         raise BackupError(_explain(done.stderr.decode("utf-8", "replace")))
     return done.stdout
@@ -55,7 +64,8 @@ def _run(*words: str, given: bytes | None = None) -> bytes:
 def _explain(stderr: str) -> str:
     """Turn an error of age into a message for the user.
 
-    Its own output is not shown: it quotes the file, which may be a key given by mistake.
+    The output of age is never shown: it quotes the file, which may be a private key given by
+    mistake.
     """
     if "no identity matched" in stderr:
         return "it was encrypted for other keys than that of --identity"

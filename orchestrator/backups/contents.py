@@ -1,4 +1,4 @@
-"""Reads a decrypted backup, and finds what it lacks compared with a newer one."""
+"""Parses a decrypted backup (a tar.gz archive), and compares it with a newer backup."""
 
 import base64
 import io
@@ -13,13 +13,13 @@ from orchestrator.backups import BackupError
 from orchestrator.shared.stored import PASSPHRASES, VOLATILE_KEYS
 
 FORMAT = 1
-_FOR_CEPH = ("keyring", "mon.keyring", "monmap", "crushmap")
-_OPTIONS = "config/"
+_REQUIRED_FILES = ("keyring", "mon.keyring", "monmap", "crushmap")
+_OPTION_KEY_PREFIX = "config/"
 
 
 @dataclass(frozen=True, slots=True, order=True)
 class Item:
-    """A thing that a backup can bring back, such as the user client.app."""
+    """Something that can be restored from a backup, such as the user client.app."""
 
     kind: str
     name: str
@@ -27,7 +27,7 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backup:
-    """A decrypted backup. It holds the secrets of the cluster."""
+    """A decrypted backup. It contains the secrets of the cluster. `made` is its creation time."""
 
     fsid: str
     made: str
@@ -61,7 +61,7 @@ def read(archive: bytes) -> Backup:
         summary = json.loads(files["backup.json"])
         if summary["format"] != FORMAT:
             raise BackupError(f"it has the format {summary['format']}; use a newer orchestrator")
-        if missing := [name for name in _FOR_CEPH if not files.get(name)]:
+        if missing := [name for name in _REQUIRED_FILES if not files.get(name)]:
             raise BackupError(f"it lacks {', '.join(missing)}")
         return Backup(
             fsid=summary["fsid"],
@@ -75,7 +75,7 @@ def read(archive: bytes) -> Backup:
 
 
 def differences(old: Backup, new: Backup) -> dict[Item, str]:
-    """Say of each item that differs whether it is new, changed or removed."""
+    """Return "new", "changed" or "removed" for each item that differs between the backups."""
     return {
         item: "new" if item not in old.items else "changed" if item in new.items else "removed"
         for item in sorted({*old.items, *new.items})
@@ -86,7 +86,8 @@ def differences(old: Backup, new: Backup) -> dict[Item, str]:
 def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
     """Yield each item of a backup, with the value to compare.
 
-    The maps of OSDs and CRUSH are no items: the OSDs always have the newest ones.
+    The OSD map and the CRUSH map are not compared, because the OSDs always store their newest
+    versions.
     """
     parsed = {name: json.loads(text) for name, text in files.items() if name.endswith(".json")}
     yield Item("user", "mon."), files["mon.keyring"]
@@ -113,7 +114,7 @@ def _config_keys(parsed: Mapping[str, Any]) -> Iterator[tuple[Item, object]]:
     for key, value in (parsed["config-keys.json"] | binaries).items():
         if osd := osds.get(key.removeprefix(PASSPHRASES).removesuffix("/luks")):
             yield Item("passphrase", osd), value
-        elif key.startswith(_OPTIONS):
-            yield Item("option", key.removeprefix(_OPTIONS)), value
+        elif key.startswith(_OPTION_KEY_PREFIX):
+            yield Item("option", key.removeprefix(_OPTION_KEY_PREFIX)), value
         elif not key.startswith(VOLATILE_KEYS):
             yield Item("config-key", key), value

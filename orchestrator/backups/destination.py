@@ -1,4 +1,4 @@
-"""Reads the two settings with which `run --watch` and the operator keep backups."""
+"""Reads the environment variables that turn on backups in `run --watch` and the operator."""
 
 import os
 from collections.abc import Mapping
@@ -18,9 +18,9 @@ class Destination:
 
 
 def read(environment: Mapping[str, str]) -> Destination | None:
-    """Return where backups go, or None if none are wanted.
+    """Return the folder and the public keys for backups, or None if backups are off.
 
-    The folder is never made: a mount may be missing.
+    A missing folder is an error and is never created, because it may mean that a mount is missing.
     """
     folder, keys = environment.get(FOLDER), environment.get(RECIPIENTS)
     if not (folder or keys):

@@ -1,4 +1,4 @@
-"""Gathers what the admin brings to a recovery: manifests, a backup, and what is lost."""
+"""Collects the admin's inputs to a recovery: manifests, a backup, and what is declared lost."""
 
 from collections.abc import Collection
 
