@@ -33,7 +33,7 @@ _OF_INVENTORY = """
     AmbiguousNode BucketFileNotWritten CephadmIsOn CertificateRefused CrushHostTaken
     GatewayPlacement HostExcluded ImageNeeded ImageNotFollowed MdsPlacement MdsTogether MgrPlacement
     MirrorPlacement MonPlacement MonZone NfsPlacement NodeNotFound PoolImpossible PoolUndersized
-    PortInUse SecretEncrypted SecretUnreadable TopologyConflict
+    PortInUse SecretEncrypted SecretUnreadable TopologyConflict VariableMistyped
 """
 NEEDS = {
     **dict.fromkeys(_OF_MANIFESTS.split(), Input.MANIFESTS),

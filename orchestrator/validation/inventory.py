@@ -9,7 +9,9 @@ from typing import Any
 
 from orchestrator.ansible.results import facts
 from orchestrator.model.facts import Certificate, Host
+from orchestrator.model.plan import Reason
 from orchestrator.shared.secret_values import Secrets
+from orchestrator.validation import variable_names
 from orchestrator.validation.codes import Input
 
 Variables = Mapping[str, Any]
@@ -25,6 +27,7 @@ class Inventory:
 
     hosts: Sequence[Host]
     tells: Collection[Input]
+    typos: Sequence[Reason] = ()
 
 
 def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) -> Inventory:
@@ -42,7 +45,7 @@ def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) ->
         hosts.append(
             replace(host, **{name: getattr(member, name) for name in facts.INVENTORY_FIELDS})
         )
-    return Inventory(hosts=hosts, tells=known_inputs)
+    return Inventory(hosts=hosts, tells=known_inputs, typos=tuple(variable_names.typos(variables)))
 
 
 def _resolve(value: object, variables: Variables, depth: int = 0) -> Any:  # noqa: ANN401 - JSON

@@ -39,7 +39,7 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
         facts = assumptions.facts(objects, inventory.hosts)
         plans = [*_plans(objects, facts), *osds.check(objects, facts)]
         named = (why for plan in plans for why in (*plan.blocked, *plan.notices))
-        plans.append(Plan(notices=tuple(unreadable_secrets.notices(named, facts))))
+        plans.append(Plan(notices=(*unreadable_secrets.notices(named, facts), *inventory.typos)))
     blocked = [why for plan in plans for why in plan.blocked if _follows_from_files(why, known)]
     notices = [why for plan in plans for why in plan.notices if _follows_from_files(why, known)]
     mistakes = (
