@@ -72,7 +72,7 @@ demo-kubernetes: ## build a Ceph cluster in the lab's Kubernetes, or in the one 
 	@$(MAKE) packages
 	@$(TOGETHER) venv kubernetes
 	@[ -n "$${KUBECONFIG:-}" ] || $(TOGETHER) image-20 image-node
-	python -m lab kubernetes demo
+	python -u -m lab kubernetes demo
 
 demo-down: packages venv ## remove the demo: its hosts, disks, network and state
 	@[ -z "$${KUBECONFIG:-}" ] || python -m lab kubernetes demo-down
