@@ -162,5 +162,5 @@ class Monitor:
         if data_state != self._data:
             self._data = data_state
             down = sorted(data_state.down)
-            log.info("the state of the OSDs is another now", down=down, whole=data_state.whole)
+            log.info("the state of the OSDs has changed", down=down, whole=data_state.whole)
             self.wake(self.managed.key)
