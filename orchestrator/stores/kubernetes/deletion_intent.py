@@ -231,7 +231,8 @@ def _waiting(reason: str, cause: str, kind: TableKind, raw: Raw) -> DeletionDeci
     return DeletionDecision(
         DeletionIntent.WAIT,
         reason,
-        f"{cause}, so nothing of this {kind.name} is removed from Ceph. To keep its data, run "
-        f"`{command} {DELETION_ANNOTATION}={KEEP_DATA}` and apply it again. To delete it after "
-        f"all, write {DELETE_DATA} there. See docs/accidental-deletion.md",
+        f"{cause}, so nothing of this {kind.name} is removed from Ceph. To keep its data, save "
+        f"its manifest and run `{command} {DELETION_ANNOTATION}={KEEP_DATA}`. Then restore its CRD "
+        "or namespace if that is gone, and apply the manifest. To delete it after all, write "
+        f"{DELETE_DATA} there. See docs/accidental-deletion.md",
     )
