@@ -117,7 +117,7 @@ def snapshot(
     An unreachable host gets no new entry, so its previous entry remains.
     """
     rows, disks = (
-        grouped([*roster.rows(facts), *roster.beside_daemons(facts)], lambda row: row.host),
+        grouped([*roster.rows(facts), *roster.auxiliary_processes(facts)], lambda row: row.host),
         grouped(devices, lambda decision: decision.host),
     )
     hosts = {
@@ -164,7 +164,7 @@ def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
         unusable_devices.Tree(host=host),
         facts.cluster.fsid if facts.cluster else None,
     )
-    why = [text for _, text in unusable_devices.refusals(disk, tree, fsid)]
+    why = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
     return {
         **{
             name: getattr(disk, name)

@@ -44,7 +44,8 @@ def describe(
     others = resources.describe_resources(facts, cluster)
     if cluster.cephadm:
         main, *others = (
-            running.placed(document, facts, cluster.cephadm) for document in (main, *others)
+            running.with_placements(document, facts, cluster.cephadm)
+            for document in (main, *others)
         )
     if refused := tuple(trial.cluster_blockers(main, gathered)):
         return Description(refused=refused)

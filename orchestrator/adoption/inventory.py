@@ -36,7 +36,7 @@ def is_needed(facts: Facts) -> bool:
     return other_clusters.CONTAINERS in managing_tools or (is_cephadm and not packaged)
 
 
-def is_whole(facts: Facts) -> bool:
+def replaces_inventory(facts: Facts) -> bool:
     """Return whether the result of `text()` replaces the user's inventory, or only adds to it."""
     return bool(facts.cluster and facts.cluster.cephadm and facts.cluster.cephadm.hosts)
 
@@ -52,7 +52,7 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
         str(host.name): host.containers.engine for host in all_hosts if host.containers.engine
     }
     runtime_variables = {"ceph_runtime": next(iter(engines.values()), "podman")}
-    if not (facts.cluster and facts.cluster.cephadm and is_whole(facts)):
+    if not (facts.cluster and facts.cluster.cephadm and replaces_inventory(facts)):
         return yaml.safe_dump({"all": {"vars": runtime_variables}})
     # The user's variables may be templates, but never evaluate the cluster's values as Jinja.
     hosts = unsafe.mark_strings(running.hosts(facts, facts.cluster.cephadm))

@@ -125,7 +125,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         foreign = [
             gateway
             for gateway in zone_gateways
-            if not foreign_gateways.is_made_here(gateway.daemon)
+            if not foreign_gateways.was_created_by_us(gateway.daemon)
         ]
         daemons = tuple(gateway.daemon.name for gateway in foreign)
         described = {} if foreign else zone_gateways[0].daemon.described

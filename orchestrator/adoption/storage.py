@@ -71,4 +71,4 @@ def _device_for_manifest(host: Host, volume: str, disks: Sequence[str]) -> str:
     if not disks or not lvm_layout.is_generated(volume):
         return volume
     below = (disk for disk in host.devices if disk.path == disks[0])
-    return next(map(logical_volumes.lasting_name, below), disks[0])
+    return next(map(logical_volumes.name_after_wipe, below), disks[0])

@@ -71,7 +71,7 @@ def _locked_hosts(facts: Facts, owner: Owner) -> tuple[HostName, ...]:
     )
 
 
-def left_behind(plan: Plan, facts: Facts, owner: Owner) -> Variables | None:
+def leftover_lock_variables(plan: Plan, facts: Facts, owner: Owner) -> Variables | None:
     """Return the variables to release a lock that this owner's interrupted run left, or None."""
     if not (facts.cluster and plan.admin_host):
         return None

@@ -56,7 +56,9 @@ def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKE
         forecast = ask({"each": levels, "healings": _RECOVERIES_PER_LEVEL * may_fill})
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast, ask) for level in levels}
-    inputs = CheckInputs(facts=facts, cluster=cluster, judge=evaluator, today=today, losses=losses)
+    inputs = CheckInputs(
+        facts=facts, cluster=cluster, evaluator=evaluator, today=today, losses=losses
+    )
     findings = sorted(_findings(inputs), key=lambda finding: -finding.severity)
     all_results = [result for results in losses.values() for result in results]
     return Audit(

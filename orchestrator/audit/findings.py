@@ -24,14 +24,14 @@ class Severity(IntEnum):
 class CheckInputs:
     """The input of a check.
 
-    `judge` simulates a loss: the failure of an OSD, host or rack. `losses` has the results of all
-    single losses for each CRUSH level, the worst first. `today` is the result for the cluster as it
-    is now.
+    `evaluator` simulates a loss: the failure of an OSD, host or rack. `losses` has the results of
+    all single losses for each CRUSH level, the worst first. `today` is the result for the cluster
+    as it is now.
     """
 
     facts: Facts
     cluster: Cluster
-    judge: LossEvaluator
+    evaluator: LossEvaluator
     today: LossResult
     losses: Mapping[str, Sequence[LossResult]]
 

@@ -1,7 +1,7 @@
 """Checks what the loss of a single OSD, host or rack would do.
 
 Each public function is one check of `table.py`. A "part" is an OSD or a CRUSH bucket, and
-`inputs.judge` simulates its loss.
+`inputs.evaluator` simulates its loss.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -71,7 +71,7 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the services that one loss stops, unless the cause is a stopped pool or lost quorum."""
 
     def services(result: LossResult) -> set[str]:
-        ignoring_pools = inputs.judge.verdict(result.lost, Damage())
+        ignoring_pools = inputs.evaluator.verdict(result.lost, Damage())
         names = {*(f"mds.{name}" for name in ignoring_pools.filesystems), *ignoring_pools.gateways}
         return names if ignoring_pools.has_quorum else set()
 
@@ -102,8 +102,11 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
 
     It is only a hint, because three replicas on three hosts are common.
     """
-    for part in (*inputs.judge.representatives("host"), *inputs.judge.representatives("osd")):
-        if short := inputs.judge.rules.healing(part.osds, "").short_pgs:
+    for part in (
+        *inputs.evaluator.representatives("host"),
+        *inputs.evaluator.representatives("osd"),
+    ):
+        if short := inputs.evaluator.rules.healing(part.osds, "").short_pgs:
             text = f"without {part}, no place is left for a replica of {_pools(sorted(short))}"
             yield Problem(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
             return
@@ -132,7 +135,7 @@ def _with_equivalent_osds(results: Sequence[LossResult], inputs: CheckInputs) ->
     return [
         replace(result, lost=(part,))
         for result in results
-        for part in inputs.judge.alike.get(str(result.lost[0]), result.lost)
+        for part in inputs.evaluator.alike.get(str(result.lost[0]), result.lost)
     ]
 
 
@@ -162,9 +165,9 @@ def _describe_loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
     down = [f"osd.{osd.id}" for osd in inputs.cluster.osds if osd.in_ and not osd.up]
     if down:
         return f"{_parts(results)} (with {join_limited(down, _MAX_NAMES)} down)"
-    if not inputs.judge.rules.lacks_copies:
+    if not inputs.evaluator.rules.lacks_copies:
         return _parts(results)
-    has_no_place = inputs.judge.rules.healing(frozenset(), "").short_pgs
+    has_no_place = inputs.evaluator.rules.healing(frozenset(), "").short_pgs
     why = "as there is no place for all replicas" if has_no_place else "while PGs lack replicas"
     return f"{_parts(results)} ({why})"
 
@@ -177,7 +180,7 @@ def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> list[str
     pools = (pool for pool in inputs.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in inputs.cluster.osds):
         return ["ceph osd tree down"]
-    if inputs.judge.rules.lacks_copies:
+    if inputs.evaluator.rules.lacks_copies:
         return ["ceph pg ls undersized"]
     return [command for pool in pools for command in remedies.survive(pool, inputs)] or [_TREE]
 

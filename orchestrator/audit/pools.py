@@ -1,6 +1,6 @@
 """Checks the pools and how their data is spread, for `orchestrator audit`.
 
-Each public function is one check of `table.py`. `inputs.judge.rules.alike` has groups of pools
+Each public function is one check of `table.py`. `inputs.evaluator.rules.alike` has groups of pools
 whose CRUSH rules place data in the same way.
 """
 
@@ -55,7 +55,7 @@ def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
-    for pool_group in inputs.judge.rules.alike:
+    for pool_group in inputs.evaluator.rules.alike:
         level = remedies.wider_level(pool_group.pools[0], inputs)
         for pool in pool_group.pools if level else ():
             text = f"pool {pool.name} spreads by {pool_group.domain}, and could by {level}"
@@ -80,7 +80,7 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     """
     cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
     osds, weights = rule_places.weighted(cluster), cluster.crush_weights
-    for pool_group in inputs.judge.rules.alike if total and any(weights.values()) else ():
+    for pool_group in inputs.evaluator.rules.alike if total and any(weights.values()) else ():
         pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]
         size = total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
         for pool in pool_group.pools if size else ():

@@ -96,9 +96,11 @@ def memory(inputs: CheckInputs) -> Iterator[Problem]:
     for host in () if "config" in inputs.cluster.unanswered else inputs.facts.hosts.values():
         if (budget := osd_memory.memory_targets(host, inputs.cluster)).is_tight:
             mask = osd_memory.mask_of(host)
-            command = ceph("config", "set", mask, osd_memory.OPTION, budget.fitting)
+            command = ceph("config", "set", mask, osd_memory.OPTION, budget.largest_safe_target)
             yield Problem(
-                Severity.WARNING if budget.is_beyond else Severity.HINT, str(budget), [command]
+                Severity.WARNING if budget.exceeds_host_memory else Severity.HINT,
+                str(budget),
+                [command],
             )
 
 

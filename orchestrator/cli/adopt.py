@@ -68,7 +68,7 @@ def adopt(  # noqa: PLR0913 - one for each option
     without a restart, and `release` gives it back. The exit code is 3 if the cluster is refused.
     """
     from orchestrator import adoption
-    from orchestrator.adoption.inventory import is_whole
+    from orchestrator.adoption.inventory import replaces_inventory
     from orchestrator.cli.common import reading
     from orchestrator.console import links, plans
     from orchestrator.workstation import without_manifest
@@ -98,7 +98,7 @@ def adopt(  # noqa: PLR0913 - one for each option
         _refuse_to_overwrite(folder / INVENTORY)
         _write(folder, {INVENTORY: inventory})
         echo(f"wrote {folder / INVENTORY}")
-        inventories = (*(() if is_whole(facts) else inventories), folder / INVENTORY)
+        inventories = (*(() if replaces_inventory(facts) else inventories), folder / INVENTORY)
     _write(folder, {NOTES: escaping.paragraph(description.notes), MANIFESTS: description.manifests})
     inventory_args = [word for path in inventories for word in ("-i", str(path))]
     echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")

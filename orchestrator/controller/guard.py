@@ -29,7 +29,9 @@ class ClusterAnsible(Ansible, Protocol):
         when the pass ends.
         """
 
-    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
+    def gather_without_disks(
+        self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY
+    ) -> Outcome:
         """Read the state of the cluster without scanning any disks.
 
         This starts no Job, so it may run at the same time as a reconcile pass.
@@ -70,28 +72,28 @@ class Guarded:
 
     It has three callbacks:
 
-    - `may`: raises CanceledError if the pass was cancelled
-    - `sure`: raises CanceledError if the Lease can't be confirmed. It is called before each
-      run that changes something.
+    - `check_canceled`: raises CanceledError if the pass was cancelled
+    - `confirm_lease`: raises CanceledError if the Lease can't be confirmed. It is called before
+      each run that changes something.
     - `on_outcome`: receives the outcome of each run
     """
 
     inner: ClusterAnsible
-    may: Callable[[], None]
-    sure: Callable[[], None]
+    check_canceled: Callable[[], None]
+    confirm_lease: Callable[[], None]
     on_outcome: Callable[[Outcome], None]
 
     def members(self) -> tuple[Member, ...]:
         return self.inner.members()
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
-        self.may()
+        self.check_canceled()
         return self._report_outcome(self.inner.observe(query))
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
-        self.may()
+        self.check_canceled()
         if not check:
-            self.sure()
+            self.confirm_lease()
         return self._report_outcome(self.inner.apply(variables, check=check))
 
     def release(self, variables: Variables) -> Outcome:
@@ -112,7 +114,7 @@ class ChildRunner:
     """
 
     inner: ClusterAnsible
-    sure: Callable[[], None]
+    confirm_lease: Callable[[], None]
     on_outcome: Callable[[Outcome], None]
     namespace: str
     cancellation: Cancellation = field(default_factory=Cancellation)
@@ -120,13 +122,13 @@ class ChildRunner:
     def facts(self, query: FactsQuery = USUAL_QUERY) -> Facts:
         """Return the current facts from the API server and from Ceph."""
         self.cancellation.check()
-        outcome = self.inner.glance(self.cancellation.canceled, query)
+        outcome = self.inner.gather_without_disks(self.cancellation.canceled, query)
         return replace(answers.build_facts(self.inner.members(), outcome), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""
         self.cancellation.check()
-        self.sure()
+        self.confirm_lease()
         outcome = self.inner.beside(variables, self.cancellation.canceled, check=check)
         self.on_outcome(outcome)
         self.cancellation.check()

@@ -63,7 +63,7 @@ class Subject:
 
     - `view`: returns the fields of an object that are compared to detect a change
     - `metadata_only`: request only metadata, so that the data of Secrets is never received
-    - `announced`: report the objects of the initial list as added
+    - `reports_initial_list`: report the objects of the initial list as added
     - `optional`: if the kind is not installed or access is forbidden, act as if it had no objects
     """
 
@@ -72,7 +72,7 @@ class Subject:
     namespace: str = ""
     labels: str = ""
     metadata_only: bool = False
-    announced: bool = False
+    reports_initial_list: bool = False
     optional: bool = False
 
 
@@ -246,7 +246,9 @@ class Informer:
     def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
         change = self._seen_objects.seen(raw)
-        if change is not ChangeType.NONE and (self.subject.announced or self.synced.is_set()):
+        if change is not ChangeType.NONE and (
+            self.subject.reports_initial_list or self.synced.is_set()
+        ):
             self._report_change(change, raw)
 
     def _on_deleted(self, raw: dict[str, Any]) -> None:

@@ -64,7 +64,7 @@ The operator's pod gets these settings as environment variables.
 """
 
 OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
-NOT_EVERYWHERE = (SERVICE_MONITOR,)
+OPTIONAL_KINDS = (SERVICE_MONITOR,)
 """Optional Kubernetes kinds, such as ServiceMonitor.
 
 The operator creates objects of these kinds. But some Kubernetes clusters do not have the
@@ -119,7 +119,7 @@ class ManagerInputs:
     namespace: str = ""
     operator_namespace: str = ""
     resync_seconds: int = RESYNC_SECONDS
-    turns: PassLocks = field(default_factory=PassLocks)
+    pass_locks: PassLocks = field(default_factory=PassLocks)
     settings_changed: Callable[[], None] = lambda: None
     awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
     backups: Backups | None = None
@@ -130,14 +130,14 @@ class ManagerInputs:
 class Manager:
     """Starts and stops the informers and the worker. Decides which changes trigger a reconcile.
 
-    Each informer reports its changes one after the other, but informers run in parallel. `lanes`
-    has one thread for each CephCluster (by uid), which reconciles its child resources.
+    Each informer reports its changes one after the other, but informers run in parallel.
+    `resource_threads` has one thread for each CephCluster (by uid), for its child resources.
     """
 
     inputs: ManagerInputs
     queue: WorkQueue = field(default_factory=WorkQueue)
     managed_clusters: dict[ClusterKey, ManagedCluster] = field(default_factory=dict)
-    lanes: dict[str, ResourceThread] = field(default_factory=dict)
+    resource_threads: dict[str, ResourceThread] = field(default_factory=dict)
     budget_loops: dict[ClusterKey, BudgetLoop] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
@@ -151,7 +151,7 @@ class Manager:
             managed_cluster_of=self.managed_clusters.get,
             make_pass=self._make_pass,
             metrics=self.inputs.metrics,
-            turns=self.inputs.turns,
+            pass_locks=self.inputs.pass_locks,
         )
         self.informers = tuple(self._informers())
         self.discovery_role = DiscoveryRole(self.inputs.connection, self.inputs.operator_namespace)
@@ -193,7 +193,8 @@ class Manager:
             stopper.start()
         ended = self.worker.stop()
         resource_threads_ended = [
-            thread.ended(RESOURCE_THREAD_SECONDS) for thread in tuple(self.lanes.values())
+            thread.ended(RESOURCE_THREAD_SECONDS)
+            for thread in tuple(self.resource_threads.values())
         ]
         if self.inputs.namespace_guard:
             self.inputs.namespace_guard.report_at_exit(managed_clusters)
@@ -243,7 +244,7 @@ class Manager:
             kind=CEPH_CLUSTER,
             view=object_changes.cluster_view,
             namespace=self.inputs.namespace,
-            announced=True,
+            reports_initial_list=True,
         )
         nodes = Subject(kind=NODE, view=object_changes.node_view)
         discovered_disks = Subject(
@@ -260,9 +261,9 @@ class Manager:
                 namespace=self.inputs.namespace,
                 labels=object_changes.CLUSTER_LABEL,
                 metadata_only=True,
-                optional=kind in NOT_EVERYWHERE,
+                optional=kind in OPTIONAL_KINDS,
             )
-            for kind in (*OWNED, *NOT_EVERYWHERE)
+            for kind in (*OWNED, *OPTIONAL_KINDS)
         ]
         children = [
             Subject(
@@ -270,7 +271,7 @@ class Manager:
                 view=object_changes.cluster_view,
                 namespace=self.inputs.namespace,
                 metadata_only=True,
-                announced=True,  # it may have been deleted while we were down
+                reports_initial_list=True,  # it may have been deleted while we were down
                 optional=True,
             )
             for kind in CHILDREN
@@ -288,7 +289,7 @@ class Manager:
                 namespace=self.inputs.namespace,
                 labels=labels,
                 metadata_only=True,
-                announced=True,  # handle earlier deletions: no pass does if the cluster is gone
+                reports_initial_list=True,  # without a cluster, no pass sees earlier deletions
                 optional=True,  # the Role of an earlier release does not allow the watch
             )
             for kind, labels in PROTECTED
@@ -356,17 +357,17 @@ class Manager:
             self.managed_clusters[key] = managed
         if before:
             before.stop("another CephCluster has its name")
-            self.lanes.pop(before.uid).wake()
+            self.resource_threads.pop(before.uid).wake()
         monitor = Monitor(
             managed=managed,
             intervals=lambda: self._intervals(managed),
             wake=self.queue.nudge,
-            unwatched=lambda: self._is_mon_check_paused(key),
+            is_mon_check_paused=lambda: self._is_mon_check_paused(key),
             metrics=self.inputs.metrics,
         )
         monitor.start()
         resource_thread = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
-        self.lanes[managed.uid] = resource_thread
+        self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
 
     def _stop_managing(self, key: ClusterKey, uid: str) -> None:
@@ -377,7 +378,7 @@ class Manager:
             del self.managed_clusters[key]
         log.info("a CephCluster is gone", cluster=str(key), uid=uid)
         known.stop("the CephCluster is gone")
-        self.lanes.pop(uid).wake()
+        self.resource_threads.pop(uid).wake()
         del self.budget_loops[key]
         self.queue.forget(key)
         self.worker.backoff.succeeded(key)
@@ -445,14 +446,16 @@ class Manager:
             self.queue.nudge(owner)
             if raw["metadata"]["name"].startswith(WATCHED):
                 self._wake_budget_loop(owner)
-        elif object_changes.is_owned_by(raw, affected_claims.APART_FROM_CLAIMS):
+        elif object_changes.is_owned_by(raw, affected_claims.UNRELATED_KINDS):
             self._wake_child_reconcilers(key_of(raw).namespace, frozenset())
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):
             self._wake_child_reconcilers(key_of(raw).namespace)
 
     def _wake_child_reconcilers(self, namespace: str, only: affected_claims.Claims = None) -> None:
         for key, managed in tuple(self.managed_clusters.items()):
-            if key.namespace == namespace and (resource_thread := self.lanes.get(managed.uid)):
+            if key.namespace == namespace and (
+                resource_thread := self.resource_threads.get(managed.uid)
+            ):
                 resource_thread.wake(only)
 
     def _on_child(self, kind: str, change: ChangeType, raw: Raw) -> None:
@@ -490,7 +493,7 @@ class Manager:
 
     def _wake_all_child_reconcilers(self, kind: str, change: ChangeType, raw: Raw) -> None:
         del change
-        for resource_thread in tuple(self.lanes.values()):
+        for resource_thread in tuple(self.resource_threads.values()):
             resource_thread.wake(affected_claims.claims_concerned(kind, raw))
 
     def _release_orphans(self, namespace: str) -> None:

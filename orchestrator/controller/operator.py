@@ -282,8 +282,8 @@ class ManagedClusters:
             identities=IdentityObjects(self.connection),
             ansible=Guarded(
                 inner=ansible,
-                may=cancellation.check,
-                sure=self._confirm_lease,
+                check_canceled=cancellation.check,
+                confirm_lease=self._confirm_lease,
                 on_outcome=lambda outcome: self.listeners.ended(key, outcome),
             ),
             now=_now,
@@ -300,7 +300,7 @@ class ManagedClusters:
             child_runner=ChildRunner(
                 namespace=key.namespace,
                 inner=ansible,
-                sure=self._confirm_lease,
+                confirm_lease=self._confirm_lease,
                 on_outcome=lambda outcome: self.listeners.ended(key, outcome),
             ),
             health=ansible.health,

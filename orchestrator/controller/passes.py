@@ -50,7 +50,11 @@ from orchestrator.stores.kubernetes.clusters import (
     uid_of,
 )
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
-from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, DeletionIntent, is_decided
+from orchestrator.stores.kubernetes.deletion_intent import (
+    INDIRECT,
+    DeletionIntent,
+    has_deletion_annotation,
+)
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
 from orchestrator.stores.kubernetes.identities import owns_ceph_cluster, owns_daemons
@@ -131,9 +135,9 @@ class Passes:
         Its daemons and data are preserved. Returns None if the deletion was intended, so that the
         caller removes the cluster.
         """
-        decision, orphans = managed.source.judge(raw), Orphans(self.connection)
+        decision, orphans = managed.source.decide_deletion(raw), Orphans(self.connection)
         if decision.intent is DeletionIntent.DELETE:
-            if is_decided(raw):
+            if has_deletion_annotation(raw):
                 orphans.adopt(CLUSTER_KIND, raw)
             return None
         if decision.intent is DeletionIntent.KEEP:
@@ -275,7 +279,9 @@ class Passes:
         If these two cannot be deleted, the error is logged and the finalizer is still removed.
         """
         try:
-            profiles_deleted = self.profiles.forgotten(managed.key.namespace, managed.world.now())
+            profiles_deleted = self.profiles.delete_for_cluster(
+                managed.key.namespace, managed.world.now()
+            )
         except StoreError as error:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
             profiles_deleted = True

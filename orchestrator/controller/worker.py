@@ -61,7 +61,7 @@ class Worker:
     managed_cluster_of: Callable[[ClusterKey], ManagedCluster | None]
     make_pass: Pass
     metrics: Metrics
-    turns: PassLocks = field(default_factory=PassLocks)
+    pass_locks: PassLocks = field(default_factory=PassLocks)
     backoff: Backoff = field(default_factory=Backoff)
     _dispatcher: threading.Thread | None = None
     _passes: set[threading.Thread] = field(default_factory=set)
@@ -132,7 +132,7 @@ class Worker:
         managed = self.managed_cluster_of(key)
         if managed is None:
             return PassResult(ending=Ending.GONE)
-        if not self.turns.taken(key):
+        if not self.pass_locks.taken(key):
             return PassResult(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
         try:
             return self.make_pass(managed, managed.cancellation.begin())
@@ -144,4 +144,4 @@ class Worker:
             log.exception("the pass broke")
             return PassResult(ending=Ending.ERROR, backoff=True, text=type(error).__name__)
         finally:
-            self.turns.over(key)
+            self.pass_locks.over(key)

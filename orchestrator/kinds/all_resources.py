@@ -41,7 +41,7 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING  # the planner of stretch mode reports that the resources wait
     planned_daemons = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
     view = new_daemons.with_ports(view, planned_daemons)
-    rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), view.cluster)
+    rule = crush_roots.plan_default_rule(crush_roots.of_cluster(wanted), view.cluster)
     planned = [rule, *plan_each_kind(wanted, view)]
     if waits_for_stretch_mode:
         planned = [
@@ -71,7 +71,7 @@ def _without_impossible_pools(
     ]
 
 
-def propose_alone(inputs: Inputs, deleted: Children = ()) -> Proposal:
+def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
     """Propose one step that applies the resources and removes those in `deleted`.
 
     The proposal also has a separate plan for each resource, from which its status is written.

@@ -13,7 +13,7 @@ from typing import Any
 from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.mirroring.target import FILESYSTEM, POOL, Target
 from orchestrator.kinds.nfs import exports
-from orchestrator.kinds.nfs.drift import InCeph
+from orchestrator.kinds.nfs.drift import NfsState
 from orchestrator.kinds.notifications import records
 from orchestrator.model.applications.file_facts import Files
 from orchestrator.model.facts import Facts
@@ -61,7 +61,7 @@ def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterat
 
 def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     ours = exports.records(name, facts)
-    for path in InCeph(name, facts).exports:
+    for path in NfsState(name, facts).exports:
         if path not in ours or ours[path].startswith(TAKEN_PREFIX):
             yield f"export {path} of {name}"
 

@@ -38,7 +38,7 @@ class Site:
 
 
 @dataclass(frozen=True, slots=True)
-class SiteRecord:
+class MultisiteEntry:
     """Our entry in the mons' config-key store for a realm, zone group, zone or object store.
 
     Only an object store that uses a CephObjectZone has such an entry. The parts of the entry
@@ -63,7 +63,7 @@ class SiteRecord:
 
 
 @derived
-def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
+def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """Return our entries in the mons for one resource kind. The keys are the resource names.
 
     If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So entries
@@ -73,7 +73,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
             content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
-            entries[name] = SiteRecord(tuple(content.split("/")), taken=content != text)
+            entries[name] = MultisiteEntry(tuple(content.split("/")), taken=content != text)
     return entries
 
 

@@ -24,8 +24,8 @@ class Wanted:
     - `keys`: the confidential fields. Each value is only the name of a key. The Ansible role
       replaces the name with the real key.
     - `digests`: the digest of each key that Ceph reported, by the name of the key
-    - `others_stay`: if True, the owner's other Secrets are not removed. For example, the owner
-      may also have Secrets with the keyrings of its daemons.
+    - `keeps_other_secrets`: if True, the owner's other Secrets are not removed. For example, the
+      owner may also have Secrets with the keyrings of its daemons.
     """
 
     name: str
@@ -34,7 +34,7 @@ class Wanted:
     digests: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     purpose: str = "applications read their key there"
-    others_stay: bool = False
+    keeps_other_secrets: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,7 +87,7 @@ def plan_secret(
     current = existing.pop(wanted.name, None)
     is_up_to_date = current is not None and _is_up_to_date(current, wanted)
     if is_up_to_date and not renewed:
-        return _plan_secret_removals(child, () if wanted.others_stay else existing)
+        return _plan_secret_removals(child, () if wanted.keeps_other_secrets else existing)
     action, reason = Action.CREATE, wanted.purpose
     if current and not (current.intact or renewed):
         action, reason = Action.UPDATE, "somebody else wrote it; it gets its user's present values"

@@ -86,7 +86,9 @@ def _service(rules: drains.EvictionRules) -> WantedService:
 
 def drained_node_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
-        if waiting := [daemon.name for daemon in host.daemons if drained_nodes.waits(host, daemon)]:
+        if waiting := [
+            daemon.name for daemon in host.daemons if drained_nodes.awaits_uncordon(host, daemon)
+        ]:
             verb = "wait" if len(waiting) > 1 else "waits"
             text = (
                 f"{host.name} is drained: {join_limited(waiting)} {verb} for "

@@ -61,7 +61,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
         steps=autoscaler.with_pause(steps, view),
         blocked=(
             *budgets.drained_node_reasons(spec, view),
-            *mon_pvcs.blocking_reasons(context, forming=mon_locations.forming),
+            *mon_pvcs.blocking_reasons(context, is_new_cluster=mon_locations.is_new_cluster),
             *deleted_pvcs.lost_osd_reasons(view),
             *mon_locations.blocked,
             *mons.postponed_restart_reasons(view, fsid, mon_locations),
@@ -92,7 +92,7 @@ def _initial_settings(context: Context) -> mons.InitialSettings:
 
 def _without_quorum(proposal: Proposal, facts: Facts) -> Proposal:
     """Return the mons' proposal with the reason why nothing else is planned."""
-    if unrecoverable := census.hopeless_reason(facts):
+    if unrecoverable := census.unrecoverable_quorum_reason(facts):
         return replace(
             proposal, steps=(), blocked=(unrecoverable, *unreachable_host_reasons(facts))
         )
@@ -211,6 +211,6 @@ def _no_quorum(facts: Facts) -> Reason:
     )
     text = f"the mons have no quorum ({states}); nothing else is done until they have one"
     running = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
-    if 2 * running <= len(census.count(facts)):
+    if 2 * running <= len(census.mon_states(facts)):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"
     return Reason(code="NoQuorum", message=text, transient=True)

@@ -130,7 +130,7 @@ class Gate:
         if name in self._planned_outages:
             yield self._planned_outages[name]
         for daemon in self._daemons_on_pvcs.get(name, ()):
-            if deleted_pvcs.endangers(self.view, daemon):
+            if deleted_pvcs.has_terminating_pvc(self.view, daemon):
                 yield _transient_reason(code="RestartWaits", message="its PVC is deleted")
         if kind == DaemonType.MON:
             yield from self._mon_restart_blockers(daemon_id)
@@ -266,7 +266,9 @@ class Gate:
     @cached_property
     def _evicted(self) -> dict[str, Reason]:
         names = (
-            daemon.name for host, daemon in self._cordoned if drained_nodes.waits(host, daemon)
+            daemon.name
+            for host, daemon in self._cordoned
+            if drained_nodes.awaits_uncordon(host, daemon)
         )
         return {name: self._planned_outages[name] for name in names}
 

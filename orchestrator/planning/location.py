@@ -61,8 +61,8 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
             *excluded,
             *(why for why in location.findings.blocked if why.host not in excluded_hosts),
         ),
-        leads=bool(excluded),
-        explains=frozenset((ANY_CODE, host) for host in excluded_hosts),
+        report_first=bool(excluded),
+        suppresses=frozenset((ANY_CODE, host) for host in excluded_hosts),
         notices=(
             *notices,
             *duplicates,
@@ -99,7 +99,7 @@ def _locate_mons(
     if isinstance(identity, Unknown):
         is_state_unknown = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
         are_all_reachable = is_state_unknown and all(host.reachable for host in mon_hosts_to_query)
-        unrecoverable = are_all_reachable and census.hopeless_reason(view)
+        unrecoverable = are_all_reachable and census.unrecoverable_quorum_reason(view)
         return Location(
             findings=Proposal(blocked=(unrecoverable,) if unrecoverable else identity.reasons)
         )
@@ -112,14 +112,14 @@ def _locate_mons(
         view=healthy_view,
         fsid=identity.fsid,
         mons=mon_locations.wanted,
-        admin_host=mons.admin_host(healthy_view, mon_locations.contacts),
+        admin_host=mons.admin_host(healthy_view, mon_locations.admin_candidates),
         names_to_lose=confirmations.names_to_lose(cluster.annotations),
     )
     mgr_hosts = mgr_ports.mgrs_on_host_network(spec, healthy_view, mgrs.hosts_by_mgr_id(context))
     context = replace(context, mgrs=mgr_hosts)
-    if mon_locations.forming and (blocked := tuple(firewall.creation_blockers(context))):
+    if mon_locations.is_new_cluster and (blocked := tuple(firewall.creation_blockers(context))):
         return _blocked(blocked, view, identity.fsid)
-    has_quorum = mon_locations.forming or view.cluster is not None
+    has_quorum = mon_locations.is_new_cluster or view.cluster is not None
     layout = context.layout if has_quorum else replace(context.layout, admin_host=None)
     return Location(layout=layout, context=context, mons=mon_locations)
 
@@ -128,14 +128,14 @@ def _mon_blockers(
     facts: Facts, mon_locations: mon_places.Mons, tolerated_fsids: Collection[Fsid]
 ) -> tuple[Reason, ...]:
     """Return why no mon can be created or reached. The result is empty if nothing prevents it."""
-    new_mons = mon_locations.wanted if mon_locations.forming else ()
+    new_mons = mon_locations.wanted if mon_locations.is_new_cluster else ()
     conflicts = (
         *mon_folders.leftover_data_reasons(facts, new_mons, tolerated_fsids),
         *other_clusters.port_conflict_reasons(facts, new_mons),
     )
-    if conflicts or (mon_locations.blocked and not mon_locations.contacts):
+    if conflicts or (mon_locations.blocked and not mon_locations.admin_candidates):
         return conflicts or mon_locations.blocked
-    return () if mons.reachable_hosts(facts, mon_locations.contacts) else (NO_MON_HOST,)
+    return () if mons.reachable_hosts(facts, mon_locations.admin_candidates) else (NO_MON_HOST,)
 
 
 def _blocked(reasons: Sequence[Reason], facts: Facts, fsid: Fsid | None) -> Location:

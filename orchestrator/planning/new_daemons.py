@@ -12,7 +12,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.options import module_options
 
 
-def among(changes: Iterable[Change]) -> Iterator[Change]:
+def daemon_creations(changes: Iterable[Change]) -> Iterator[Change]:
     """Yield the changes that create a daemon on a host."""
     return (change for change in changes if _type(change) and change.host)
 

@@ -48,7 +48,10 @@ class Outlook:
             has_steps=self.has_steps or bool(steps),
             changed_hosts=self.changed_hosts | {change.host for change in changes},
             setups=(*self.setups, *_setups(steps)),
-            new_daemons=(*self.new_daemons, *new_daemons.among((*changes, *proposal.later))),
+            new_daemons=(
+                *self.new_daemons,
+                *new_daemons.daemon_creations((*changes, *proposal.later)),
+            ),
             taken_over=self.taken_over
             | {change.subject for change in changes if change.takes_over},
             restarted_modules=self.restarted_modules.union(modules),

@@ -26,8 +26,8 @@ class Proposal:
     later: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
-    leads: bool = False
-    explains: frozenset[tuple[str, HostName | None]] = frozenset()
+    report_first: bool = False
+    suppresses: frozenset[tuple[str, HostName | None]] = frozenset()
     vetoes: bool = False
     again: float | None = None
     asks: bool = False
@@ -73,8 +73,8 @@ def in_order(steps: Iterable[Step]) -> tuple[Step, ...]:
 
 
 def _blocking_reasons(proposals: Sequence[Proposal]) -> Iterator[Reason]:
-    for part in sorted(proposals, key=lambda part: not part.leads):
-        suppressed = {key for other in proposals if other is not part for key in other.explains}
+    for part in sorted(proposals, key=lambda part: not part.report_first):
+        suppressed = {key for other in proposals if other is not part for key in other.suppresses}
         for reason in part.blocked:
             if suppressed.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
                 yield reason

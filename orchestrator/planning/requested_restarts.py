@@ -43,7 +43,7 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
         return (
             list(DaemonType).index(daemon.type),
             serves,
-            roster.is_in_charge(daemon, facts),
+            roster.is_leader_or_active(daemon, facts),
             position,
         )
 

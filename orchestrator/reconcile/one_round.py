@@ -67,14 +67,14 @@ class Ansible(Protocol):
 class Cache:
     """What one round keeps for the next. Losing it only costs time.
 
-    - `looked`: when facts were last gathered
+    - `gathered_at`: when facts were last gathered
     - `restarts`: the OSDs that must restart; the next fact gathering checks ok-to-stop for them
     - `refused`: when Ceph began to refuse all OSD restarts
     - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
 
     facts: dict[ClusterKey, Facts] = field(default_factory=dict)
-    looked: datetime | None = None
+    gathered_at: datetime | None = None
     restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
@@ -150,7 +150,7 @@ def reconcile(key: ClusterKey, world: World) -> Result:
         if (
             gathering
             and plan.converged
-            and (leftover_lock := locking.left_behind(plan, facts, world.owner))
+            and (leftover_lock := locking.leftover_lock_variables(plan, facts, world.owner))
         ):
             world.cache.locks[key] = locking.merge_locked_hosts(
                 leftover_lock, world.cache.locks.get(key)
@@ -342,12 +342,12 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         owner=world.owner.id,
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
-        pace=pace.shown(facts.cluster, previous),
+        pace=pace.average_recovery_rate(facts.cluster, previous),
         restarts=_pending_restarts(key, world),
         outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
     )
     world.cache.facts[key] = facts
-    world.cache.looked = world.now()
+    world.cache.gathered_at = world.now()
     return facts
 
 
@@ -401,7 +401,7 @@ def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -
     The result is False if the facts are older than `FRESH`, or if less than half of the
     lock's lifetime remains.
     """
-    fresh = world.cache.looked is not None and world.now() - world.cache.looked < FRESH
+    fresh = world.cache.gathered_at is not None and world.now() - world.cache.gathered_at < FRESH
     return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
 
 

@@ -102,7 +102,7 @@ def _planners_and_passes(
 
     admit = (drop_failed_steps, gate.admit)
     if isinstance(memory.mode, Resources):
-        resources = partial(all_resources.propose_alone, deleted=memory.mode.deleted)
+        resources = partial(all_resources.propose_resources_only, deleted=memory.mode.deleted)
         return (resources,), (_list_moves, *admit)
     if objects.cluster.deleting:
         return (location.propose, deletion_order.propose), admit
@@ -123,7 +123,7 @@ def _planners_of_task(
 ) -> Sequence[Planner]:
     match mode:
         case Adoption() if objects.children:
-            return (all_resources.propose_alone,)
+            return (all_resources.propose_resources_only,)
         case Adoption():
             return (*CLUSTER, *operations.PLANNERS, first_step.propose)
         case ObjectDeletion(objects=to_delete):
@@ -167,7 +167,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         return Plan()
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
-    view = views.as_remembered(objects, facts, memory)
+    view = views.with_run_memory(objects, facts, memory)
     if blockers := tuple(views.blockers(objects, view, memory)):
         return Plan(blocked=blockers)
     inputs = views.build_inputs(objects, view, memory)

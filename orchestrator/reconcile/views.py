@@ -27,7 +27,7 @@ from orchestrator.planning.packages.package_plan import PackagePlan, plan_packag
 from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, Validation
 
 
-def as_remembered(objects: Objects, facts: Facts, memory: Memory) -> View:
+def with_run_memory(objects: Objects, facts: Facts, memory: Memory) -> View:
     """Return a view in which the hosts that failed in this run are unreachable."""
     view = View.of(facts)
     if objects.cluster.deleting and view.identity is None:

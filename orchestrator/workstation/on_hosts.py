@@ -58,7 +58,7 @@ class Interruption:
     event: threading.Event = field(default_factory=threading.Event)
     number: int = 0
 
-    def noticed(self) -> AbstractContextManager[None]:
+    def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGINT and SIGTERM inside a `with` block."""
         return signals.temporary_handler((signal.SIGINT, signal.SIGTERM), self._record_signal)
 
@@ -92,7 +92,7 @@ class Workstation:
     def run(self, *, patience_seconds: float, lock_seconds: float) -> one_round.Result:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
         timeout = WaitLimit(seconds=patience_seconds, sleep=self.interruption.sleep)
-        with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
+        with files.FileLock(self.home).hold(self.cluster.key), self.interruption.catch_signals():
             self._clear_deleting_status()
             files.store_generation(self.home, self.cluster)
             owner = files.ensure_lock_owner(self.home, self.cluster.key)
@@ -141,7 +141,7 @@ class Workstation:
 
         Nothing is changed on the hosts.
         """
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
@@ -162,14 +162,14 @@ class Workstation:
         """
         facts = self.world.cache.facts.pop(self.cluster.key)
         step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             return self._apply_unlocked(step_variables, check=check)
 
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
         """Store and remove requests that consist only of a name. Otherwise like `request`."""
         self.world.cache.facts.clear()
         new: dict[str, object] = {name: {} for name in stored}
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             return self._run_on_admin_host(
                 plan, "request.yml", requests_stored=new, requests_removed=list(removed)
             )
@@ -187,7 +187,7 @@ class Workstation:
 
     def deletable(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
@@ -196,7 +196,7 @@ class Workstation:
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
         """Do a dry run: run all steps in Ansible's check mode to show their changes."""
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             steps = one_round.dry_run(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in steps)
 
@@ -219,7 +219,7 @@ class Workstation:
 
     def devices(self) -> tuple[Listing, Outcome | None]:
         """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
@@ -235,7 +235,7 @@ class Workstation:
 
         Returns the credentials and the outcome of the last Ansible run.
         """
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             facts, outcome = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
@@ -267,7 +267,7 @@ class Workstation:
         Returns the outcome of the last Ansible run.
         """
         deadline = time.monotonic() + wait_seconds
-        with self.interruption.noticed():
+        with self.interruption.catch_signals():
             while True:
                 self.world.cache.facts.pop(self.cluster.key, None)
                 outcome = one_round.refresh_status(self.cluster.key, self.world)

@@ -142,7 +142,7 @@ class KubernetesWorkstation(Workstation):
         passes = replace(self.passes, patience_seconds=patience_seconds)
         self.world.children = lambda _cluster: ()  # `_reconcile_children` reconciles them later
         token = self.managed.cancellation.token
-        with self.interruption.noticed(), _hold_lease(self.lease, token):
+        with self.interruption.catch_signals(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
                 pass_result = passes.run(self.managed, token)

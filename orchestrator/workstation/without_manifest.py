@@ -33,7 +33,7 @@ class Hosts:
         )
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
-        with self._interruption.noticed():
+        with self._interruption.catch_signals():
             outcome = self.runner.observe(query)
         if outcome.canceled:
             raise FailedError(outcome, self._interruption.number)

@@ -49,7 +49,7 @@ class Connection(ConnectionBase):  # type: ignore[misc]  # Ansible has no types
 
     def exec_command(
         self, cmd: str, in_data: bytes | None = None, **_become: bool
-    ) -> pod_commands.Ended:
+    ) -> pod_commands.CommandResult:
         namespace, pod, container = map(self.get_option, ("namespace", "pod", "container"))
         try:
             return pod_commands.run(namespace, pod, container, cmd, in_data or b"")

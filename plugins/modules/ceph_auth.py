@@ -430,7 +430,7 @@ def _users_to_rotate(
     to_rotate = []
     for user in (user for user in users if user["rotated"]):
         with errors.isolate(user["entity"]):
-            if key_rotation.is_client_behind(client, user["entity"], user["key_generation"]):
+            if key_rotation.client_needs_rotation(client, user["entity"], user["key_generation"]):
                 to_rotate.append(user["entity"])
     return to_rotate
 

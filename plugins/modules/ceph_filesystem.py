@@ -302,7 +302,7 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
 
     if why := polling.wait_while(blocker, deadline - time.monotonic(), _PAUSE_SECONDS):
         raise CephError(errno.ETIMEDOUT, why)
-    if "volumes" in failed_modules.in_map(client.command("mgr dump")):
+    if "volumes" in failed_modules.load_errors(client.command("mgr dump")):
         return  # only CSI needs the group
     groups = _list_groups(client, name) or ()
     if not any(group["name"] == "csi" for group in groups):  # create resets owner and mode

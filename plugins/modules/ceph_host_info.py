@@ -751,7 +751,7 @@ def observe(
         "unreadable_secrets": {},
         "served_certificates": served_certificates.collect(daemons),
         "conf": conf,
-        "conf_mark": shared_files.mark(ceph_install.CONF),
+        "conf_mark": shared_files.shared_file_id(ceph_install.CONF),
         "running_options": running_options.collect(
             f"{daemon.type}.{daemon.id}" for daemon in daemons if daemon.active == "active"
         ),

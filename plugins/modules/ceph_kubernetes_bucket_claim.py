@@ -121,7 +121,7 @@ def _write(
     """
     if entry is None:
         return ["phase of ObjectBucket"] if bucket_claims.release(api, claim) else []
-    delivery = bucket_claims.Delivery(api, entry)
+    delivery = bucket_claims.ClaimObjectsWriter(api, entry)
     delivery.write(given["secrets"][claim], given["variables"][claim])
     return delivery.written
 

@@ -337,7 +337,7 @@ class DaemonReconciler:
                 live, wanted, self._cluster, str(daemon["type"])
             )
             wanted = kubernetes_adoption.with_rooks_template(live, wanted)
-        wanted = privileges.granted(self._cluster, live, wanted)
+        wanted = privileges.with_privileges_if_needed(self._cluster, live, wanted)
         description = self._descriptions.get(daemon.get("record"))
         pod = kubernetes_pod.pod_settings(self._cluster, str(daemon["type"]))
         kubernetes_cluster.describe(wanted, live, own=description, pod=pod)

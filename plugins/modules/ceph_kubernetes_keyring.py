@@ -117,7 +117,7 @@ class Keyrings:
             return False
         if keyring.outdates_daemon(stored.get("keyring", ""), entity, key):
             self.rekeyed.append(entity)
-        cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
+        cluster = self._cluster.for_daemon({"type": "", "object": entry.get("object")})
         if drivers:
             values = kubernetes_csi.user_secret_data(entity, key)
             wanted = kubernetes_identity.secret(self._cluster, name, values)

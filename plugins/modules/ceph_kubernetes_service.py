@@ -112,7 +112,7 @@ class ServiceReconciler:
         made = kubernetes_services.deployment(self._cluster, name, self._node, record)
         live = self._api.get("Deployment", made["metadata"]["name"])
         made = kubernetes_adoption.adopt_node_service(live, made, f"ceph-{name}")
-        made = privileges.granted(self._cluster, live, made)
+        made = privileges.with_privileges_if_needed(self._cluster, live, made)
         for wanted in (made, *kubernetes_services.services(self._cluster, name)):
             self._ensure_object(wanted)
         self._delete_orphans(name)

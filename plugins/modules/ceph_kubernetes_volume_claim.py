@@ -121,7 +121,8 @@ class PvcReconciler:
         if secret := self._key_secret(request["name"]):
             self._replace(secret, kubernetes_volume_claims.without_cluster_as_owner(secret))
         self._change(
-            request, lambda live: kubernetes_volume_claims.with_note(live, self._fsid, osd)
+            request,
+            lambda live: kubernetes_volume_claims.with_fsid_annotation(live, self._fsid, osd),
         )
 
     def grow(self, request: Mapping[str, Any]) -> None:

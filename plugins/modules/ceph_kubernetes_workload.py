@@ -172,7 +172,7 @@ class Workloads:
             self._cluster,
             {**workload, "settings": settings},
             identity.fsid,
-            kubernetes_nvmeof.key_mark(keyring),
+            kubernetes_nvmeof.admin_key_digest(keyring),
         )
 
 

@@ -75,7 +75,9 @@ if TYPE_CHECKING:
 
 def observe(parameters: Mapping[str, Any]) -> dict[str, Any]:
     mon_ids = mon_store.local_ids()
-    mgrs = [mgr for mgr in layout.with_folders("mgr") if (mgr.folder / "keyring").exists()]
+    mgrs = [
+        mgr for mgr in layout.daemons_with_data_folder("mgr") if (mgr.folder / "keyring").exists()
+    ]
     report: dict[str, Any] = {
         "addresses": _own_addresses(),
         "mons": [{"id": mon_id} for mon_id in mon_ids],

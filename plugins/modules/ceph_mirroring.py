@@ -180,7 +180,7 @@ class MirroringSetup:
         self._ids = mirror_records.ids(
             self._client.command("osd dump"), self._client.command("fs dump")
         )
-        self._records = mirror_records.among(intents.read_all(self._client))
+        self._records = mirror_records.mirroring_entries(intents.read_all(self._client))
 
     def ensure_peer_key(self) -> None:
         """Create the Ceph user for RBD mirror peers, or rotate its key.
@@ -201,7 +201,7 @@ class MirroringSetup:
                 f"auth get-or-create {user}",
                 partial(mirror_tokens.create_pool_user, client, key_type),
             )
-        elif generation and key_rotation.is_client_behind(client, user, generation):
+        elif generation and key_rotation.client_needs_rotation(client, user, generation):
             self._session.do(
                 f"auth rotate {user}", partial(key_rotation.rotate_client, client, user, key_type)
             )

@@ -204,7 +204,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
         failures += _update_external_stores(module, client, done)
-        failures += zone_stores.keep(client, module.params, check=module.check_mode)
+        failures += zone_stores.record_and_check_stores(
+            client, module.params, check=module.check_mode
+        )
         for store in module.params["stores"]:
             with collect_failure(f"object store {store['name']}", failures):
                 done += _update_gateway_options(client, store, check=module.check_mode)
@@ -216,7 +218,9 @@ def _update_gateway_options(
 ) -> Iterator[str]:
     for option, kind in _RECORDS.items():
         if (names := store[option]) is not None:
-            yield from gateway_options.keep(client, store["name"], names, check=check, kind=kind)
+            yield from gateway_options.remove_stale_options(
+                client, store["name"], names, check=check, kind=kind
+            )
 
 
 def _update_external_stores(
@@ -228,7 +232,9 @@ def _update_external_stores(
             external.forget(client, name)
     for store in module.params["external"]:
         with collect_failure(f"object store {store['name']}", failures):
-            external.keep(client, store, module.params["secrets"], check=module.check_mode)
+            external.save_connection(
+                client, store, module.params["secrets"], check=module.check_mode
+            )
             done.append(_format_command(store, ("use", *store["urls"])))
     return failures
 

@@ -120,7 +120,7 @@ def encrypted_partitions(
         for device in disks
         if device.is_partition and device.filesystem == osd_partitions.LUKS
         if osd_partitions.opened(device, disks) or links & set(device.links)
-        if osd_partitions.is_proven(device, disks, uuid)
+        if osd_partitions.still_belongs_to_osd(device, disks, uuid)
     }
 
 

@@ -232,7 +232,7 @@ def _with_location(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str,
     if entry["state"] == "absent":
         return _with_location_for_removal(cast("DaemonRemoval", entry))
     moves = f"{kind}.{name}" in given["renewed"]
-    return daemon_description.placed(
+    return daemon_description.with_host_paths(
         entry, container_setup.place_for(kind, name, fsid, moves=moves)
     )
 
@@ -243,7 +243,7 @@ def _with_location_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
     # its start script.
     if place.fsid and entry["type"] == "osd" and entry["data"] == removal.KEEP:
         entry = {**entry, "data": removal.ASIDE}
-    return daemon_description.placed(entry, place)
+    return daemon_description.with_host_paths(entry, place)
 
 
 def _prepare_runtimes(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:

@@ -67,7 +67,9 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
         shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
         shared.append(layout.DATA / layout.fsid() / "config" / shared[0].name)  # of cephadm shell
         return _keyrings_with_new_key(
-            [*shared, *(mon.folder / "keyring" for mon in layout.with_folders("mon"))], user, key
+            [*shared, *(mon.folder / "keyring" for mon in layout.daemons_with_data_folder("mon"))],
+            user,
+            key,
         )
     if user == "client.crash":
         files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)

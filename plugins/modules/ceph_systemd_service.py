@@ -146,7 +146,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     }
     program.require(sorted(wanted))
     services, contained = (
-        list(map(container_services.adapted, services)),
+        list(map(container_services.for_containers, services)),
         container_setup.uses_containers(),
     )
     for crash in (

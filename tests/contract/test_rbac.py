@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import yaml
 
-from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED
+from orchestrator.controller.manager import OPTIONAL_KINDS, OWNED
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, Kind
 from orchestrator.stores.kubernetes.data_protection import VOLUME_CLAIM
@@ -13,7 +13,7 @@ from tests.contract.paths import ROOT
 
 RBAC = ROOT / "deploy" / "rbac" / "operator.yaml"
 CHILD_KINDS = tuple(Kind(kind.api_version, kind.name) for kind in CHILDREN)
-WATCHED = (CEPH_CLUSTER, NODE, VOLUME_CLAIM, *OWNED, *NOT_EVERYWHERE, *CHILD_KINDS)
+WATCHED = (CEPH_CLUSTER, NODE, VOLUME_CLAIM, *OWNED, *OPTIONAL_KINDS, *CHILD_KINDS)
 
 
 def rights() -> Iterator[tuple[str, str, frozenset[str]]]:

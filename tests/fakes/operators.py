@@ -67,7 +67,9 @@ class Scripted:
             self._write(CONFIG_MAP, ENDPOINTS)
         return outcome
 
-    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
+    def gather_without_disks(
+        self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY
+    ) -> Outcome:
         del canceled
         return self.machines.observe()
 

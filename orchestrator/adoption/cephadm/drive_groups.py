@@ -176,7 +176,7 @@ def _filters(selection: object) -> dict[str, str] | None:
             return None
         texts["rotational"] = str(int(bool(rotational)))
     if "size" in texts:
-        if not (size := drive_sizes.of_filter(texts["size"])):
+        if not (size := drive_sizes.translate_filter(texts["size"])):
             return None
         texts["size"] = size
     return texts if texts or selection.get("all") in _TRUE else None

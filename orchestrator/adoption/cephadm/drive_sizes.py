@@ -15,7 +15,7 @@ _LIMIT = re.compile(r"(\d{1,9})([KMGT])B?")
 _VOLUME = re.compile(r"(\d{1,15}(?:\.\d{1,6})?) ?([KMGT]?)B?", re.IGNORECASE)
 
 
-def of_filter(text: str) -> str | None:
+def translate_filter(text: str) -> str | None:
     """Translate a size filter such as `2T` or `1T:4T`. Return None if cephadm would match no disk.
 
     The result never matches a disk that cephadm would skip. It matches fewer disks only if a limit

@@ -20,13 +20,13 @@ def hosts(facts: Facts, state: Cephadm) -> dict[str, Fields]:
     """Return the inventory's variables for each of cephadm's hosts."""
     variables = {}
     for name, host in state.hosts.items():
-        known = from_cephadm.host_called(name, facts)
+        known = from_cephadm.find_host(name, facts)
         spec = specs.Host(hostname=name, addr=host.address, labels=host.labels)
         variables[str(known.name) if known else name] = spec.variables()
     return variables
 
 
-def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
+def with_placements(document: Document, facts: Facts, state: Cephadm) -> Document:
     """Return the manifest with the placements of cephadm's specs."""
     if document.kind == "CephCluster":
         where = without_empty(**{kind: _placement({kind}, facts, state) for kind in ("mon", "mgr")})
@@ -58,9 +58,7 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
     if not rules or not all(rule.selects for rule in rules):
         return {}
     chosen = (
-        from_cephadm.host_called(name, facts)
-        for rule in rules
-        for name in rule.among(cephadm_hosts)
+        from_cephadm.find_host(name, facts) for rule in rules for name in rule.among(cephadm_hosts)
     )
     allowed = {str(host.name) for host in chosen if host}
     used = {

@@ -64,7 +64,7 @@ class Disks:
         self._kept_pods: dict[HostName, str] = {}
 
     @contextmanager
-    def staying(self) -> Iterator[None]:
+    def keeping_pods(self) -> Iterator[None]:
         """Keep the disk scan pods running inside a `with` statement, so steps can reuse them."""
         self._keeps_pods = True
         try:
@@ -267,7 +267,7 @@ class Disks:
             }
         )
 
-    def follow_discovery(self, now: Mapping[HostName, NodeState]) -> None:
+    def update_cached_states(self, now: Mapping[HostName, NodeState]) -> None:
         """Update the node state in the cached scans if a disk was removed or is no longer empty.
 
         These changes need no new scan. But without the update, we would not notice if the disk is

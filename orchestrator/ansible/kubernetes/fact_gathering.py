@@ -83,7 +83,7 @@ _SERVER = FactsServer(content.root() / "plugins", MODULE)
 """All clusters share one fork server, to save memory."""
 
 
-class Looker:
+class FactsReader:
     """Reads the state of one cluster, in a new process each time."""
 
     def __init__(self, environment: Mapping[str, str], server: FactsServer = _SERVER) -> None:
@@ -117,7 +117,7 @@ class Looker:
 def call(module: str, kubeconfig: Path | None, parameters: Mapping[str, Any]) -> Mapping[str, Any]:
     """Run the function `answer` of the given module in a new process, and return its result."""
     environment = {"K8S_AUTH_KUBECONFIG": str(kubeconfig.resolve())} if kubeconfig else {}
-    return Looker(environment).look({**parameters, "module": module})
+    return FactsReader(environment).look({**parameters, "module": module})
 
 
 def _receive(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401

@@ -72,7 +72,7 @@ class NodeRecoveryRunner:
         return self.known["mons"] if self.known["has_endpoints"] else {}
 
     @contextmanager
-    def looking(self) -> Iterator[None]:
+    def scanning_nodes(self) -> Iterator[None]:
         """Start scan pods, scan the mon stores, and keep the pods running inside the `with` block.
 
         The pods run on the nodes of mons and OSDs, or on all nodes if those are unknown.

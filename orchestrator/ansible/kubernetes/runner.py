@@ -28,7 +28,7 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
-from orchestrator.ansible.kubernetes.fact_gathering import PULSE, FactsError, Looker
+from orchestrator.ansible.kubernetes.fact_gathering import PULSE, FactsError, FactsReader
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import FACTS_PLAYBOOK
@@ -133,7 +133,7 @@ class ClusterRunner:
             )
         if kubeconfig:
             environment["K8S_AUTH_KUBECONFIG"] = str(kubeconfig.resolve())
-        self._looker = Looker(environment)
+        self._looker = FactsReader(environment)
         self._runner = Runner(
             inventories=(),
             artifacts=artifacts,
@@ -221,7 +221,9 @@ class ClusterRunner:
         """
         return replace(reports.failed_outcome(playbook, why), canceled=self._canceled())
 
-    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
+    def gather_without_disks(
+        self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY
+    ) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
         The state of the disks comes from the cached scans, even if they are outdated.
@@ -253,7 +255,7 @@ class ClusterRunner:
 
         All steps inside the `with` statement share these pods.
         """
-        return self._disks.staying()
+        return self._disks.keeping_pods()
 
     def upgrade_image_error(self, image: str) -> str:
         """Return why `image` cannot replace the current image, or "" if it can."""
@@ -509,7 +511,7 @@ class ClusterRunner:
         if not hosts:
             return []
         now = self._node_states(all_nodes)
-        self._disks.follow_discovery(now)
+        self._disks.update_cached_states(now)
         return disk_notes.hosts_to_rescan(hosts, now, self._disks.notes())
 
     def _scan_disks(

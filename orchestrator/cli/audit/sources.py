@@ -78,7 +78,7 @@ def opened(
     """
     from orchestrator.workstation.shells import any_cluster
 
-    if named and folder.is_overruled():
+    if named and folder.is_cluster_on_command_line():
         raise click.UsageError(f"give {named} alone, or -f, -i and --kubeconfig without it")
     if named and Path(named).is_dir():
         raise click.UsageError(f"{named} is a folder; go there, and omit its name")
@@ -190,7 +190,7 @@ def asker(workstation: on_hosts.Workstation) -> Ask:
     from orchestrator.reconcile import one_round
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
-        with workstation.interruption.noticed():
+        with workstation.interruption.catch_signals():
             return one_round.ask(workstation.world, question)
 
     return lambda question: _forecast_with_retries(query, question)

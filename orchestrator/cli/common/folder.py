@@ -19,10 +19,10 @@ def default(name: str) -> tuple[str, ...]:
     defaults, so they are all known here.
     """
     is_here = Path(INVENTORY).is_file() and Path(MANIFESTS).is_dir()
-    return (name,) if is_here and not is_overruled() else ()
+    return (name,) if is_here and not is_cluster_on_command_line() else ()
 
 
-def is_overruled() -> bool:
+def is_cluster_on_command_line() -> bool:
     """Return whether an option on the command line selects a cluster."""
     source = click.get_current_context().get_parameter_source
     return ParameterSource.COMMANDLINE in map(source, _CLUSTER_OPTIONS)

@@ -51,7 +51,7 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
         ceph_daemons = shell.completed(
             [row for row in roster.rows(facts) if row.type in (types or TYPES)]
         )
-    rows = [*ceph_daemons, *(() if types else roster.beside_daemons(facts))]
+    rows = [*ceph_daemons, *(() if types else roster.auxiliary_processes(facts))]
     if output == "table":
         styled.console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
     else:
@@ -105,7 +105,7 @@ def gather_facts(workstation: on_hosts.Workstation) -> Facts:
     files.add_hints(
         workstation.home,
         key,
-        daemons=[*names, *(addon.name for addon in roster.beside_daemons(facts))],
+        daemons=[*names, *(addon.name for addon in roster.auxiliary_processes(facts))],
     )
     return facts
 

@@ -75,7 +75,7 @@ def logs(  # noqa: PLR0913 - one for each option
     workstation = daemons.quiet_workstation(target)
     facts = daemons.gather_facts(workstation)
     row, *others = rows = daemons.named(
-        [*roster.rows(facts), *roster.beside_daemons(facts)], daemon
+        [*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon
     )
     if any(other.name != row.name for other in others):
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")

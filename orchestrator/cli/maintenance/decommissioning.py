@@ -205,7 +205,7 @@ class _Session:
 def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> RequestChange:
     facts = cluster_hosts.drop_unrelated_hosts(facts)
     try:
-        return succession.checked(spec, facts, propose(facts))
+        return succession.validate_replacement(spec, facts, propose(facts))
     except NotFoundError as error:
         ending.stop(ending.USAGE, f"Error: {error}")
     except RefusedError as error:

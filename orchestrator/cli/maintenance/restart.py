@@ -103,7 +103,7 @@ def _choose(
     from orchestrator.planning.decommissioning.request_change import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
-    addons = roster.beside_daemons(facts)
+    addons = roster.auxiliary_processes(facts)
     if addon := next((row for row in addons if {row.name, row.service} & {*names}), None):
         command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
@@ -115,7 +115,7 @@ def _choose(
     if hostless := [row for row in chosen if row.host is None]:
         ending.refuse(f"{hostless[0].name} is on no reachable host; name the others")
     try:
-        queue = restarting.admitted(workstation, facts, {row.name for row in chosen})
+        queue = restarting.checked_restart_order(workstation, facts, {row.name for row in chosen})
     except RefusedError as error:
         ending.refuse(str(error))
     for row in chosen:

@@ -13,7 +13,7 @@ import click
 
 from orchestrator.backups import BackupError, age
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.common.folder import is_overruled
+from orchestrator.cli.common.folder import is_cluster_on_command_line
 from orchestrator.console.output import echo, echo_line
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
     recipients open it.
     """
     if click.get_current_context().invoked_subcommand:
-        if file or recipients or is_overruled():
+        if file or recipients or is_cluster_on_command_line():
             raise click.UsageError("write the options after `verify`")
         return
     if file is None or not recipients:

@@ -51,7 +51,9 @@ class DriverWatch:
         except ForbiddenError as error:
             served = "Unknown", "DriversUnread", str(error)
         for managed in self.clusters():
-            is_unconfigured = served[0] == "True" and not self.drivers.know(managed.key.namespace)
+            is_unconfigured = served[0] == "True" and not self.drivers.has_connection_to(
+                managed.key.namespace
+            )
             text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
             with suppress(StoreError):  # one namespace without rights must not stop the others
                 _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)

@@ -51,13 +51,13 @@ class Monitor:
     """Runs the health checks of one CephCluster.
 
     The checks end when the CephCluster is deleted or the operator stops. `wake` queues a reconcile
-    pass. `unwatched` returns True while missing mons must be ignored.
+    pass. `is_mon_check_paused` returns True while missing mons must be ignored.
     """
 
     managed: ManagedCluster
     intervals: Callable[[], Intervals]
     wake: Callable[[ClusterKey], None]
-    unwatched: Callable[[], bool]
+    is_mon_check_paused: Callable[[], bool]
     metrics: Metrics
     clock: Callable[[], float] = time.monotonic
     _data: DataState = field(default_factory=DataState)
@@ -126,7 +126,7 @@ class Monitor:
             return
         if "status" in due:
             self._write_health(cluster, why)
-        if "mon" in due and self._has_missing_mons(cluster) and not self.unwatched():
+        if "mon" in due and self._has_missing_mons(cluster) and not self.is_mon_check_paused():
             log.info("mons are out of quorum: a pass is made")
             self.wake(self.managed.key)
         if "osd" in due and cluster:
@@ -142,10 +142,12 @@ class Monitor:
             return survived.into_status(after, facts) if facts else after
 
         self.managed.statuses.change(key, updated)
-        self.metrics.audited(key, audit.severities(facts))
+        self.metrics.set_audit_findings(key, audit.severities(facts))
         written = self.managed.statuses.get(key)
-        self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
-        self.metrics.certified(key, written.get("overview", {}).get("certificates", ()))
+        self.metrics.set_health(key, str((written.get("ceph") or {}).get("health", "")))
+        self.metrics.set_certificate_expiries(
+            key, written.get("overview", {}).get("certificates", ())
+        )
         self.metrics.set_replication(key, written.get("replication") or ())
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:

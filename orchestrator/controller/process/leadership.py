@@ -39,7 +39,7 @@ class Leadership:
                     self._run_manager()
                 else:
                     self.signals.wait(POLL_SECONDS)
-                    self.signals.reload_asked()
+                    self.signals.was_reload_requested()
         finally:
             self._ended.set()
             renewing.join(self.lease.times.retry + 1)
@@ -84,5 +84,5 @@ class Leadership:
                 return "the operator ends"
             if not self.lease.held:
                 return "the Lease was lost"
-            if self.signals.reload_asked():
+            if self.signals.was_reload_requested():
                 return "SIGHUP: the manager is rebuilt"

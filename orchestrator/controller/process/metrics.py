@@ -80,7 +80,7 @@ class Metrics:
         """Return all metrics in the text format of Prometheus."""
         return generate_latest(self.registry)
 
-    def healthy(self, key: ClusterKey, health: str) -> None:
+    def set_health(self, key: ClusterKey, health: str) -> None:
         """Set the cluster's health gauge from a value such as HEALTH_OK. Ignore unknown values."""
         if health in HEALTH:
             self.health.labels(key.namespace, key.name).set(HEALTH[health])
@@ -95,13 +95,15 @@ class Metrics:
             if stamp := entry.get("lastCopy"):
                 self.last_copy.labels(*labels).set(datetime.fromisoformat(stamp).timestamp())
 
-    def certified(self, key: ClusterKey, entries: Iterable[Mapping[str, str]]) -> None:
+    def set_certificate_expiries(
+        self, key: ClusterKey, entries: Iterable[Mapping[str, str]]
+    ) -> None:
         self.expiry.remove_by_labels({"namespace": key.namespace, "name": key.name})
         for entry in entries:
             end = datetime.fromisoformat(entry["expires"]).timestamp()
             self.expiry.labels(key.namespace, key.name, entry["secret"]).set(end)
 
-    def audited(self, key: ClusterKey, severities: Mapping[str, int]) -> None:
+    def set_audit_findings(self, key: ClusterKey, severities: Mapping[str, int]) -> None:
         self.findings.remove_by_labels({"namespace": key.namespace, "name": key.name})
         for code, severity in severities.items():
             self.findings.labels(key.namespace, key.name, code).set(severity)

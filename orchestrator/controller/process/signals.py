@@ -44,7 +44,7 @@ class Signals:
         """Wait until a signal arrives or the timeout expires."""
         self.woken.wait(seconds)
 
-    def reload_asked(self) -> bool:
+    def was_reload_requested(self) -> bool:
         """Return whether SIGHUP has arrived since the last call."""
         asked, self.reloading = self.reloading, False
         if not self.ending:

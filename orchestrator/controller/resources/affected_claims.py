@@ -16,7 +16,7 @@ A changed ObjectBucket is listed as `/name`, because it has no namespace. The re
 maps it to its OBC.
 """
 
-APART_FROM_CLAIMS = frozenset(
+UNRELATED_KINDS = frozenset(
     {
         "CephBlockPool",
         "CephBlockPoolRadosNamespace",
@@ -34,7 +34,7 @@ def claims_concerned(kind: str, raw: Raw) -> Claims:
     """Return the OBCs that must be reconciled after this object has changed. None means all."""
     if kind in _OF_ONE_CLAIM:
         return frozenset({str(key_of(raw))})
-    return frozenset() if kind in APART_FROM_CLAIMS else None
+    return frozenset() if kind in UNRELATED_KINDS else None
 
 
 def merged(first: Claims, second: Claims) -> Claims:

@@ -58,7 +58,7 @@ def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles:
     if not (is_served or kind.cluster_namespace) or cluster_view(resource.raw).skipped:
         return
     if resource.deleting:
-        if Removals(writer=writer).indirect.aimed([resource]):
+        if Removals(writer=writer).indirect.deleted_on_purpose([resource]):
             if resource.held and kind.name in external.SERVED:
                 writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)
             writer.release(resource)

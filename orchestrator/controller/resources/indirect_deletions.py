@@ -13,7 +13,7 @@ from orchestrator.stores.kubernetes.deletion_intent import (
     INDIRECT,
     DeletionIntent,
     DeletionIntents,
-    is_decided,
+    has_deletion_annotation,
 )
 from orchestrator.stores.kubernetes.objects import ChildResource, Objects
 from orchestrator.stores.kubernetes.orphans import Orphans
@@ -33,7 +33,7 @@ class IndirectDeletions:
     isolate: Callable[[ChildResource, Callable[[], bool]], bool | None]
     retry: set[ObjectKey]
 
-    def aimed(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
+    def deleted_on_purpose(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
         """Return the resources that a user has deleted on purpose. Keep the data of the others."""
         intents, orphans = (
             DeletionIntents(self.objects.connection),
@@ -69,7 +69,9 @@ class IndirectDeletions:
         kind, raw = resource.kind, resource.raw
         decision = intents.of(kind, raw, resource.cluster_namespace)
         if decision.intent is DeletionIntent.DELETE:
-            if is_decided(raw):  # a blocked deletion may have removed the owner references
+            if has_deletion_annotation(
+                raw
+            ):  # a blocked deletion may have removed the owner references
                 self.try_write(resource, lambda _: orphans.adopt(kind, raw))
             return True
         if decision.intent is DeletionIntent.KEEP:

@@ -42,7 +42,7 @@ from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
 WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
 
-UNWRITTEN_SECONDS = 30.0
+WRITE_RETRY_SECONDS = 30.0
 """The retry interval after the API server has refused a write to one resource."""
 
 OVERSIZED_SECONDS = 10.0
@@ -79,7 +79,7 @@ class ObjectPasses:
         if delay and managed.tenant_reads.is_behind:
             # The list of tenants' resources is stale, and newer changes trigger no pass again.
             return min(delay, WAITING_SECONDS)
-        return min(delay, UNWRITTEN_SECONDS) if delay and writer.unwritten else delay
+        return min(delay, WRITE_RETRY_SECONDS) if delay and writer.unwritten else delay
 
     def _read_and_reconcile(
         self, writer: ObjectWriter, managed: ManagedCluster, claims: Claims
@@ -163,7 +163,7 @@ def _reconcile(
         for resource in active
         if resource.deleting and resource.held and resource.kind.remove
     ]
-    deleted = removals.indirect.aimed(deleted)
+    deleted = removals.indirect.deleted_on_purpose(deleted)
     to_apply = removals.indirect.adopt(to_apply)
     deleted = removals.without_duplicates(deleted, all_children)
     if not (to_apply and usable):

@@ -84,7 +84,9 @@ class ObjectWork:
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
         write_replication(self.managed, replicated.collect(wanted, facts))
-        removable = self.removals.indirect.aimed(removable)  # recheck: the facts took a while
+        removable = self.removals.indirect.deleted_on_purpose(
+            removable
+        )  # recheck: the facts took a while
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
         if plan.admin_host is None:
             return None

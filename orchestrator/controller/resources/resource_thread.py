@@ -69,11 +69,11 @@ class ResourceThread:
                     claims = self._claims if is_early else None
                     self._claims = frozenset()
                     self._woken.clear()
-                again = self.once(claims) + time.monotonic()
+                again = self.run_once(claims) + time.monotonic()
                 next_full_pass = again if claims is None else min(next_full_pass, again)
                 self._woken.wait(next_full_pass - time.monotonic())
 
-    def once(self, claims: affected_claims.Claims = None) -> float:
+    def run_once(self, claims: affected_claims.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""
         again = None
         try:

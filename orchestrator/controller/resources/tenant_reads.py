@@ -24,7 +24,7 @@ FRESH_SECONDS = 120.0
 Value = TypeVar("Value")
 
 
-class LateError(StoreError):
+class ListTimeoutError(StoreError):
     """The API server has not finished its answer within the timeout."""
 
 
@@ -52,7 +52,7 @@ class Read(Generic[Value]):
         """Return the call's result. Raise LateError if it has none `seconds` after its start."""
         left = None if seconds is None else max(0, self._began + seconds - time.monotonic())
         if not futures.wait([self._future], left).done:
-            raise LateError("Kubernetes has not finished the list yet")
+            raise ListTimeoutError("Kubernetes has not finished the list yet")
         return self._future.result()
 
 
@@ -76,7 +76,7 @@ class TenantReads:
         read, self._read, self.is_behind = earlier or Read(call), None, True
         try:
             listed = read.result(seconds)
-        except LateError:
+        except ListTimeoutError:
             self._read = read
             raise
         self.is_behind = earlier is not None

@@ -24,15 +24,15 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 class Drift:
     """What was changed in a claim's bucket or user behind our back.
 
-    `config` has the keys of `additionalConfig` that differ. `stranger` is the bucket's new owner,
-    if that is no longer the claim's user.
+    `config` has the keys of `additionalConfig` that differ. `foreign_owner` is the bucket's new
+    owner, if that is no longer the claim's user.
     """
 
     lost_bucket: bool = False
     lost_keys: bool = False
     lost_grant: bool = False
     config: tuple[str, ...] = ()
-    stranger: str = ""
+    foreign_owner: str = ""
 
     @property
     def fields(self) -> list[str]:
@@ -58,7 +58,7 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
         lost_grant=binding.granted
         and (bucket_is_gone or bool(bucket and _lacks_access(bucket, binding.user))),
         config=tuple(_changed_keys(claim, binding, user, bucket, facts)),
-        stranger=bucket.owner
+        foreign_owner=bucket.owner
         if bucket and not binding.granted and bucket.owner != binding.user
         else "",
     )

@@ -157,8 +157,10 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
     keys = sorted({*digests, *binding.config})
     changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
     drifted = drift.find(claim, binding, facts)
-    if drifted.stranger:
-        text = f"bucket {binding.bucket} now belongs to the user {drifted.stranger}, and stays "
+    if drifted.foreign_owner:
+        text = (
+            f"bucket {binding.bucket} now belongs to the user {drifted.foreign_owner}, and stays "
+        )
         text += "there. Delete the OBC, or give the bucket back: `radosgw-admin bucket link "
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))

@@ -36,14 +36,16 @@ def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
     return [user.removeprefix(kind.about.entity("")) for user in users]
 
 
-def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tuple[str, ...]:
+def unseen(
+    ids_with_cephx_keys: Iterable[str], present: Collection[str], facts: Facts
+) -> tuple[str, ...]:
     """Return the ids of daemons that have a key but were not found, if a host is unreachable."""
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons or all(
         decommissioning.is_drained(facts, name) for name in unreachable
     ):
         return ()
-    return tuple(daemon_id for daemon_id in keyed if daemon_id not in present)
+    return tuple(daemon_id for daemon_id in ids_with_cephx_keys if daemon_id not in present)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,10 +53,10 @@ class HostSet:
     """A set of daemons on hosts.
 
     - `labels`: the labels of its daemons, which affinity rules match
-    - `keyed`: for a set without fixed ids, the ids that have a cephx key
+    - `ids_with_cephx_keys`: for a set without fixed ids, the ids that have a cephx key
     - `new_ids`: for such a set, takes the ids in use and returns ids for new daemons
     - `adopted`: the ids of daemons that another tool created. Their hosts and ports never change.
-    - `grows`: whether daemons may be added
+    - `may_add_daemons`: whether daemons may be added
     - `shares_hosts`: whether several daemons may run on one host, if no other host is free
     - `moves`: whether a daemon is replaced elsewhere when its host stops matching the placement
     - `ports`: where each daemon listens; `port_field` returns the manifest field of a port
@@ -67,10 +69,10 @@ class HostSet:
     cluster: CephClusterSpec
     placement: Placement
     labels: Mapping[str, str] = field(default_factory=dict)
-    keyed: Sequence[str] = ()
+    ids_with_cephx_keys: Sequence[str] = ()
     new_ids: Callable[[Collection[str]], Iterable[str]] = lambda _used: ()
     adopted: Collection[str] = ()
-    grows: bool = True
+    may_add_daemons: bool = True
     shares_hosts: bool = False
     moves: bool = True
     ports: Sequence[HeldPort] = ()
@@ -103,7 +105,7 @@ class HostSet:
             notices=(*self._port_notices(), *(absences if served else ())),
             new=self._new,
             lacking=lacking,
-            no_place=tuple(self._placement_problems()) if lacking else (),
+            rejected_host_reasons=tuple(self._placement_problems()) if lacking else (),
             unseen=self._unseen,
             ports_taken=bool(self._port_conflicts),
         )
@@ -141,7 +143,7 @@ class HostSet:
     @cached_property
     def _unseen(self) -> tuple[str, ...]:
         kind, ids = self.wanted.type, self.wanted.ids
-        with_keys = self.keyed or (
+        with_keys = self.ids_with_cephx_keys or (
             name for name in ids if name in ids_with_keys(kind, name, self.view)
         )
         return unseen(with_keys, {daemon.id for _, daemon in self.wanted.present}, self.view)
@@ -201,7 +203,9 @@ class HostSet:
     @cached_property
     def _candidates(self) -> Sequence[Host]:
         used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
-        eligible = host_choice.eligible_hosts(self.view, self.wanted.type) if self.grows else ()
+        eligible = (
+            host_choice.eligible_hosts(self.view, self.wanted.type) if self.may_add_daemons else ()
+        )
         taken = self.view.outside_hosts.union(used)
         return [host for host in eligible if host.reachable and host.name not in taken]
 

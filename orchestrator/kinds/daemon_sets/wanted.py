@@ -58,7 +58,7 @@ class SetPlan:
     - `later`: the changes that follow, one at a time
     - `blocked`: why the set cannot be completed. It blocks no other work of the resource.
     - `new`: the host of each new daemon
-    - `lacking`: how many daemons have no host; `no_place` says why hosts were rejected
+    - `lacking`: how many daemons have no host; `rejected_host_reasons` says why hosts were rejected
     - `unseen`: the ids of daemons that may be on an unreachable host
     - `ports_taken`: whether a daemon cannot get the ports of the manifest
     """
@@ -71,7 +71,7 @@ class SetPlan:
     notices: tuple[Reason, ...] = ()
     new: Mapping[str, Host] = field(default_factory=dict)
     lacking: int = 0
-    no_place: tuple[Reason, ...] = ()
+    rejected_host_reasons: tuple[Reason, ...] = ()
     unseen: tuple[str, ...] = ()
     ports_taken: bool = False
 

@@ -172,7 +172,7 @@ class Daemons:
             if not option_values.are_equivalent(stored.get((section, name), ""), value):
                 yield section, name, value
 
-    def left_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
+    def leftover_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
         """Yield the Ceph options to delete when some MDS daemons are removed.
 
         `entities` has the names of these daemons, such as `mds.files-a`.
@@ -197,7 +197,7 @@ class Daemons:
             text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {lacking} of "
             text += "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
-            yield from self.plan.no_place
+            yield from self.plan.rejected_host_reasons
         hosts = [host.name for host, _ in self.present.values()]
         hosts += [host.name for host in self.plan.new.values()]
         shared = sorted({str(name) for name in hosts if hosts.count(name) > 1})

@@ -11,7 +11,7 @@ from orchestrator.kinds.daemon_sets.wanted import by_resource, host_variables
 from orchestrator.kinds.filesystems import mirroring, outages
 from orchestrator.kinds.filesystems.mds import Daemons
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
-from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
+from orchestrator.kinds.filesystems.pool_names import PoolNameComparison, refuse_if_reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.mirroring.changes import join
 from orchestrator.kinds.pools import crush_roots, owners
@@ -172,7 +172,7 @@ class _ComparedFilesystem:
         self.is_ours = bool(
             self.existing and view.cluster and is_managed(self.existing, view.cluster)
         )
-        self.renamed = Renamed(self.name, self.pools, self.existing, view.cluster)
+        self.renamed = PoolNameComparison(self.name, self.pools, self.existing, view.cluster)
         self.pool_plan = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
         self.mds = _mds(child, wanted, view)
         self.ranks = RankChange(
@@ -452,7 +452,7 @@ def _removal_variables(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]
     """Return the role variables that remove the Ceph users and options of surplus MDS daemons."""
     users = [work.change.subject for filesystem in filesystems for work in filesystem.surplus]
     settings = [
-        setting for filesystem in filesystems for setting in filesystem.mds.left_settings(users)
+        setting for filesystem in filesystems for setting in filesystem.mds.leftover_settings(users)
     ]
     variables = {"mds_removed_users": users, "mds_removed_settings": settings}
     return {name: value for name, value in variables.items() if value}

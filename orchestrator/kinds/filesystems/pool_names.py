@@ -16,7 +16,7 @@ from orchestrator.model.facts import Cluster, Filesystem
 from orchestrator.model.plan import Reason
 
 
-class Renamed:
+class PoolNameComparison:
     """Compares a filesystem's pool names in the manifest with its pool names in Ceph.
 
     - `left`: data pools that are only in Ceph

@@ -64,7 +64,7 @@ def plan_hosts(
         "gets at most one. Add hosts, or ask for fewer daemons"
     )
     lack = Reason(code="MirrorPlacement", message=text)
-    return replace(plan, blocked=(lack, *plan.no_place, *plan.blocked))
+    return replace(plan, blocked=(lack, *plan.rejected_host_reasons, *plan.blocked))
 
 
 def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:

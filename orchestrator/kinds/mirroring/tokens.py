@@ -48,7 +48,7 @@ def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: boo
         keys={"token": source},
         digests={source: target.state(facts).token},
         purpose="a peer needs its token",
-        others_stay=True,
+        keeps_other_secrets=True,
     )
     work = user_secrets.plan_secret(child, wanted, facts, renewed=renewed)
     asked = [{"name": target.key, **_request(target, child)}]

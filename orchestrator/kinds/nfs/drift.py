@@ -17,7 +17,7 @@ from orchestrator.shared.nfs_root import ROOT, Root
 _MOST_NAMES = 5
 
 
-class InCeph:
+class NfsState:
     """The state of one CephNFS in Ceph. Anything that could not be read counts as unchanged."""
 
     def __init__(self, name: str, facts: Facts) -> None:

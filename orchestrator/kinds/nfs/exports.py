@@ -10,7 +10,7 @@ from typing import Any
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.nfs import shared_pool
-from orchestrator.kinds.nfs.drift import InCeph
+from orchestrator.kinds.nfs.drift import NfsState
 from orchestrator.kinds.nfs.spec import Export, NfsSpec
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
@@ -46,7 +46,7 @@ def to_write(
     `serving` is the number of servers that must load them.
     """
     name = child.key.name
-    stored, in_ceph = records(name, facts), InCeph(name, facts)
+    stored, in_ceph = records(name, facts), NfsState(name, facts)
     for export in child.spec.exports:
         if export.filesystem_name not in filesystems:
             continue
@@ -76,7 +76,9 @@ def _content(export: Export) -> str:
     return f"{export.path} of filesystem {export.filesystem_name}{remark}"
 
 
-def awaits_new(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) -> bool:
+def has_export_waiting_for_filesystem(
+    child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]
+) -> bool:
     """Return whether a new export waits for its filesystem.
 
     No export is removed meanwhile, because the new one may be meant to replace it.

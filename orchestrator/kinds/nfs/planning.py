@@ -12,7 +12,7 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.daemon_sets.wanted import SetPlan, host_variables
 from orchestrator.kinds.filesystems.planning import usable_filesystem_names
 from orchestrator.kinds.nfs import exports, servers, shared_pool
-from orchestrator.kinds.nfs.drift import InCeph
+from orchestrator.kinds.nfs.drift import NfsState
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores import planning as stores
@@ -140,7 +140,7 @@ class _Nfs:
         self._child, self._name, self._facts = child, child.key.name, facts
         self.key, self.servers, self._filesystems = child.key, server_plan, filesystems
         self._forbidden = _is_module_forbidden(wanted)
-        self._in_ceph = InCeph(self._name, facts)
+        self._in_ceph = NfsState(self._name, facts)
         # Count the servers that should have loaded the exports only if no server is about to start
         # or stop.
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
@@ -148,7 +148,7 @@ class _Nfs:
         is_settled = has_pool and not server_plan.changes and not server_plan.later
         serving = servers.count_serving(child, facts) if is_settled else 0
         self._pending = tuple(exports.to_write(child, facts, filesystems, serving))
-        if not exports.awaits_new(child, facts, filesystems):
+        if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
             self._pending += tuple(exports.to_remove(self._name, child.spec.exports, facts))
         work = f"each export of CephNFS {self._name}"
         self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, work)
@@ -220,7 +220,7 @@ class _Nfs:
             f"{server.port}; add hosts, or change spec.server"
         )
         yield Reason(code="NfsPlacement", message=text)
-        yield from self.servers.no_place
+        yield from self.servers.rejected_host_reasons
 
     def notices(self) -> Iterator[Reason]:
         if 0 < self.servers.lacking < self._child.spec.server.active:

@@ -114,7 +114,7 @@ def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> Hos
         cluster=cluster,
         placement=server.placement,
         labels={"ceph_nfs": name},
-        keyed=with_keys(name, view),
+        ids_with_cephx_keys=with_keys(name, view),
         new_ids=partial(_free_ids, name),
         ports=[HeldPort(port=server.port)],
         port_field=lambda _port: "spec.server.port",

@@ -105,11 +105,11 @@ class ComparedStore:
         asked = takeover.is_allowed(self._child) or vault.of_store(self.spec)
         if not self.adopted and (asked or not is_from_older_release):
             return []
-        earlier = self._gateways(unbuilt.without_later_fields(self.spec, self._platform))
+        earlier = self._gateways(unbuilt.without_newer_fields(self.spec, self._platform))
         if not self.adopted and (earlier.plan.changes or not self.gateways.plan.changes):
             return []
         self.gateways = earlier
-        return unbuilt.later_fields(self.spec, self._platform)
+        return unbuilt.newer_fields(self.spec, self._platform)
 
     def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
         yield from zone_pools.wanted_pools(self.key.kind, self.name, self.spec, root=root)
@@ -143,9 +143,9 @@ class ComparedStore:
         yield from self.secrets.missing()
         yield from self.secrets.lost_names(confirmations.names_to_lose(self._child.annotations))
         if self.gateways.plan.work:  # an expired certificate must not block new users
-            yield from self.secrets.certificate_refusals()
+            yield from self.secrets.certificate_errors()
         if self.gateways.lacking >= self.gateways.count:
-            yield from self.gateways.shortfall()
+            yield from self.gateways.missing_gateway_reasons()
 
     def _own_zone_blockers(self) -> Iterator[Reason]:
         if not self.gateways.present:
@@ -219,7 +219,7 @@ class ComparedStore:
         yield from contents.unread_notices(self.name, self._facts)
         yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
         if self.gateways.lacking < self.gateways.count:
-            yield from self.gateways.shortfall()
+            yield from self.gateways.missing_gateway_reasons()
 
     @property
     def secret_settings(self) -> dict[str, dict[str, Any]]:

@@ -50,7 +50,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
                 store.refused_pools,
                 store.blocked,
                 store.gateways.plan.blocked,
-                store.secrets.certificate_refusals(),
+                store.secrets.certificate_errors(),
             )
         ),
         notices=tuple(reason for store in compared for reason in about(store.key, store.notices)),
@@ -60,7 +60,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     noted = (
         store.secrets.plan_certificate_note(is_served=not store.gateways.plan.work).about(store.key)
         for store in compared
-        if not store.blocked and not any(store.secrets.certificate_refusals())
+        if not store.blocked and not any(store.secrets.certificate_errors())
     )
     return joined(
         [store_plan, *noted, *(external.plan(store, view).about(store.key) for store in others)]

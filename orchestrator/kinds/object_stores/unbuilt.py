@@ -71,7 +71,7 @@ def ignored_field_notices(
         yield Reason(code="ObjectStoreIncomplete", message=text)
 
 
-def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
+def without_newer_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
     """Return the spec without the fields that were implemented in later releases.
 
     Adopted gateways, and those of older releases, were set up without these fields.
@@ -86,11 +86,11 @@ def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
     return spec.model_copy(update=sections)
 
 
-def later_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
-    """Return the paths of the fields that `without_later_fields` removes."""
+def newer_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
+    """Return the paths of the fields that `without_newer_fields` removes."""
     new, old = (
         variant.model_dump(by_alias=True, include=set(_LATER_FIELDS))
-        for variant in (spec, without_later_fields(spec, platform))
+        for variant in (spec, without_newer_fields(spec, platform))
     )
     return [
         f"spec.{section}.{name}"

@@ -29,7 +29,7 @@ def of_pool(cluster_root: str, existing: Pool | None, cluster: Cluster | None) -
     return DEFAULT if _roots_with_osds(cluster) == {DEFAULT} else cluster_root
 
 
-def plan_cephs_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
+def plan_default_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     """Point Ceph's default CRUSH rule to the cluster's root, if its own root has no OSDs.
 
     Pools that no manifest describes, such as `.mgr` and `.nfs`, use this rule. Their placement

@@ -81,7 +81,7 @@ def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int
     return options, *pg_counts.osds_and_replicas(cluster)
 
 
-def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
+def autoscaled_parameters(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
     """Return the names `pg_num` and `pgp_num`, if the autoscaler would undo the spec's values.
 
     We do not set these parameters. Otherwise we and the autoscaler would keep changing them back

@@ -21,7 +21,7 @@ from orchestrator.kinds.pools import (
     pool_edits,
     statistics,
 )
-from orchestrator.kinds.pools.placement_groups import Budget, left_to_autoscaler
+from orchestrator.kinds.pools.placement_groups import Budget, autoscaled_parameters
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.names import ObjectKey
@@ -167,7 +167,7 @@ def resolve(
     if existing and cluster:
         dropped = history.dropped_settings(spec, existing, cluster)
     spec = history.with_earlier_values(spec, dropped)
-    if autoscaled_names := left_to_autoscaler(spec, existing) if existing else ():
+    if autoscaled_names := autoscaled_parameters(spec, existing) if existing else ():
         kept = {
             name: value for name, value in spec.parameters.items() if name not in autoscaled_names
         }

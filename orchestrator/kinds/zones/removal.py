@@ -107,7 +107,7 @@ def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
         )
 
 
-def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.SiteRecord]]:
+def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.MultisiteEntry]]:
     for name, record in sites.records(kind, facts.cluster).items():
         if not record.taken:
             yield ObjectKey(kind, facts.namespace, name), record

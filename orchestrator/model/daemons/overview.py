@@ -132,7 +132,9 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
     if FIELD in status:
         status = {
             **status,
-            FIELD: _with_backfill_progress(status[FIELD], cluster, pace.shown(cluster, status)),
+            FIELD: _with_backfill_progress(
+                status[FIELD], cluster, pace.average_recovery_rate(cluster, status)
+            ),
         }
     return _merged(
         status,

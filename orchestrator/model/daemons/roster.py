@@ -107,7 +107,7 @@ def addons(facts: Facts) -> list[Process]:
     return sorted((*managed, *others), key=lambda process: process.name)
 
 
-def beside_daemons(facts: Facts) -> list[Process]:
+def auxiliary_processes(facts: Facts) -> list[Process]:
     """Return the processes that are not Ceph daemons: crash collectors and add-ons."""
     collectors = (
         Process(
@@ -190,11 +190,11 @@ def _row(
 
 def _role(daemon: Daemon, facts: Facts) -> str:
     if facts.cluster and daemon.type in {DaemonType.MGR, DaemonType.MDS}:
-        return "active" if is_in_charge(daemon, facts) else "standby"
+        return "active" if is_leader_or_active(daemon, facts) else "standby"
     return daemon.mon_state
 
 
-def is_in_charge(daemon: Daemon, facts: Facts) -> bool:
+def is_leader_or_active(daemon: Daemon, facts: Facts) -> bool:
     """Return whether it is the leader of the mons, the active mgr, or an active MDS."""
     cluster = facts.cluster
     if cluster and daemon.type is DaemonType.MDS:

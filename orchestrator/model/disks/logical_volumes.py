@@ -6,7 +6,7 @@ PV_LINK = "/dev/disk/by-id/lvm-pv-uuid-"
 """A device has such a link only while it belongs to LVM."""
 
 
-def lasting_name(disk: Device) -> str:
+def name_after_wipe(disk: Device) -> str:
     """Return a path for the manifest that still exists after the disk's LVM data is removed."""
     if not disk.stable_path.startswith(PV_LINK):
         return disk.stable_path

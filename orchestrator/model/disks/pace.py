@@ -90,7 +90,7 @@ def requested_state(cluster: Cluster) -> str:
     return request.state if (request := cluster.requests.move_request) else ""
 
 
-def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
+def average_recovery_rate(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     """Return the moving average of the recovery rate in bytes per second, or 0 if unknown."""
     now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)

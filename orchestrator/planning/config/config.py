@@ -222,15 +222,15 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     - The full ratios are in the wrong order.
     """
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
-    yield from moved_options.unapplied(context, "file")
+    yield from moved_options.unapplied_reasons(context, "file")
     yield from secrets.resolve_options(context).reasons(context.view)
     yield from full_ratios.blocking_reasons(context.spec, context.view.cluster)
 
 
 def notices(context: Context) -> Iterator[Reason]:
     """Report each option in the manifest that has no effect, with the reason."""
-    yield from moved_options.unapplied(context, "cmdline", "env", "override")
-    yield from moved_options.remembered(context)
+    yield from moved_options.unapplied_reasons(context, "cmdline", "env", "override")
+    yield from moved_options.still_active_notices(context)
     yield from mon_release.notices(context)
     cluster = context.view.cluster
     wanted_values = {_key(setting): setting.value for setting in manifest_settings(context)}

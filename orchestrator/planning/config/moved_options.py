@@ -62,7 +62,7 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
         )
 
 
-def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
+def unapplied_reasons(context: Context, *sources: str) -> Iterator[Reason]:
     """Report running daemons that do not use the manifest's value of an option.
 
     A daemon is reported only if its present value comes from one of the `sources`, such as
@@ -87,7 +87,7 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
         yield Reason(code="OverruledInDaemon", message=text)
 
 
-def remembered(context: Context) -> Iterator[Reason]:
+def still_active_notices(context: Context) -> Iterator[Reason]:
     """Report options that were removed from the manifest but are still active in daemons.
 
     This happens with options that we moved from ceph.conf to the config database. A running daemon

@@ -17,7 +17,7 @@ def _used_by(facts: Facts, daemon: Daemon) -> list[str]:
     return sorted(osd.volumes.values()) if osd else [daemon.claim]
 
 
-def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
+def missing_pvcs(facts: Facts, daemon: Daemon) -> list[str]:
     """Return the names of the PVCs that are gone, so that the daemon's pod cannot start."""
     if not daemon.claim or daemon.running_seconds >= 0:
         return []
@@ -25,7 +25,7 @@ def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
     return [name for name in _used_by(facts, daemon) if name not in present]
 
 
-def endangers(facts: Facts, daemon: Daemon) -> bool:
+def has_terminating_pvc(facts: Facts, daemon: Daemon) -> bool:
     """Return whether one of the daemon's PVCs is terminating, so that a restart would lose it."""
     used = _used_by(facts, daemon)
     return any(claim.deleting and claim.name in used for claim in facts.claims or ())
@@ -62,7 +62,7 @@ def notices(facts: Facts) -> Iterator[Reason]:
 
 def lost_osd_reasons(facts: Facts) -> Iterator[Reason]:
     for daemon in _needed_daemons(facts) if facts.claims is not None else ():
-        if daemon.type is DaemonType.OSD and (lost := lost_by(facts, daemon)):
+        if daemon.type is DaemonType.OSD and (lost := missing_pvcs(facts, daemon)):
             text = (
                 f"{daemon.name} cannot start: its PVC {' '.join(lost)} is gone. If the volume "
                 "was retained, bind it to a PVC of that name again. Otherwise run "

@@ -5,7 +5,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.shared.wording import join_limited
 
 
-def waits(host: Host, daemon: Daemon) -> bool:
+def awaits_uncordon(host: Host, daemon: Daemon) -> bool:
     """Return whether this mon or OSD was evicted, and waits until its node is uncordoned.
 
     Kubernetes starts the other types of daemons on another node.
@@ -18,5 +18,9 @@ def waits(host: Host, daemon: Daemon) -> bool:
 def names(facts: Facts, kind: DaemonType) -> str:
     """Return, as text, the names of the drained nodes that have evicted daemons of this type."""
     return join_limited(
-        [*dict.fromkeys(host.name for host, daemon in facts.daemons(kind) if waits(host, daemon))]
+        [
+            *dict.fromkeys(
+                host.name for host, daemon in facts.daemons(kind) if awaits_uncordon(host, daemon)
+            )
+        ]
     )

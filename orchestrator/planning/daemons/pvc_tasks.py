@@ -31,7 +31,7 @@ def step(
         )
 
 
-def discarding(claim: VolumeClaim) -> ClaimChanges:
+def unbound_pvc_deletion(claim: VolumeClaim) -> ClaimChanges:
     why = "it never got a volume, and its template has changed"
     subject = Subject(Noun.VOLUME_CLAIM, claim.name)
     change = Change(action=Action.REMOVE, subject=subject, reason=why)

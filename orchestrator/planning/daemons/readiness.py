@@ -55,7 +55,7 @@ def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemo
         if (
             osd.running
             and (osd.id, osd.osd_uuid) in down
-            and not deleted_pvcs.lost_by(facts, osd)
-            and not drained_nodes.waits(host, osd)
+            and not deleted_pvcs.missing_pvcs(facts, osd)
+            and not drained_nodes.awaits_uncordon(host, osd)
         ):
             yield host, osd

@@ -48,8 +48,8 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
             *host_steps.drain_steps(layout, facts, cluster),
         ),
         blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),
-        leads=True,
-        explains=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
+        report_first=True,
+        suppresses=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
         again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
     )

@@ -159,7 +159,7 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     require_cluster(facts)
     _find(facts, name)
     stored = decommissioning.host_request(facts, name)
-    osds = osd_requests.keep(
+    osds = osd_requests.cancellation(
         [
             osd.request
             for osd in leaving_osd.find_all(facts)

@@ -118,7 +118,7 @@ def _updated_request(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bo
 
 
 def _check_domains(cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal) -> None:
-    if why := room.lacking_domains(cluster, {osd.id for osd in leaving}):
+    if why := room.too_few_domains_message(cluster, {osd.id for osd in leaving}):
         names = ", ".join(f"osd.{osd.id}" for osd in leaving)
         raise RefusedError(
             f"the data of {names} has no place to go: {why}. {_remedy(leaving, goal)}"
@@ -248,11 +248,11 @@ def cancel(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
         _require_possible(unfinished[osd], OsdGoal.KEEP).request for osd in ids if osd in unfinished
     ]
     idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in unfinished)
-    kept = keep(requests)
+    kept = cancellation(requests)
     return replace(kept, lines=(*idle, *kept.lines))
 
 
-def keep(requests: Sequence[OsdRequest]) -> RequestChange:
+def cancellation(requests: Sequence[OsdRequest]) -> RequestChange:
     return RequestChange(
         lines=tuple(
             f"keep {request.name} on {request.host}: "

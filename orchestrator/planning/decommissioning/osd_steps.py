@@ -258,7 +258,10 @@ def blocked(osds: Sequence[LeavingOsd]) -> Iterator[Reason]:
 def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
     cluster = moving[0].cluster
     unforced = [osd.request.id for osd in moving if not osd.request.force]
-    if unforced and (why := room.lacking_domains(cluster, unforced) or room.lacking_space(cluster)):
+    if unforced and (
+        why := room.too_few_domains_message(cluster, unforced)
+        or room.backfill_full_message(cluster)
+    ):
         ids = " ".join(map(str, unforced))
         text = (
             f"the data of {', '.join(f'osd.{osd}' for osd in unforced)} has no place to go: {why}. "
@@ -273,7 +276,7 @@ def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
 def _hint(osd: LeavingOsd) -> str:
     if osd.old is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
         return ""
-    if osd.unit and deleted_pvcs.lost_by(osd.facts, osd.unit.daemon):
+    if osd.unit and deleted_pvcs.missing_pvcs(osd.facts, osd.unit.daemon):
         return " (it is down, and its PVC is gone)"
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 

@@ -11,7 +11,7 @@ from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.names import OsdId
 
 
-def lacking_domains(cluster: Cluster, leaving: Collection[OsdId]) -> str:
+def too_few_domains_message(cluster: Cluster, leaving: Collection[OsdId]) -> str:
     """Return a message if a pool has too few failure domains without these OSDs, or ""."""
     rules = {rule.name: rule for rule in cluster.crush_rules}
     remaining_osds = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
@@ -29,7 +29,7 @@ def lacking_domains(cluster: Cluster, leaving: Collection[OsdId]) -> str:
     return ""
 
 
-def lacking_space(cluster: Cluster) -> str:
+def backfill_full_message(cluster: Cluster) -> str:
     """Return a message if Ceph has stopped backfilling because OSDs are too full, or ""."""
     checks = mapping_at(cluster.status, "health", "checks")
     is_stuck = "PG_BACKFILL_FULL" in checks and checks.keys() & {"OSD_BACKFILLFULL", "OSD_FULL"}

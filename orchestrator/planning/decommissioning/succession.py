@@ -22,7 +22,7 @@ from orchestrator.planning.disks import metadata, retired_disks
 from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.selectors import Request, device_names, find_device
-from orchestrator.planning.disks.unusable_devices import Tree, request_refusals
+from orchestrator.planning.disks.unusable_devices import Tree, request_mismatches
 from orchestrator.planning.hosts import host_names
 from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.shared import lvm_layout
@@ -31,7 +31,9 @@ MIB = 1 << 20
 _PLAIN_DISK = Device(name="", path="", by_id="", type="disk", size=0)
 
 
-def checked(spec: CephClusterSpec, facts: Facts, proposal: RequestChange) -> RequestChange:
+def validate_replacement(
+    spec: CephClusterSpec, facts: Facts, proposal: RequestChange
+) -> RequestChange:
     """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
     requests = [request for request in proposal.stored if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
@@ -105,7 +107,7 @@ class Successor:
             if self.request.zap:
                 if asked.name.startswith(logical_volumes.PV_LINK):
                     yield f"the wipe deletes the link {asked.name}; name {_name(disk)} instead"
-                for _, why in request_refusals(disk, self.host, asked):
+                for _, why in request_mismatches(disk, self.host, asked):
                     yield f"it cannot use {_name(disk)} again: {why}"
             elif disk.type in metadata.PARTS and asked.name:
                 yield f"create {asked.name} on the new disk, or use the old one again with --zap"
@@ -128,7 +130,7 @@ class Successor:
         if key == "walDevice":
             field, wanted = ("walSizeMB", settings.wal_size_mb)
         free = max(0, disk.size - sum(volume.size for volume in tree.children(disk))) // MIB
-        if disk.type != "lvm" and free < wanted * lvm_layout.ENOUGH:
+        if disk.type != "lvm" and free < wanted * lvm_layout.MIN_SIZE_FRACTION:
             yield f"{key} {name} will have {free} MiB free. Set a smaller {field} than {wanted}"
 
     @cached_property
@@ -181,7 +183,9 @@ def _name(disk: Device) -> str:
     """Return the name that an admin knows. For a logical volume, that is /dev/GROUP/NAME."""
     links = (link for link in disk.links if link.split("/")[2] not in {"block", "disk", "mapper"})
     return (
-        next(links, disk.stable_path) if disk.type == "lvm" else logical_volumes.lasting_name(disk)
+        next(links, disk.stable_path)
+        if disk.type == "lvm"
+        else logical_volumes.name_after_wipe(disk)
     )
 
 

@@ -18,8 +18,8 @@ from orchestrator.planning.disks.unusable_devices import (
     MINIMUM_BYTES,
     Finding,
     Tree,
-    refusals,
-    request_refusals,
+    request_mismatches,
+    unusable_findings,
 )
 
 STRUCTURAL = frozenset(
@@ -88,7 +88,7 @@ class DeviceEvaluator:
     - `selector`: the manifest's choice of devices; None if the host gets no new OSDs
     - `requests`: what the manifest asks of each selected device, by kernel name
     - `cloned`: the uuids of OSDs that were found on more than one device
-    - `unasked`: why the host gets no new OSDs
+    - `exclusion_text`: why the host gets no new OSDs
     """
 
     tree: Tree
@@ -97,7 +97,7 @@ class DeviceEvaluator:
     metadata: Metadata
     fsid: Fsid | None
     cloned: Collection[str]
-    unasked: str = ""
+    exclusion_text: str = ""
 
     def verdict(self, disk: Disk) -> Decision:
         request = self.requests.get(disk.name)
@@ -107,9 +107,9 @@ class DeviceEvaluator:
         why_not = self._unusable_reason(disk)
         if request is None or self.selector is None:
             return self._skipped(disk, why_not or self._not_selected_reason(disk))
-        mismatch = self.selector.narrowing.mismatch(disk)
+        mismatch = self.selector.data_filters.mismatch(disk)
         why_not = why_not or (("NotMatched", mismatch) if mismatch else None)
-        why_not = why_not or next(request_refusals(disk, self.tree.host, request), None)
+        why_not = why_not or next(request_mismatches(disk, self.tree.host, request), None)
         if why_not is None:
             return self._selected_decision(disk, request)
         return self._refused_decision(disk, request, why_not, passes_filters=not mismatch)
@@ -117,11 +117,11 @@ class DeviceEvaluator:
     def _unusable_reason(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_metadata_device(disk):
             return "MetadataDevice", "is the metadataDevice or walDevice of other disks"
-        return next(refusals(disk, self.tree, self.fsid), None)
+        return next(unusable_findings(disk, self.tree, self.fsid), None)
 
     def _not_selected_reason(self, disk: Disk) -> Finding:
         if self.selector is None:
-            return "HostNotSelected", self.unasked or "this host is not in storage.nodes"
+            return "HostNotSelected", self.exclusion_text or "this host is not in storage.nodes"
         link = "" if self.requests else self.selector.filtered_link(disk)
         if link:
             text = f"deviceFilter {self.selector.device_filter} matches no kernel name, but the "

@@ -147,7 +147,7 @@ class DiskInventory:
         return Buckets(facts=self.facts)
 
     @cached_property
-    def unplaced(self) -> Mapping[HostName, str]:
+    def bucket_conflicts(self) -> Mapping[HostName, str]:
         """Hosts that get no OSD only because of a name conflict in the CRUSH map.
 
         Another host already uses the same bucket name. Each value is a message about the conflict.
@@ -156,7 +156,7 @@ class DiskInventory:
         return {name: why for name, why in shared.items() if self._would_get_osd(name, why)}
 
     @cached_property
-    def unconnected(self) -> Mapping[HostName, str]:
+    def lacking_address(self) -> Mapping[HostName, str]:
         """Hosts that get no OSD only because they lack an IP address in a required network.
 
         Each value is a message that says which address is missing.

@@ -13,7 +13,7 @@ from orchestrator.model.names import Fsid
 from orchestrator.planning.disks import metadata
 from orchestrator.planning.disks.osd_settings import WHOLE, DeviceFilters, OsdSettings
 from orchestrator.planning.disks.selectors import device_names
-from orchestrator.planning.disks.unusable_devices import MINIMUM_BYTES, Tree, refusals
+from orchestrator.planning.disks.unusable_devices import MINIMUM_BYTES, Tree, unusable_findings
 from orchestrator.shared import lvm_layout
 from orchestrator.shared.wording import join_limited
 
@@ -44,7 +44,7 @@ class _SharedDisk:
             self.disk.size - sum(volume.size for volume in self.volumes),
         )
         volume_size = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
-        return free >= volume_size * (new - 1 + lvm_layout.ENOUGH)
+        return free >= volume_size * (new - 1 + lvm_layout.MIN_SIZE_FRACTION)
 
 
 def spread(
@@ -108,7 +108,7 @@ def _shared_disks(
 
 def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     fits = disk.type in WHOLE and disk.size >= MINIMUM_BYTES and not disk.unfinished
-    return fits and not any(refusals(disk, tree, fsid))
+    return fits and not any(unusable_findings(disk, tree, fsid))
 
 
 def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:

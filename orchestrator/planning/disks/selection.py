@@ -31,11 +31,13 @@ def decide(
     - `exclusion_reason`: why the host gets no new OSDs
     - `cloned`: the uuids of OSDs that were found on more than one device
     """
-    evaluator = replace(_build_evaluator(host, selector, fsid, cloned), unasked=exclusion_reason)
+    evaluator = replace(
+        _build_evaluator(host, selector, fsid, cloned), exclusion_text=exclusion_reason
+    )
     decisions = [evaluator.verdict(disk) for disk in host.devices]
     if selector is None or not any(decision.state is State.SELECTED for decision in decisions):
         return tuple(decisions)
-    decisions = list(_apply_host_limit(selector.narrowing, _without_second_paths(decisions)))
+    decisions = list(_apply_host_limit(selector.data_filters, _without_second_paths(decisions)))
     return tuple(_with_metadata(evaluator, selector, decisions))
 
 

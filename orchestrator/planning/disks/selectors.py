@@ -46,7 +46,7 @@ class Request:
 class Selector:
     """The storage section of the manifest as it applies to one host.
 
-    - `narrowing`: filters, such as size or model, that a selected data device must also pass
+    - `data_filters`: filters, such as size or model, that a selected data device must also pass
     - `filters`: the filters that select WAL and DB devices, under the keys "wal" and "metadata"
     """
 
@@ -55,7 +55,7 @@ class Selector:
     device_path_filter: str
     use_all_devices: bool
     settings: OsdSettings
-    narrowing: DeviceFilters
+    data_filters: DeviceFilters
     filters: Mapping[str, DeviceFilters]
 
     def request(self, disk: Disk) -> Request | None:
@@ -159,9 +159,11 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         device_path_filter=(node.device_path_filter if node else "") or storage.device_path_filter,
         use_all_devices=bool(use_all_devices),
         settings=parse_osd_settings(config),
-        narrowing=parse_device_filters(config),
+        data_filters=parse_device_filters(config),
         filters={
-            use: narrowing for use, narrowing in filters.items() if narrowing != DeviceFilters()
+            use: data_filters
+            for use, data_filters in filters.items()
+            if data_filters != DeviceFilters()
         },
     )
 

@@ -14,7 +14,7 @@ from orchestrator.model.names import HostName
 from orchestrator.planning.disks.selection import mark_skipped
 from orchestrator.planning.disks.unusable_devices import LEVELS, Tree
 
-MADE_UP = ("nvme.", "t10.")
+SYNTHETIC_WWN_PREFIXES = ("nvme.", "t10.")
 """The prefixes of WWNs that are built from the disk's model and serial number.
 
 Such a WWN may not be unique: two emulated disks can have the same WWN.
@@ -86,7 +86,7 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
         if parent is None:
             break
         disk = parent
-    if not disk.wwn or disk.wwn.startswith(MADE_UP):
+    if not disk.wwn or disk.wwn.startswith(SYNTHETIC_WWN_PREFIXES):
         return None
     return disk.wwn, disk.serial, disk.model, disk.size
 

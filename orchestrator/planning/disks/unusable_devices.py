@@ -28,7 +28,9 @@ their data elsewhere.
 
 ATARI = "atari"
 
-HALF_MADE = frozenset({"ceph_bluestore", "LVM2_member", "crypto_LUKS", "data of no known kind"})
+UNFINISHED_OSD_CONTENT = frozenset(
+    {"ceph_bluestore", "LVM2_member", "crypto_LUKS", "data of no known kind"}
+)
 """The types of content that an interrupted OSD preparation can leave on a disk."""
 
 LEVELS = 5
@@ -106,7 +108,7 @@ class Tree:
         return tuple(sorted(ids))
 
 
-def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
+def unusable_findings(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     """Yield all reasons why a device cannot be used.
 
     The most important reason comes first.
@@ -195,7 +197,7 @@ def _content_problems(disk: Disk, tree: Tree) -> Iterator[Finding]:
         yield "MultipathMember", "is one path to a multipath device, which is looked at instead"
     contents = [name for name in (disk.filesystem, *disk.signatures) if name]
     if disk.unfinished:
-        contents = [name for name in contents if name not in HALF_MADE]
+        contents = [name for name in contents if name not in UNFINISHED_OSD_CONTENT]
     partitions = [child for child in disk.children if _is_partition(tree, child)]
     if partitions:
         yield "HasChildren", f"has {', '.join(partitions)}; those are looked at instead"
@@ -216,7 +218,7 @@ def _is_partition(tree: Tree, name: str) -> bool:
     return child is not None and child.type == "part"
 
 
-def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
+def request_mismatches(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
     """Yield the reasons why a device cannot be used in the way that the manifest asks for."""
     if disk.type == "loop" and not host.allow_loop_devices:
         yield (

@@ -40,7 +40,7 @@ def is_in_charge(facts: Facts) -> bool:
     return is_on and any(daemon.unit for host in hosts for daemon in host.daemons)
 
 
-def host_called(name: str, facts: Facts) -> Host | None:
+def find_host(name: str, facts: Facts) -> Host | None:
     short = name.partition(".")[0].lower()
     hosts = facts.hosts.values()
     return next(
@@ -63,7 +63,7 @@ def blocking_reasons(facts: Facts) -> Iterator[Reason]:
         yield _blocker("cephadm's state could not be read; try again")
         return
     yield from (_blocker(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
-    managed_hosts = {name: host_called(name, facts) for name in state.hosts}
+    managed_hosts = {name: find_host(name, facts) for name in state.hosts}
     if unusable := [
         name for name, host in managed_hosts.items() if not host or not host.runtime.has_containers
     ]:

@@ -12,11 +12,11 @@ from orchestrator.model.facts import Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 
-Doubled = Sequence[Sequence[Host]]
+DuplicateHosts = Sequence[Sequence[Host]]
 """Groups of inventory hosts. All hosts of a group are the same machine."""
 
 
-def find_duplicates(facts: Facts) -> Doubled:
+def find_duplicates(facts: Facts) -> DuplicateHosts:
     """Return the groups of inventory hosts that are the same machine.
 
     Such hosts have the same hostname, addresses and boot id.
@@ -29,14 +29,14 @@ def find_duplicates(facts: Facts) -> Doubled:
     return tuple(hosts for hosts in hosts_by_machine.values() if len(hosts) > 1)
 
 
-def reasons(duplicates: Doubled) -> Iterator[Reason]:
+def reasons(duplicates: DuplicateHosts) -> Iterator[Reason]:
     for hosts in duplicates:
         names = " and ".join(str(host.name) for host in hosts)
         text = f"{names} are one machine; keep one of them in the inventory"
         yield Reason(code="SameMachine", message=text)
 
 
-def merge_duplicates(view: View, duplicates: Doubled) -> View:
+def merge_duplicates(view: View, duplicates: DuplicateHosts) -> View:
     """Return the view, with all inventory entries of the same machine merged into one host.
 
     The merged host has the name of the first entry, and the groups and labels of all entries.

@@ -94,7 +94,7 @@ def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
     for host in view.hosts.values():
         for daemon in host.daemons if host.reachable else ():
             if parts.is_managed(host, daemon) and daemon.osd_uuid == uuids.get(daemon.name, ""):
-                endangered = daemon.claim and deleted_pvcs.endangers(view, daemon)
+                endangered = daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon)
                 blocker = "its PVC was deleted" if endangered else ""
                 blocker = "it is down" if daemon.name in down else blocker
                 yield _daemon(host, daemon, view.directive(host, daemon).rest, blocker)

@@ -38,12 +38,13 @@ from orchestrator.shared.wording import pluralize
 class MgrChange:
     """The creation or repair of one mgr.
 
-    `alone` is true if a running mgr must restart. This work then gets a separate step in the plan.
+    `needs_own_step` is true if a running mgr must restart. This work then gets a separate step in
+    the plan.
     """
 
     change: Change
     target: PlacedDaemon
-    alone: bool = False
+    needs_own_step: bool = False
 
 
 def steps(context: Context) -> Iterator[MgrStep]:
@@ -55,7 +56,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
     later would restart the new mgr.
     """
     work = [*_new_mgrs(context), *_repairs(context)]
-    without_restart = [item for item in work if not item.alone]
+    without_restart = [item for item in work if not item.needs_own_step]
     module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if without_restart or module_changes:
         yield _step(context, without_restart, module_changes)
@@ -63,14 +64,14 @@ def steps(context: Context) -> Iterator[MgrStep]:
         active = context.view.cluster.mgr.active
         work.sort(key=lambda item: item.target.id == active)
     for item in work if not _failed_restarts(context) else ():
-        if item.alone:
+        if item.needs_own_step:
             yield _step(context, [item], ())
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
     """Report the mgrs whose restart must wait, because another mgr is down after its restart."""
     failed = _failed_restarts(context)
-    waiting = [item.change.subject for item in _repairs(context) if item.alone]
+    waiting = [item.change.subject for item in _repairs(context) if item.needs_own_step]
     if failed and waiting:
         host, mgr = failed[0]
         text = (
@@ -313,7 +314,7 @@ def _repairs(context: Context) -> Iterator[MgrChange]:
             host, effective, directive, record=target.record, fsid=context.fsid, mons=context.mons
         )
         if repair:
-            yield MgrChange(change=repair.change, target=target, alone=repair.restarts)
+            yield MgrChange(change=repair.change, target=target, needs_own_step=repair.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield MgrChange(change=change, target=target)
 

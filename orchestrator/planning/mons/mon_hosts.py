@@ -94,7 +94,7 @@ class Places:
     def unfit(self) -> tuple[Reason, ...]:
         """Report the hosts that cannot run a mon, because they lack the package or an address."""
         reasons = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
-        return (self.doubt, *reasons) if self.doubt else reasons
+        return (self.ambiguity, *reasons) if self.ambiguity else reasons
 
     def address(self, host: Host) -> str | None:
         """Return the IP that a mon on this host gets.
@@ -251,20 +251,20 @@ class Places:
             ):
                 text += ", or set ceph_packages: managed in the inventory"
             return Reason(code="MissingPackage", host=host.name, message=text)
-        if self.address(host) is None and not self.networks.is_doubtful:
+        if self.address(host) is None and not self.networks.is_ambiguous:
             text = self.networks.lacking(host)
             return Reason(code="NoAddress", host=host.name, message=text)
         return None
 
     @property
-    def doubt(self) -> Reason | None:
+    def ambiguity(self) -> Reason | None:
         """An error if several networks are possible for the mons, or else None.
 
         The error asks the user to choose one network. New mons get an address only after that.
         """
-        if not self.networks.is_doubtful:
+        if not self.networks.is_ambiguous:
             return None
-        return Reason(code="NoAddress", message=self.networks.doubt)
+        return Reason(code="NoAddress", message=self.networks.ambiguity)
 
 
 def _has_programs(host: Host) -> bool:

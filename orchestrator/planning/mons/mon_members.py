@@ -130,6 +130,6 @@ def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
     if host is None or not host.reachable:
         return False
     daemons = [daemon for daemon in host.daemons_of(DaemonType.MON) if is_data_of(daemon, mon)]
-    if not daemons or deleted_pvcs.lost_by(facts, daemons[0]):
+    if not daemons or deleted_pvcs.missing_pvcs(facts, daemons[0]):
         return True
     return not (daemons[0].running or daemons[0].store)

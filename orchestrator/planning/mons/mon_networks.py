@@ -47,7 +47,7 @@ class MonNetworks:
 
         Return None if the host seems to have no address that is reachable for the other mons.
         """
-        if self.is_doubtful:
+        if self.is_ambiguous:
             return None
         usable = self._usable_addresses(host)
         chosen = next(
@@ -75,7 +75,7 @@ class MonNetworks:
         return is_in_spec and addresses.is_allowed_ip(address, common_ranges, None)
 
     @property
-    def is_doubtful(self) -> bool:
+    def is_ambiguous(self) -> bool:
         """Whether several networks are equally suitable for the mons."""
         return len(self.common) > 1
 
@@ -131,7 +131,7 @@ class MonNetworks:
         return f"{text}; give it one, or {REMEDY}"
 
     @property
-    def doubt(self) -> str:
+    def ambiguity(self) -> str:
         """A message that lists the possible mon networks and asks the user to choose one."""
         text = (
             "the hosts have several networks in common "

@@ -41,7 +41,7 @@ but its elections fail.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class KeptOut:
+class RejectedMon:
     """A running mon that cannot join the quorum, probably because a peer rejects it.
 
     `peers` are the suspected mons, with the leader last. `certain` is true if the mon has had
@@ -63,7 +63,7 @@ class KeptOut:
 
 def find_rejected_mon(
     facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
-) -> KeptOut | None:
+) -> RejectedMon | None:
     """Find a running mon that cannot join the quorum, probably because a peer rejects it.
 
     Return the first such mon, or None. Faulty mons are ignored, because they will be
@@ -94,7 +94,7 @@ def find_rejected_mon(
         return None
     running = [daemon for _, daemon in voters] + list(_daemon(facts, mon))
     certain = monmap_age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
-    return KeptOut(mon=mon, peers=peers, certain=certain)
+    return RejectedMon(mon=mon, peers=peers, certain=certain)
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:

@@ -24,7 +24,7 @@ from orchestrator.planning.mons import (
     mon_spreading,
 )
 from orchestrator.planning.mons.mon_hosts import MOST_MONS, Places
-from orchestrator.planning.mons.mon_peers import KeptOut
+from orchestrator.planning.mons.mon_peers import RejectedMon
 from orchestrator.planning.mons.monmap_order import (
     Add,
     Monmap,
@@ -45,35 +45,37 @@ class Mons:
 
     - `placed`: mons that exist, each with its host and address
     - `missing`: mons that will be created
-    - `remade`: mons that lost their data and will be created again
+    - `recreated`: mons that lost their data and will be created again
     - `moves`: the changes of the monmap, in order
     - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
-    - `kept_out`: a mon that cannot join the quorum, because the other mons reject it
-    - `forming`: whether the cluster is new, so that its mons have never had a quorum
+    - `rejected_mon`: a mon that cannot join the quorum, because the other mons reject it
+    - `is_new_cluster`: whether the cluster is new, so that its mons have never had a quorum
     - `limits`: the CPU and memory settings of each mon
     """
 
     placed: tuple[PlacedMon, ...] = ()
-    remade: tuple[PlacedMon, ...] = ()
+    recreated: tuple[PlacedMon, ...] = ()
     missing: tuple[PlacedMon, ...] = ()
     removed: tuple[PlacedMon, ...] = ()
     readdressed: tuple[PlacedMon, ...] = ()
     moves: tuple[Transition, ...] = ()
-    kept_out: KeptOut | None = None
-    forming: bool = False
+    rejected_mon: RejectedMon | None = None
+    is_new_cluster: bool = False
     limits: DaemonResources = UNLIMITED
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
 
     @property
     def wanted(self) -> tuple[PlacedMon, ...]:
-        return (*self.placed, *self.remade, *self.missing)
+        return (*self.placed, *self.recreated, *self.missing)
 
     @property
-    def contacts(self) -> tuple[PlacedMon, ...]:
+    def admin_candidates(self) -> tuple[PlacedMon, ...]:
         """Mons whose hosts can run `ceph` commands. For a new cluster: all mons."""
-        return self.wanted if self.forming else (*self.placed, *self.remade, *self.removed)
+        return (
+            self.wanted if self.is_new_cluster else (*self.placed, *self.recreated, *self.removed)
+        )
 
 
 def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
@@ -99,7 +101,7 @@ def of_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
 def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mons:
     """Mark mons that have lost their data, so that they are created again.
 
-    They move from the list `Mons.placed` to the list `Mons.remade`.
+    They move from the list `Mons.placed` to the list `Mons.recreated`.
     """
     without_pvc = mon_pvcs.without_store(spec, view)
     empty = tuple(
@@ -107,7 +109,9 @@ def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mo
         for mon in mons.placed
         if mon_members.lacks_data(view, mon) or (mon.host and mon.name in without_pvc)
     )
-    return replace(mons, placed=tuple(mon for mon in mons.placed if mon not in empty), remade=empty)
+    return replace(
+        mons, placed=tuple(mon for mon in mons.placed if mon not in empty), recreated=empty
+    )
 
 
 def _mons_of_new_cluster(places: Places) -> Mons:
@@ -116,8 +120,8 @@ def _mons_of_new_cluster(places: Places) -> Mons:
     An interrupted run may have created some mons already. They do not affect the choice of
     hosts. So this run chooses the same hosts as the interrupted run.
     """
-    if places.doubt:
-        return Mons(blocked=(places.doubt,))
+    if places.ambiguity:
+        return Mons(blocked=(places.ambiguity,))
     count = places.spec.mon.count
     planned: list[PlacedMon] = []
     for name in host_choice.next_daemon_ids(count, ()):
@@ -134,7 +138,7 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         return Mons(blocked=stray, notices=places.unfit())
     already_created = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
     return Mons(
-        forming=True,
+        is_new_cluster=True,
         placed=tuple(mon for mon in planned if mon.name in already_created),
         missing=tuple(mon for mon in planned if mon.name not in already_created),
         notices=places.unfit(),
@@ -212,7 +216,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         else mon
         for mon in staying
     )
-    kept_out = mon_peers.find_rejected_mon(facts, staying, faults)
+    rejected_mon = mon_peers.find_rejected_mon(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))
     lacks_hosts = len(members) + len(added) < spec.mon.count and not reasons
     stuck = lacks_hosts or any(reason.code == "MonNotReplaced" for reason in reasons)
@@ -231,11 +235,11 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         missing=tuple(mon for mon in added if mon.name not in removed),
         removed=tuple(mon for mon in members if mon.name in removed),
         moves=moves,
-        kept_out=kept_out,
+        rejected_mon=rejected_mon,
         blocked=(
             *blocked,
             *(reason for reason in reasons if reason.code != "MonSurplus"),
-            *_quorum_wait_reasons(spec, monmap, staying, kept_out),
+            *_quorum_wait_reasons(spec, monmap, staying, rejected_mon),
             *why,
         ),
         notices=(
@@ -269,14 +273,17 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
 
 
 def _quorum_wait_reasons(
-    spec: CephClusterSpec, monmap: Monmap, mons: Sequence[PlacedMon], kept_out: KeptOut | None
+    spec: CephClusterSpec,
+    monmap: Monmap,
+    mons: Sequence[PlacedMon],
+    rejected_mon: RejectedMon | None,
 ) -> Iterator[Reason]:
     """Say which changes must wait until a mon is in quorum again."""
-    if kept_out and not kept_out.certain:
-        yield kept_out.waiting
+    if rejected_mon and not rejected_mon.certain:
+        yield rejected_mon.waiting
     elif (
         monmap.outside
-        and not kept_out
+        and not rejected_mon
         and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
     ):
         yield out_of_quorum_reason(monmap, "no address of a mon is changed")

@@ -29,7 +29,7 @@ def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
 
 def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
-        return not view.directive(host, mon).rest and bool(deleted_pvcs.lost_by(view, mon))
+        return not view.directive(host, mon).rest and bool(deleted_pvcs.missing_pvcs(view, mon))
     # The mon's Deployment is gone, so only the manifest shows whether its store is on a PVC.
     claim = _pvc_of(view, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
@@ -51,17 +51,17 @@ def steps(context: Context) -> Iterator[PvcStep]:
             claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
         )
     )
-    work = map(pvc_tasks.discarding, outdated)
+    work = map(pvc_tasks.unbound_pvc_deletion, outdated)
     yield from pvc_tasks.step(Phase.MONS, work, context.fsid, context.admin_host)
 
 
-def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
+def blocking_reasons(context: Context, *, is_new_cluster: bool) -> Iterator[Reason]:
     facts = context.view
     claims = (_pvc_of(facts, mon.name) for mon in context.mons)
     if unbound := [claim for claim in claims if claim and claim.unbound]:
         text = pvc_tasks.describe_unbound(unbound, facts.namespace)
         yield Reason(code="ClaimPreparing", message=text)
-    if facts.cluster or forming:
+    if facts.cluster or is_new_cluster:
         return
     for name in sorted(without_store(context.spec, facts)):
         text = (

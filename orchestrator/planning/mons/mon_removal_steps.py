@@ -72,7 +72,7 @@ def leftover_removal_steps(
 
 def is_leftover_in_the_way(facts: Facts, fsid: Fsid | None, mons: Mons) -> bool:
     """Return whether a leftover mon runs on a host where a new mon needs its ports."""
-    needed = {mon.host for mon in (*mons.missing, *mons.remade)}
+    needed = {mon.host for mon in (*mons.missing, *mons.recreated)}
     return any(
         host.name in needed and mon.running and _is_leftover(mons, host, mon, fsid)
         for host, mon in facts.daemons(DaemonType.MON)

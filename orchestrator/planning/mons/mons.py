@@ -62,7 +62,7 @@ def steps(
     mons: Mons,
     initial_settings: InitialSettings,
 ) -> Iterator[MonStep | AbsentStep]:
-    if mons.forming:
+    if mons.is_new_cluster:
         yield from _new_cluster_steps(view, fsid, mons, initial_settings)
         return
     with_current_ports = mon_messengers.with_present_ports(view, mons.wanted)
@@ -79,7 +79,7 @@ def steps(
     yield from (replace(step, mons=with_current_ports) for step in earlier) if deferred else earlier
     written = {target.host for step in earlier for target in _targets(step) if not deferred}
     for batch in [deferred] if deferred and mons.readdressed else batches.last:
-        if mons.kept_out is not None:
+        if mons.rejected_mon is not None:
             return  # first all mons must be in quorum
         if unwritten := [(change, mon) for change, mon in batch if mon.host not in written]:
             yield _repair_step(view, fsid, mons, unwritten)
@@ -93,12 +93,12 @@ def _steps_needing_quorum(
     facts: Facts, fsid: Fsid | None, mons: Mons
 ) -> Iterator[MonStep | AbsentStep]:
     """Yield the steps that need a quorum: they add, remove and change mons."""
-    admin = admin_host(facts, mons.contacts)
+    admin = admin_host(facts, mons.admin_candidates)
     leftovers = tuple(mon_removal_steps.leftover_removal_steps(facts, fsid, mons, admin))
     must_go_first = mon_removal_steps.is_leftover_in_the_way(facts, fsid, mons)
     yield from leftovers if must_go_first else ()
     yield from _restart_of_peer(facts, fsid, mons)
-    yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
+    yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.recreated)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
     yield from () if must_go_first else leftovers
@@ -225,7 +225,7 @@ def _has_failed_restart(view: View, mons: Mons, mon: PlacedMon) -> bool:
 
 def postponed_restart_reasons(view: View, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
     """Say which mons do not restart, because another has not come back from the same restart."""
-    names = () if mons.forming else _repairs(view, fsid, mons).waiting
+    names = () if mons.is_new_cluster else _repairs(view, fsid, mons).waiting
     if names and view.cluster:
         quorum = view.cluster.quorum_names
         outside = [
@@ -243,7 +243,7 @@ def _repair_step(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> M
         changes=tuple(merge_ceph_conf_changes([change for change, _ in batch])),
         fsid=fsid,
         mons=mons.wanted,
-        admin_host=admin_host(facts, mons.contacts),
+        admin_host=admin_host(facts, mons.admin_candidates),
         targets=tuple(_target(mons, mon) for _, mon in batch),
         new_cluster=False,
     )
@@ -264,7 +264,9 @@ def _monmap_change_step(
     facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition
 ) -> MonStep | AbsentStep:
     if isinstance(move, Remove):
-        return mon_removal_steps.step(facts, fsid, mons, move, admin_host(facts, mons.contacts))
+        return mon_removal_steps.step(
+            facts, fsid, mons, move, admin_host(facts, mons.admin_candidates)
+        )
     count, wanted = len(move.seats.members), len(mons.wanted)
     why = next(iter(move.seats.faults.values()), "")
     reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
@@ -278,9 +280,9 @@ def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Mo
     For example, mon.a seems to keep mon.c out of quorum, so mon.a is restarted. The next
     reconcile pass checks whether the restart has helped.
     """
-    if mons.kept_out is not None and mons.kept_out.certain:
-        why = f"mon.{mons.kept_out.mon.name} is kept out"
-        if peers := _restartable(facts, mons.kept_out.peers):
+    if mons.rejected_mon is not None and mons.rejected_mon.certain:
+        why = f"mon.{mons.rejected_mon.mon.name} is kept out"
+        if peers := _restartable(facts, mons.rejected_mon.peers):
             yield _restart_step(fsid, mons, peers[:1], why)
 
 
@@ -341,7 +343,7 @@ def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: C
         changes=(change,),
         fsid=fsid,
         mons=mons.wanted,
-        admin_host=admin_host(facts, mons.contacts),
+        admin_host=admin_host(facts, mons.admin_candidates),
         targets=(_target(mons, mon),),
         new_cluster=False,
     )

@@ -101,7 +101,9 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         directive = context.view.directive(host, daemon)
         if osd is None or osd.uuid != daemon.osd_uuid or directive.rest:
             continue
-        if parts.died_before_upgrade(osd, context.view) or drained_nodes.waits(host, daemon):
+        if parts.died_before_upgrade(osd, context.view) or drained_nodes.awaits_uncordon(
+            host, daemon
+        ):
             continue  # this OSD is down for a reason other than its settings
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)

@@ -26,16 +26,18 @@ class MemoryDemand(NamedTuple):
     targets: Sequence[int]
 
     @property
-    def is_beyond(self) -> bool:
+    def exceeds_host_memory(self) -> bool:
         return 0 < self.host.memory_bytes < sum(self.targets)
 
     @property
     def is_tight(self) -> bool:
         needed = _SLACK * (sum(self.targets) + DEFAULT_TARGET)
-        return self.is_beyond or bool(self.targets and 0 < self.host.memory_bytes < needed)
+        return self.exceeds_host_memory or bool(
+            self.targets and 0 < self.host.memory_bytes < needed
+        )
 
     @property
-    def fitting(self) -> int:
+    def largest_safe_target(self) -> int:
         """The largest target per OSD that leaves memory for the OS; at least Ceph's 896 MiB."""
         return max(896, (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets) >> 20) << 20
 

@@ -48,9 +48,9 @@ def _conflicts(context: Context) -> Iterator[Reason]:
     for name, why in context.disk_inventory.conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
-    for name, why in context.disk_inventory.unplaced.items():
+    for name, why in context.disk_inventory.bucket_conflicts.items():
         yield bucket_taken(name, why)
-    for name, why in context.disk_inventory.unconnected.items():
+    for name, why in context.disk_inventory.lacking_address.items():
         yield Reason(code="NoOsdAddress", host=name, message=f"no OSD is made on this host: {why}")
 
 

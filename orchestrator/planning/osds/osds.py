@@ -96,16 +96,16 @@ class OsdChanges:
 class HostWork:
     """All work for OSDs on one host.
 
-    - `quiet`: the work that stops no OSD
+    - `without_restart`: the work that stops no OSD
     - `restarts`: the OSDs that must restart
     - `present`: the uuid of each OSD on the host
-    - `never`: the uuids of OSDs that must not run on this host
+    - `forbidden_uuids`: the uuids of OSDs that must not run on this host
     """
 
-    quiet: OsdChanges
+    without_restart: OsdChanges
     restarts: Mapping[OsdId, Change]
     present: Mapping[OsdId, str]
-    never: frozenset[str]
+    forbidden_uuids: frozenset[str]
     blocked: tuple[Reason, ...] = ()
 
 
@@ -176,7 +176,7 @@ def plan_osds(context: Context) -> OsdPlan:
         notices=(
             *osd_reasons.notices(context, known),
             *osd_removal.notices(context),
-            *osd_growth.notices(work.quiet.host for work in works),
+            *osd_growth.notices(work.without_restart.host for work in works),
             *restart_round.notices,
             *pvc_reasons.notices(context, groups),
             *pvc_keys.notices(context, groups),
@@ -197,9 +197,9 @@ def _steps(
     OSDs on PersistentVolumeClaims get separate steps, because those steps need no access to
     the disks of a node.
     """
-    quiet = [work.quiet for work in works if work.quiet.changes]
-    if quiet:
-        yield _step(context, quiet)
+    without_restart = [work.without_restart for work in works if work.without_restart.changes]
+    if without_restart:
+        yield _step(context, without_restart)
     if needs := [need for need in on_claims if not need.restarts]:
         yield pvc_osds.step(context, needs)
     batch = frozenset(restart_round.batch.osds)
@@ -224,9 +224,9 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
     restarting = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
     return OsdChanges(
-        host=work.quiet.host,
+        host=work.without_restart.host,
         osds=tuple((change, osd) for osd, change in restarting.items()),
-        ignored=tuple(sorted(work.never | waiting)),
+        ignored=tuple(sorted(work.forbidden_uuids | waiting)),
         restarts=tuple(restarting),
     )
 
@@ -353,7 +353,7 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
         present.values()
     ) | blocked
     return HostWork(
-        quiet=OsdChanges(
+        without_restart=OsdChanges(
             host=host,
             devices=tuple(
                 (_prepare(host, decision), decision.wanted)
@@ -368,7 +368,7 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
         ),
         restarts=restarts,
         present=present,
-        never=frozenset(must_not_run),
+        forbidden_uuids=frozenset(must_not_run),
         blocked=tuple(need.blocked for need in needs if need.blocked),
     )
 

@@ -75,7 +75,7 @@ def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
     if group.job and (why := _job_removal_reason(context, group, group.job)):
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
-    yield from map(pvc_tasks.discarding, outdated)
+    yield from map(pvc_tasks.unbound_pvc_deletion, outdated)
     is_new = not (group.taken or group.job or group.deleting or group.surplus or outdated)
     if is_new and group.wanted and group.wanted in _device_sets(context):
         yield _preparation(context, group.wanted, group)

@@ -57,7 +57,7 @@ def propose(inputs: Inputs) -> Proposal:
     layout = inputs.layout_for_prerequisites
     admin_host, work = layout.admin_host, inputs.images.steps
     steps = tuple(_step(tasks, layout, admin_host) for tasks in work if tasks and admin_host)
-    return Proposal(steps=steps, blocked=inputs.images.blocked, leads=True)
+    return Proposal(steps=steps, blocked=inputs.images.blocked, report_first=True)
 
 
 def _step(tasks: Sequence[ImageTask], layout: Layout, admin_host: HostName) -> ImageStep:

@@ -77,10 +77,13 @@ def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ..
     names = {
         "ceph": "ceph-common",
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
-        VOLUME: VOLUME if release >= known_versions.VOLUME_APART else "ceph-osd",
+        VOLUME: VOLUME if release >= known_versions.SEPARATE_CEPH_VOLUME_SINCE else "ceph-osd",
     }
     package_names = [names.get(program, program) for program in needed if program != GANESHA]
-    if DaemonType.MGR.about.program in needed and release >= known_versions.MGR_MODULES_APART:
+    if (
+        DaemonType.MGR.about.program in needed
+        and release >= known_versions.SEPARATE_MGR_MODULES_SINCE
+    ):
         package_names.append(_MGR_MODULES)
     return tuple(dict.fromkeys(package_names))
 

@@ -80,7 +80,7 @@ def propose(inputs: Inputs) -> Proposal:
         steps=steps,
         blocked=packages.blocked,
         notices=packages.notices,
-        explains=frozenset(("MissingPackage", host) for host in stuck),
+        suppresses=frozenset(("MissingPackage", host) for host in stuck),
         package_queries=packages.queries,
     )
 
@@ -236,7 +236,7 @@ def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -
     resumed = demand.host.packages.unfinished and requested_tag[:1] == demand.tag[:1]
     tag = requested_tag if demand.upgrades or resumed else demand.tag
     # Until a version is chosen, query the repositories for all packages that may be needed.
-    release = max(tag[0], known_versions.VOLUME_APART) if tag else max(releases.NAMES)
+    release = max(tag[0], known_versions.SEPARATE_CEPH_VOLUME_SINCE) if tag else max(releases.NAMES)
     task = PackageRequest(
         names=needs.packages(demand.host, demand.programs, release),
         others=needs.other_packages(demand.host, demand.programs),

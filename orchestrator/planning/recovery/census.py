@@ -45,7 +45,7 @@ def has_quorum(facts: Facts) -> bool:
     return facts.cluster is not None or not {"leader", "peon"}.isdisjoint(states)
 
 
-def count(facts: Facts) -> tuple[CountedMon, ...]:
+def mon_states(facts: Facts) -> tuple[CountedMon, ...]:
     """Return the state of each mon in the newest monmap. Without a monmap, use the mons found."""
     members = mon_members.members(facts) or [
         PlacedMon(name=mon.id, host=host.name, address="")
@@ -92,9 +92,9 @@ def are_majority(mons: Sequence[CountedMon], *states: MonState) -> bool:
     return 2 * sum(mon.state in states for mon in mons) > len(mons)
 
 
-def hopeless_reason(facts: Facts) -> Reason | None:
+def unrecoverable_quorum_reason(facts: Facts) -> Reason | None:
     """Return a reason if the mons cannot form a quorum, even after all hosts are back."""
-    mons = count(facts)
+    mons = mon_states(facts)
     if not mons or has_quorum(facts) or are_majority(mons, MonState.INTACT, *UNKNOWN):
         return None
     text = f"waiting cannot bring a quorum: {'; '.join(map(str, mons))}"

@@ -114,11 +114,11 @@ def require_lost(needed: Mapping[str, str | None], inputs: RecoveryInputs) -> No
         raise RefusedError(losses.not_known_lost(unconfirmed), code="NotKnownLost")
 
 
-def wrong_name(lost: str) -> RefusedError:
+def unknown_lost_name_error(lost: str) -> RefusedError:
     return RefusedError(f"--lost {lost}: no mon, OSD or host of this name is missing; see above")
 
 
-def kept_running(scans: Mapping[HostName, HostScan]) -> tuple[ScannedOsd, ...]:
+def osds_to_keep_running(scans: Mapping[HostName, HostScan]) -> tuple[ScannedOsd, ...]:
     """Return the encrypted OSDs that a rebuild must not stop, as they could not be unlocked."""
     return tuple(osd for _, osd in osds_in(scans) if osd.locked and osd.runs)
 
@@ -127,7 +127,7 @@ def source_of_maps(
     scans: Mapping[HostName, HostScan], near: str | None
 ) -> tuple[HostName, ScannedOsd]:
     """Return the OSD from whose maps the mon store is rebuilt. Prefer an OSD on the host `near`."""
-    epoch, kept = newest_osd_map(scans), kept_running(scans)
+    epoch, kept = newest_osd_map(scans), osds_to_keep_running(scans)
     newest = [(host, osd) for host, osd in osds_in(scans) if osd.epoch == epoch > 0]
     on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]
     if sources := [(host, osd) for host, osd in on_disks if osd not in kept]:

@@ -75,7 +75,7 @@ class _Planner:
             CountedMon(counted.mon, MonState.UNREADABLE, problem)
             if counted.state in census.SURVIVED and (problem := self.store(counted).problem)
             else counted
-            for counted in census.count(self.facts)
+            for counted in census.mon_states(self.facts)
         )
 
     @property
@@ -133,7 +133,7 @@ class _Planner:
     def recover(self) -> Recovery:
         remains = self._remains()
         if wrong := sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
-            raise choice.wrong_name(wrong[0])
+            raise choice.unknown_lost_name_error(wrong[0])
         method = choice.choose(remains, self.inputs)
         if method is Method.START and not self.has_begun:
             raise RefusedError(
@@ -146,8 +146,8 @@ class _Planner:
         newest = next((by_name[store.mon] for store in choice.newest_first(remains.stores)), None)
         places = Places(spec=self.spec, facts=self.facts)
         first = self._readdressed(places, newest) if newest else self._new_mon(places)
-        if first is None and places.doubt:
-            return Recovery(blocked=(places.doubt,))
+        if first is None and places.ambiguity:
+            return Recovery(blocked=(places.ambiguity,))
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
             raise RefusedError(text)
@@ -222,7 +222,7 @@ class _Planner:
         if counted.state is MonState.INTACT:
             return counted.mon
         address = places.address(self.facts.hosts[_host(counted.mon)])
-        return replace(counted.mon, address=address) if address and not places.doubt else None
+        return replace(counted.mon, address=address) if address and not places.ambiguity else None
 
     def _new_mon(self, places: Places) -> PlacedMon | None:
         """Place the mon that gets the rebuilt store.
@@ -266,7 +266,7 @@ class _Planner:
         )
         steps = (
             *self._aside_steps(first),
-            self._stop_step(choice.kept_running(self.scans)),
+            self._stop_step(choice.osds_to_keep_running(self.scans)),
             RecoveryStep(
                 StepKind.EXPORT,
                 {host: {"osd": source.uuid}},

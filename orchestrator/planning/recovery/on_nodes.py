@@ -146,7 +146,7 @@ def _lost_mons(node_facts: NodeFacts, ours: Sequence[MonStore], inputs: Recovery
     known = {*node_facts.used, *(mon for store in ours for mon in store.members)}
     named = [name for name in inputs.lost if name not in others]
     if unknown := sorted(name for name in named if name.removeprefix("mon.") not in known):
-        raise choice.wrong_name(unknown[0])
+        raise choice.unknown_lost_name_error(unknown[0])
     on_lost_nodes = {
         mon for mon in node_facts.listed if node_facts.mon_nodes.get(mon) in inputs.lost
     }
@@ -204,6 +204,6 @@ def _rebuild(node_facts: NodeFacts) -> Rebuild:
         node=node_facts.mon_nodes[mon],
         source=source,
         source_node=node,
-        kept=choice.kept_running(node_facts.scans),
+        kept=choice.osds_to_keep_running(node_facts.scans),
         outdated=bool(commits.get(mon)),
     )

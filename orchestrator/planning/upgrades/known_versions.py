@@ -94,8 +94,8 @@ MORE_PGS = Since(((21, 0, 0),))
 PG_LIMIT, RAISED_PG_LIMIT = 250, 500
 """The defaults of `mon_max_pg_per_osd`. They are used only if the mons did not report a value."""
 
-VOLUME_APART = 17
+SEPARATE_CEPH_VOLUME_SINCE = 17
 """The first release with a package for ceph-volume. Earlier, it was in ceph-osd."""
 
-MGR_MODULES_APART = 21
+SEPARATE_MGR_MODULES_SINCE = 21
 """The first release in which the mgr's modules for metrics, NFS and schedules are optional."""

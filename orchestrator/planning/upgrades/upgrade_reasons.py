@@ -30,7 +30,7 @@ def propose(inputs: Inputs) -> Proposal:
             Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
             for blocker in blockers
         ),
-        leads=True,
+        report_first=True,
         notices=(
             *version_warnings.notices(spec, view),
             *autoscaler.notices(view),

@@ -141,10 +141,12 @@ def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
     actual, required = _normalize_caps(user.caps), _normalize_caps(wanted)
     if user.entity != CRASH:
         return actual == required
-    return all(actual.get(service) in {cap, *HANDING_IN} for service, cap in required.items())
+    return all(
+        actual.get(service) in {cap, *CRASH_REPORTING_CAPS} for service, cap in required.items()
+    )
 
 
-HANDING_IN = ("profile crash", "allow *")
+CRASH_REPORTING_CAPS = ("profile crash", "allow *")
 """The caps that allow a Ceph user to report crashes. One of them is enough."""
 
 

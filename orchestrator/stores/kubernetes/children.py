@@ -26,7 +26,7 @@ class Parsed(NamedTuple):
     is_unknown: bool = False
 
 
-def parse_alone(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
+def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
     """Validate one resource. An exception is not raised, but returned in `problems`."""
     defect, kind, key = prepared.defect, prepared.kind, key_of(raw)
     if not defect:
@@ -52,7 +52,9 @@ def list_valid_resources(
     Objects that are being deleted are left out. Raises StoreError.
     """
     finder = Finder(connection, cluster.key.namespace, settings or OperatorSettings())
-    parsed = (parse_alone(*pair, cluster) for kind in CHILDREN for pair in finder.resources(kind))
+    parsed = (
+        parse_isolated(*pair, cluster) for kind in CHILDREN for pair in finder.resources(kind)
+    )
     return tuple(child for child, problems, *_ in parsed if not (problems or child.deleting))
 
 

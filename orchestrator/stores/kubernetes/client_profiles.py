@@ -126,7 +126,7 @@ class ClientProfiles:
         if live and _cluster_of(live) == namespace:
             self.connection.delete(CLIENT_PROFILE, home, cluster_id, uid=uid_of(live))
 
-    def forgotten(self, namespace: str, now: datetime) -> bool:
+    def delete_for_cluster(self, namespace: str, now: datetime) -> bool:
         """Delete the ClientProfile and the CephConnection of a deleted cluster.
 
         The CSI operator needs the CephConnection to finish deleting a ClientProfile. So we

@@ -111,12 +111,12 @@ class OneCluster:
             return None
         if (
             is_being_deleted(raw)
-            and (decision := self.judge(raw)).intent is not DeletionIntent.DELETE
+            and (decision := self.decide_deletion(raw)).intent is not DeletionIntent.DELETE
         ):
             raise StoreError(decision.message or f"CephCluster {key} goes, and its daemons stay")
         return parse_object(self.as_planned(raw), source=f"CephCluster {key}").cluster
 
-    def judge(self, raw: Object) -> DeletionDecision:
+    def decide_deletion(self, raw: Object) -> DeletionDecision:
         """Decide whether the deletion of the CephCluster was meant to destroy its data."""
         return DeletionIntents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
 

@@ -45,7 +45,7 @@ def release_deleted(connection: Connection, namespace: str) -> None:
 def release_if_deleted(connection: Connection, kind: Kind, raw: Raw) -> None:
     """Remove the finalizer from a deleted object, unless it was deleted with its namespace."""
     is_waiting = _is_protected(raw) and is_being_deleted(raw)
-    if is_waiting and not DeletionIntents(connection).went_with_namespace(raw):
+    if is_waiting and not DeletionIntents(connection).was_deleted_with_namespace(raw):
         _set_finalizer(connection, kind, raw, present=False)
 
 

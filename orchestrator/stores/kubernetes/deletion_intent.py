@@ -102,7 +102,7 @@ class DeletionIntents:
         for name in own_crd or self._terminating_crd_names():
             yield f"the CustomResourceDefinition {name} was deleted"
         is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
-        if not is_tenants and self.went_with_namespace(raw):
+        if not is_tenants and self.was_deleted_with_namespace(raw):
             yield f"the namespace {cluster_namespace} was deleted"
         owners = value_at(raw, "metadata", "ownerReferences")
         if is_tenants or not (isinstance(owners, list) and owners):
@@ -110,7 +110,7 @@ class DeletionIntents:
         if not any(self._is_alive(owner, cluster_namespace) for owner in owners):
             yield f"its owner {owners[0]['kind']} {owners[0]['name']} was deleted"
 
-    def went_with_namespace(self, raw: Raw) -> bool:
+    def was_deleted_with_namespace(self, raw: Raw) -> bool:
         """Return whether an object was deleted together with its namespace. Raises StoreError."""
         namespace = text_at(raw, "metadata", "namespace")
         return self.is_terminating(namespace) or _was_deleted_with(
@@ -185,7 +185,7 @@ class DeletionIntents:
         return text_at(live, "metadata", "uid") == owner.get("uid") and not _deleted_at(live)
 
 
-def is_decided(raw: Raw) -> bool:
+def has_deletion_annotation(raw: Raw) -> bool:
     """Return whether a user has annotated the object to keep or to delete its data."""
     return bool(text_at(raw, "metadata", "annotations", DELETION_ANNOTATION))
 

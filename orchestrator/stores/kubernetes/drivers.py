@@ -62,7 +62,7 @@ class Drivers:
                 state = "has no ready pod" if workload else "is missing"
                 yield f"{kind.name} {name}-{part} {state}"
 
-    def know(self, cluster_namespace: str) -> bool:
+    def has_connection_to(self, cluster_namespace: str) -> bool:
         """Return whether the drivers can find the mons of a cluster."""
         kinds = (CEPH_CONNECTION, CLIENT_PROFILE)
         return all(self.connection.get(kind, self.home, cluster_namespace) for kind in kinds)

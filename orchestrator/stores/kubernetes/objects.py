@@ -23,7 +23,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import claims, excerpts
-from orchestrator.stores.kubernetes.children import parse_alone
+from orchestrator.stores.kubernetes.children import parse_isolated
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
@@ -500,7 +500,7 @@ def _cluster_id(raw: Object) -> str:
 
 
 def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> ChildResource:
-    child, problems, warnings, is_unknown = parse_alone(raw, prepared, cluster)
+    child, problems, warnings, is_unknown = parse_isolated(raw, prepared, cluster)
     return ChildResource(
         kind=prepared.kind,
         raw=raw,

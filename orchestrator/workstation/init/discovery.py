@@ -73,7 +73,7 @@ def _build_workstation(
 
 
 def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
-    with workstation.interruption.noticed():
+    with workstation.interruption.catch_signals():
         facts, gathering = one_round.get_or_gather_facts(
             workstation.cluster.key, workstation.world, None
         )
@@ -102,7 +102,10 @@ def _disks(host: Host) -> list[tuple[Device, str]]:
         {"disk", "mpath", "loop" if host.allow_loop_devices else "disk"},
     )
     return [
-        (disk, next((text for _, text in unusable_devices.refusals(disk, tree, None)), small))
+        (
+            disk,
+            next((text for _, text in unusable_devices.unusable_findings(disk, tree, None)), small),
+        )
         for disk in host.devices
         for small in [_TOO_SMALL if disk.size < unusable_devices.MINIMUM_BYTES else ""]
         if disk.type in types and disk.size

@@ -84,7 +84,7 @@ def _orchestrator_files(
         "plan": documents.plan_document(plan),
         "status": workstation.world.statuses.get(key),
         "daemons": daemon_lists.document(
-            [*shell.completed(roster.rows(facts)), *roster.beside_daemons(facts)], facts
+            [*shell.completed(roster.rows(facts)), *roster.auxiliary_processes(facts)], facts
         ),
         "devices": devices.devices_document(workstation.devices()[0]),
         "versions": {

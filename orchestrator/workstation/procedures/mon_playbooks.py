@@ -16,7 +16,7 @@ _MAX_HOSTS_IN_ERROR = 3
 
 def gather_facts(workstation: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
-    with workstation.interruption.noticed():
+    with workstation.interruption.catch_signals():
         facts, gathering = one_round.get_or_gather_facts(
             workstation.cluster.key, workstation.world, workstation.cluster
         )
@@ -43,7 +43,7 @@ def gather_and_run(
     `without_quorum` is the error for the user if no such mon is reachable.
     """
     facts = gather_facts(workstation)
-    with workstation.interruption.noticed():
+    with workstation.interruption.catch_signals():
         outcome = run(workstation, facts, playbook, extra)
     if outcome is None:
         unreachable = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
@@ -89,7 +89,7 @@ def run_on_last_host(
     variables = Variables(
         playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
     )
-    with workstation.interruption.noticed():
+    with workstation.interruption.catch_signals():
         return workstation.world.ansible.apply(variables)
 
 

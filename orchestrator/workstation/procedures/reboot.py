@@ -234,7 +234,7 @@ class Reboot:
         variables = Variables(
             playbook=playbook, targets=group, hosts={name: {} for name in group}, extra={}
         )
-        with self._workstation.interruption.noticed():
+        with self._workstation.interruption.catch_signals():
             outcome = self._workstation.world.ansible.apply(variables)
         for failure in (
             failure for failure in outcome.failures if failure.host in group and not failure.task

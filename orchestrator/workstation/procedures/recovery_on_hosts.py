@@ -57,7 +57,7 @@ class Recover:
             backup=backup.as_text if backup else "",
             passphrases=backup.passphrases if backup else {},
         )
-        with workstation.interruption.noticed():
+        with workstation.interruption.catch_signals():
             scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
         self._scans = scans
         self._require_ok(outcome)
@@ -71,7 +71,7 @@ class Recover:
         return on_hosts.plan(workstation.cluster.spec, facts, scans, recovery_inputs)
 
     def carry_out(self, plan: Recovery, owner: Owner) -> None:
-        with self.workstation.interruption.noticed():
+        with self.workstation.interruption.catch_signals():
             try:
                 for number, step in enumerate(plan.steps, 1):
                     self.say(f"[{number}/{len(plan.steps)}] {step.text}")

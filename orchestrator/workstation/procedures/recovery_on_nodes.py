@@ -70,7 +70,7 @@ class Recover:
             first = "for the stores of its mons on the nodes"
             aim = "whether that still holds" if confirmed else first
             self.say(f"{key_of(runner.cluster)}: looking {aim}")
-            with runner.looking():
+            with runner.scanning_nodes():
                 text, carry_out = self._plan(runner)
                 if text != confirmed:
                     self.say("\n".join((text, *self._warnings(runner))))

@@ -22,7 +22,9 @@ from orchestrator.workstation.procedures import mon_playbooks
 _PAUSE_SECONDS = 3.0
 
 
-def admitted(workstation: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
+def checked_restart_order(
+    workstation: Workstation, facts: Facts, names: Collection[str]
+) -> list[str]:
     """Check that the daemons may restart, and return their names in restart order.
 
     Raise RefusedError if they may not, because the stored request would never complete.

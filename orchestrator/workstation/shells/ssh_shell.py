@@ -38,7 +38,7 @@ class SshShell:
             hosts={host: {} for host in hosts},
             extra={"ceph_targets": "ceph_targets", **self.connections.variables},
         )
-        with self.workstation.interruption.noticed():
+        with self.workstation.interruption.catch_signals():
             outcome = self.workstation.world.ansible.apply(variables)
         if outcome.canceled:
             mon_playbooks.require_ok(self.workstation, outcome)

@@ -102,7 +102,7 @@ class Watch:
         Raises UnusableError if the manifest can't be used at the start.
         """
         self._key = self.ways.read().key
-        with self.signals.noticed():
+        with self.signals.catch_signals():
             self.notifier.ready()
             while not self.signals.ended:
                 if self.signals.again or self._changed:

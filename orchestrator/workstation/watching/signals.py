@@ -19,7 +19,7 @@ class Signals:
     ended: int = 0
     again: bool = False
 
-    def noticed(self) -> AbstractContextManager[None]:
+    def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGHUP, SIGINT and SIGTERM inside a `with` block, then restore the old handlers."""
         return temporary_handler(
             (signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._record_signal

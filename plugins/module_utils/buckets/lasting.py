@@ -52,7 +52,7 @@ def check_place(store: Store, bucket: str, config: Config) -> None:
             )
 
 
-def protect(
+def set_versioning_and_lock(
     store: Store, user: User, bucket: str, config: Config, changed: Collection[str]
 ) -> None:
     """Set versioning, object lock and the default retention.

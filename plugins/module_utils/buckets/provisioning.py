@@ -129,7 +129,9 @@ class Provisioning:
                     self._set_policy(user, undo)
                 if "bucketLifecycle" in changed:
                     self._set_lifecycle(user)
-                lasting.protect(self._store, user, self._bucket, self._entry["config"], changed)
+                lasting.set_versioning_and_lock(
+                    self._store, user, self._bucket, self._entry["config"], changed
+                )
                 undo.pop_all()
             self._set_quota("bucket", changed, f"--bucket={self._bucket}")
         if self._binding["own_user"]:

@@ -8,7 +8,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 
-def in_map(mgr_dump: Mapping[str, Any]) -> dict[str, str]:
+def load_errors(mgr_dump: Mapping[str, Any]) -> dict[str, str]:
     """Map the name of each module that cannot load to the error that the mgr reports."""
     return {
         str(module["name"]): str(module.get("error_string") or "no reason is given")

@@ -24,7 +24,7 @@ _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_membe
 def file_options() -> dict[str, dict[str, str]]:
     """Return the options that daemons would lose when cephadm rewrites their `config` files."""
     text, options = layout.text_of(layout.CONF), {}
-    for place in layout.with_folders():
+    for place in layout.daemons_with_data_folder():
         entity = daemon_types.by_name(place.type).entity(place.id)
         original = "" if container_unit.is_ours(place) else conf_record.revert_our_lines(text)
         now, before = (

@@ -111,7 +111,7 @@ def prefer_type(client: CephClient, key_type: str) -> None:
         client.command("mon set", name="auth_preferred_cipher", value=key_type)
 
 
-def is_client_behind(client: CephClient, user: str, generation: int) -> bool:
+def client_needs_rotation(client: CephClient, user: str, generation: int) -> bool:
     return not _is_done(intents.read_all(client).get(f"keys/client/{user}", {}), generation)
 
 

@@ -58,7 +58,7 @@ class Store(Protocol):
     def remove(self, claim_id: str) -> None: ...
 
 
-def parse_claim(text: str) -> LockAttempt | None:
+def parse_attempt(text: str) -> LockAttempt | None:
     """Parse a lock request from JSON. Return None if the text is not a valid request."""
     try:
         fields = json.loads(text)

@@ -42,7 +42,7 @@ class HostStore:
             os.close(descriptor)
 
     def claim(self) -> LockAttempt | None:
-        return lock_attempts.parse_claim(managed_file.read(str(self._path)))
+        return lock_attempts.parse_attempt(managed_file.read(str(self._path)))
 
     def put(self, claim: LockAttempt) -> None:
         managed_file.write(managed_file.ManagedFile(str(self._path), claim.text(), _FILE_MODE))
@@ -76,7 +76,7 @@ class CephStore:
 def parse_claims(config_key_dump: Any) -> dict[str, LockAttempt]:  # noqa: ANN401 - JSON
     """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
     texts = config_key_dump if isinstance(config_key_dump, dict) else {}
-    parsed = [lock_attempts.parse_claim(str(text)) for text in texts.values()]
+    parsed = [lock_attempts.parse_attempt(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in parsed if claim}
 
 

@@ -70,7 +70,7 @@ def ceph_ansible_unit(kind: str) -> str:
     return text + "".join(layout.text_of(Path(script)) for script in scripts)
 
 
-def is_of_ceph_ansible(place: layout.Place) -> bool:
+def is_ceph_ansible_container(place: layout.Place) -> bool:
     return not place.fsid and bool(ceph_ansible_unit(place.type))
 
 
@@ -137,4 +137,4 @@ def _is_read_in_container(path: str | Path) -> bool:
     if path == CRASH_KEYRING:
         return bool(name())
     kinds = (kind.name for kind in daemon_types.TYPES.values() if kind.folder in Path(path).parts)
-    return layout.is_of_container(path) or any(map(ceph_ansible_unit, kinds))
+    return layout.is_container_path(path) or any(map(ceph_ansible_unit, kinds))

@@ -160,7 +160,7 @@ def is_managed(container: Place) -> bool:
     )
 
 
-def with_folders(*kinds: str) -> list[Place]:
+def daemons_with_data_folder(*kinds: str) -> list[Place]:
     """List the daemons that have a data folder on this host, optionally only of some types."""
     packaged = (
         Place(kind.name, daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
@@ -192,7 +192,7 @@ def on_host(path: str) -> str:
     return path
 
 
-def is_of_container(path: str | Path) -> bool:
+def is_container_path(path: str | Path) -> bool:
     return any(FSID.fullmatch(part) for part in Path(path).parts)
 
 

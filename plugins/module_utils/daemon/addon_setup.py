@@ -105,7 +105,9 @@ class Addon:
                 raise HostError(
                     f"{self.name} needs {', '.join(lacking)}, and ceph_packages is unmanaged"
                 )
-            installation.add_unstarted(lacking, self.given["repository"], self.given["release"])
+            installation.install_without_starting(
+                lacking, self.given["repository"], self.given["release"]
+            )
 
     def _write_or_roll_back(self, files: Sequence[ManagedFile]) -> None:
         old = [replace(file, content=managed_file.read(file.path)) for file in files]

@@ -99,7 +99,7 @@ def daemons() -> dict[str, str]:
     """
     return {
         f"{place.type}.{place.id}": layout.text_of(place.folder / "fsid").strip()
-        for place in layout.with_folders()
+        for place in layout.daemons_with_data_folder()
     }
 
 
@@ -115,7 +115,9 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
     - The OSD's key was rotated. The drop-in installs the new key.
     """
-    own_containers = [osd.name for osd in layout.with_folders("osd") if container_unit.is_ours(osd)]
+    own_containers = [
+        osd.name for osd in layout.daemons_with_data_folder("osd") if container_unit.is_ours(osd)
+    ]
     return own_containers + sorted(
         name
         for name, uuid in daemons().items()

@@ -37,7 +37,7 @@ def facts(errors: list[str]) -> list[dict[str, Any]]:
     return services
 
 
-def adapted(service: Service) -> Service:
+def for_containers(service: Service) -> Service:
     """Return the service with the unit and log paths for containers, if the host uses them."""
     if not container_setup.uses_containers():
         return service

@@ -90,8 +90,8 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
     """Rename ceph-ansible's unit once nothing uses it, because it would hide the package's unit."""
     template = layout.UNITS / daemon_types.by_name(old.type).template
     enabled = layout.UNITS.glob(f"*.wants/{template.name.replace('@', '@*')}")
-    others = (place for place in layout.with_folders(old.type) if not place.fsid)
-    if host_image.is_of_ceph_ansible(old) and not any(enabled) and not any(others):
+    others = (place for place in layout.daemons_with_data_folder(old.type) if not place.fsid)
+    if host_image.is_ceph_ansible_container(old) and not any(enabled) and not any(others):
         template.rename(f"{template}.ceph-ansible")
 
 
@@ -101,7 +101,7 @@ def fix_folder_owner(daemon: Daemon) -> None:
     if (
         not host_image.record()
         or not folder.is_dir()
-        or host_image.is_of_ceph_ansible(daemon.place)
+        or host_image.is_ceph_ansible_container(daemon.place)
     ):
         return
     if folder.stat().st_uid != managed_file.uid_and_gid(daemon.owner, folder)[0]:

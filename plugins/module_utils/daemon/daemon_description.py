@@ -231,9 +231,9 @@ def limits(resources: Mapping[str, str]) -> list[str]:
     ]
 
 
-def placed(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
+def with_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
     """Translate the paths in a description from the daemon's view to the host's view."""
-    if host_image.is_of_ceph_ansible(place):
+    if host_image.is_ceph_ansible_container(place):
         return {**entry, "before_start": []}  # ceph-ansible's container runs these steps itself
     if not place.fsid:
         return entry

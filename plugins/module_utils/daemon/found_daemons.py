@@ -178,7 +178,11 @@ def _stopped_mon_ids(
 
 
 def _daemons_with_data() -> set[tuple[str, str]]:
-    return {(place.type, place.id) for place in layout.with_folders() if _has_content(place.folder)}
+    return {
+        (place.type, place.id)
+        for place in layout.daemons_with_data_folder()
+        if _has_content(place.folder)
+    }
 
 
 def removed_with_kept_data() -> list[dict[str, str]]:
@@ -244,7 +248,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     if place.fsid:
         daemon.unit, daemon.image = place.unit, place.image
         daemon.drifted += container_facts.drift(place) if record.text else []
-    elif kind == "osd" and host_image.is_of_ceph_ansible(place):
+    elif kind == "osd" and host_image.is_ceph_ansible_container(place):
         daemon.data = daemon.keyring = True  # only its container sees the folder's content
     daemon.outdated = container_facts.why_outdated(place, unit)
     if isinstance(daemon, (Mon, Server)):

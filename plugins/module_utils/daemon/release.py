@@ -138,7 +138,7 @@ def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
     for path in sorted(unit_states.ETC.glob(f"ceph*.service.d/{adoption.DROP_IN}")):
         if _daemon_of(path.parent.stem) not in dependent_osds:
             yield path
-    needed = dependent_osds or any(server.fsid for server in layout.with_folders("nfs"))
+    needed = dependent_osds or any(server.fsid for server in layout.daemons_with_data_folder("nfs"))
     for folder in () if needed else file_paths.TOOLS:
         yield from sorted(Path(folder).glob("*"))
 

@@ -228,7 +228,7 @@ def _verify_stopped(units: Sequence[str]) -> None:
 
 def aside_path(path: Path, fsid: str) -> Path:
     """Return an unused path for the data of a removed daemon. The name contains the fsid."""
-    if layout.is_of_container(path):  # if left in place, cephadm would treat it as a daemon
+    if layout.is_container_path(path):  # if left in place, cephadm would treat it as a daemon
         kind, __, daemon_id = path.name.partition(".")
         usual = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
         path = layout.removed_folder(path.parent.name) / usual

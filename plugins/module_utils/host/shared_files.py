@@ -15,7 +15,7 @@ _NETWORK_FILESYSTEMS = frozenset(
 )
 
 
-def mark(path: Path) -> str:
+def shared_file_id(path: Path) -> str:
     """Return an id that is equal on all hosts that share the file, or "" for a local file.
 
     A missing file gets the id of its folder. A file in /etc/pve gets the id PROXMOX, because all

@@ -56,7 +56,7 @@ def mds_or_rgw_budget(cluster: Cluster, api_version: str, daemon: Mapping[str, A
 
     `daemon["object"]["staying"]` is the number of pods that must stay available.
 
-    The argument `cluster` must come from `Cluster.seen_by(daemon)`. The budget's owner is then
+    The argument `cluster` must come from `Cluster.for_daemon(daemon)`. The budget's owner is then
     the CephFilesystem or CephObjectStore, not the CephCluster.
     """
     return {

@@ -65,7 +65,7 @@ class Cluster:
 
     - `operator`: the operator's settings
     - `kind`, `name`, `uid`: the owner of the objects. Normally this is the CephCluster. The method
-      `seen_by` returns a copy with another owner, such as a CephFilesystem.
+      `for_daemon` returns a copy with another owner, such as a CephFilesystem.
     """
 
     name: str
@@ -76,7 +76,7 @@ class Cluster:
     spec: Mapping[str, Any] = field(default_factory=dict)
     operator: Mapping[str, Any] = field(default_factory=dict)
 
-    def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
+    def for_daemon(self, daemon: Mapping[str, Any]) -> Cluster:
         """Return a copy of this `Cluster` for building the Kubernetes objects of one daemon.
 
         Some daemons have an owner other than the CephCluster. For example, a CephFilesystem owns

@@ -92,7 +92,7 @@ class Snapshot:
         later = any(kind_of(deployment) not in ("", "mon") for deployment in self.deployments)
         return self.mons.formed or later or bool(self.members)
 
-    def has_alone(self, kind: str, name: str) -> bool:
+    def is_in_maintenance(self, kind: str, name: str) -> bool:
         """Return whether any Deployment of this daemon is marked `do-not-reconcile`."""
         return (kind, name) in kubernetes_maintenance.find_in_deployments(self.deployments)
 
@@ -263,7 +263,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     outdated = settings is not None and (
         settings != wanted or privileges.are_missing(snapshot.cluster, deployment)
     )
-    alone, lost = snapshot.has_alone(kind, name), _lost_keyrings(snapshot, kind, name)
+    alone, lost = snapshot.is_in_maintenance(kind, name), _lost_keyrings(snapshot, kind, name)
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -580,7 +580,7 @@ def _lowest_daemon_id(snapshot: Snapshot, kind: str) -> str:
     problem with a shared object appears only in the report of the daemon with the lowest id.
     """
     deployed = {id_of(deployment) for deployment in snapshot.daemons if kind_of(deployment) == kind}
-    ids = [daemon_id for daemon_id in deployed if not snapshot.has_alone(kind, daemon_id)]
+    ids = [daemon_id for daemon_id in deployed if not snapshot.is_in_maintenance(kind, daemon_id)]
     return min(ids, key=lambda daemon_id: (len(daemon_id), daemon_id), default="")
 
 

@@ -45,7 +45,7 @@ class Daemons:
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
-            built = self._deployment_of_resource(self.cluster.seen_by(daemon), daemon)
+            built = self._deployment_of_resource(self.cluster.for_daemon(daemon), daemon)
             beside = [f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)]
             built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
             return built
@@ -68,7 +68,7 @@ class Daemons:
         """Return the Deployment of an MDS, RGW, NFS or mirror daemon.
 
         Each of these daemons belongs to a custom resource. For example, an MDS belongs to a
-        CephFilesystem. Pass the result of `Cluster.seen_by(daemon)` as `cluster`, because the
+        CephFilesystem. Pass the result of `Cluster.for_daemon(daemon)` as `cluster`, because the
         Deployment needs the name and the pod settings of the custom resource.
         """
         if daemon["type"] == "mds":
@@ -86,7 +86,7 @@ class Daemons:
 
         Both types may need a PodDisruptionBudget. RGW also needs a Service and a ConfigMap.
         """
-        cluster = self.cluster.seen_by(daemon)
+        cluster = self.cluster.for_daemon(daemon)
         if daemon["type"] == "nfs":
             return kubernetes_nfs.supporting_objects(cluster, daemon)
         objects = (

@@ -11,13 +11,13 @@ _FRAME_BYTES = 32 * 1024
 _MOST_SECONDS = 600.0
 
 
-class Ended(NamedTuple):
+class CommandResult(NamedTuple):
     code: int
     stdout: bytes
     stderr: bytes
 
 
-def run(namespace: str, pod: str, container: str, script: str, stdin: bytes = b"") -> Ended:
+def run(namespace: str, pod: str, container: str, script: str, stdin: bytes = b"") -> CommandResult:
     """Run a shell script. Pass secrets in `stdin`, because the API server logs the script."""
     client = kubernetes_api.plain_client()
     import kubernetes.stream  # noqa: PLC0415 - the line above says what to do if it is missing
@@ -48,10 +48,10 @@ def run(namespace: str, pod: str, container: str, script: str, stdin: bytes = b"
         raise kubernetes_api.KubernetesError(f"exec in the pod {pod}: {why}") from error
 
 
-def _exchange(session: Any, stdin: bytes) -> Ended:  # noqa: ANN401 - the client's own
+def _exchange(session: Any, stdin: bytes) -> CommandResult:  # noqa: ANN401 - the client's own
     for start in range(0, len(stdin), _FRAME_BYTES):
         session.write_stdin(stdin[start : start + _FRAME_BYTES])
     session.run_forever(_MOST_SECONDS)
     if session.is_open():
         raise TimeoutError(f"the command has not ended after {_MOST_SECONDS:g} s")
-    return Ended(session.returncode, session.read_stdout(0), session.read_stderr(0))
+    return CommandResult(session.returncode, session.read_stdout(0), session.read_stderr(0))

@@ -74,7 +74,9 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
         is_foreign = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
         if is_foreign and not source.get("optional") and not api.get("ConfigMap", source["name"]):
             yield f"its next pod needs ConfigMap {source['name']}, which is missing"
-    if mark != kubernetes_nvmeof.key_mark(api.get("Secret", kubernetes_identity.ADMIN_KEYRING)):
+    if mark != kubernetes_nvmeof.admin_key_digest(
+        api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
+    ):
         yield "the admin's key has changed"
 
 

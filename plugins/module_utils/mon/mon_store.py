@@ -31,7 +31,11 @@ class MonStore:
 
 def local_ids() -> list[str]:
     """List the ids of the mons that have a store on this host."""
-    return [mon.id for mon in layout.with_folders("mon") if (mon.folder / "store.db").exists()]
+    return [
+        mon.id
+        for mon in layout.daemons_with_data_folder("mon")
+        if (mon.folder / "store.db").exists()
+    ]
 
 
 def observe() -> list[MonStore]:

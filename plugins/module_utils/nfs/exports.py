@@ -62,7 +62,7 @@ def differences(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[
     ]
 
 
-def moves(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
+def changes_directory(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
     """Return whether the export must point to a different directory.
 
     A running NFS server cannot apply such a change.

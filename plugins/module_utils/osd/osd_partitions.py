@@ -32,7 +32,7 @@ def has_database_label(partition: Device, devices: Sequence[Device], uuid: str) 
     )
 
 
-def is_proven(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
+def still_belongs_to_osd(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
     """Return whether a partition provably still belongs to the OSD with this uuid.
 
     A closed LUKS partition cannot be opened to check, because Ceph deleted the passphrase with the
@@ -58,5 +58,5 @@ def unproven_partitions(
         for device in devices
         for link in set(links) & set(device.links)
         if (content := device.error or device.filesystem or device.partition_table)
-        and not is_proven(device, devices, uuid)
+        and not still_belongs_to_osd(device, devices, uuid)
     }

@@ -12,7 +12,7 @@ import json
 from pathlib import Path
 
 FOLDER = Path("/run/ceph-orchestrator")
-LEAST = 128 << 20
+MIN_GROWTH_BYTES = 128 << 20
 _SECTOR = 512
 
 
@@ -27,7 +27,7 @@ def compare(osd_id: str) -> tuple[bool, str]:
         growth = [_size(device) - size for device, size in saved["sizes"].items()]
     except (OSError, ValueError, KeyError):  # not started by us, or the device is gone
         return False, ""
-    return max(growth, default=0) >= LEAST, str(saved.get("error", ""))
+    return max(growth, default=0) >= MIN_GROWTH_BYTES, str(saved.get("error", ""))
 
 
 def _size(device: str) -> int:

@@ -78,7 +78,7 @@ def check_room(share: Share, device_size: int, count: int) -> None:
     free = group.free * group.extent if group else device_size
     total = group.total * group.extent if group else device_size
     volume_size = share.size or total // share.slots
-    if free < volume_size * (count - 1 + lvm_layout.ENOUGH):
+    if free < volume_size * (count - 1 + lvm_layout.MIN_SIZE_FRACTION):
         needed = f"{count} x {volume_size // _MIB} MiB"
         raise HostError(f"it has {free // _MIB} MiB free, and the new volumes need {needed}")
 
@@ -92,7 +92,7 @@ def provide(share: Share, osd_uuid: str, output: Path) -> str:
         return share.volume
     group = find_group(share.device) or _create_group(share.device, output)
     wanted = share.size // group.extent if share.size else group.total // share.slots
-    extents = group.free if wanted * lvm_layout.ENOUGH <= group.free < wanted else wanted
+    extents = group.free if wanted * lvm_layout.MIN_SIZE_FRACTION <= group.free < wanted else wanted
     name = f"osd-{share.kind}-{osd_uuid}"
     _run(["lvcreate", "--yes", "-l", str(extents), "-n", name, group.name, share.device], output)
     return f"{group.name}/{name}"

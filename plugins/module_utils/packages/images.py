@@ -168,7 +168,7 @@ def use(image: Mapping[str, Any]) -> None:
     names = {place.image for place in layout.containers() if place.image}
     is_take_over = "image" not in stored and image["name"] == host_image.name()
     aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == same]
-    former = {place.image for place in layout.with_folders() if place.image}
+    former = {place.image for place in layout.daemons_with_data_folder() if place.image}
     known = sorted({*stored.get("known", ()), *former, image["digest"]})
     store(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
 

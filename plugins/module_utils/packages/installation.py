@@ -216,7 +216,7 @@ def add(names: Sequence[str]) -> None:
         manager.install(wanted)
 
 
-def add_unstarted(names: Sequence[str], source: object, release: str) -> None:
+def install_without_starting(names: Sequence[str], source: object, release: str) -> None:
     """Install additional packages without changing the installed Ceph version.
 
     The packages' own systemd units are not started, because they would occupy our ports.

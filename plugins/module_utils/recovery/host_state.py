@@ -39,7 +39,7 @@ def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
 
     Wait for its lock first, because a task of a killed run may still be using the folder.
     """
-    packaged = any(not mon.fsid for mon in layout.with_folders("mon"))
+    packaged = any(not mon.fsid for mon in layout.daemons_with_data_folder("mon"))
     parent = parent or layout.DATA / ("mon" if packaged else layout.fsid() or "mon")
     parent = parent if parent.is_dir() else Path("/var/lib")
     folder = parent / ".ceph-recovery"
@@ -99,7 +99,7 @@ def keyring_users() -> Iterator[dict[str, Any]]:
     """Yield the users of this host's keyrings, with their keys."""
     for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
         yield from users.parse(managed_file.read(str(path)))
-    for place in dict.fromkeys((*layout.with_folders(), *layout.containers())):
+    for place in dict.fromkeys((*layout.daemons_with_data_folder(), *layout.containers())):
         uuid = managed_file.read(f"{place.folder}/fsid").strip() or None
         for user in users.parse(managed_file.read(f"{place.folder}/keyring")):
             yield {**user, "uuid": uuid}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 GENERATED_PATH = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
-ENOUGH = 0.99
+MIN_SIZE_FRACTION = 0.99
 """The smallest accepted fraction of a volume's wanted size. LVM reserves part of each device."""
 WAL_MEGABYTES = 2048  # RocksDB keeps at most 1 GiB of log, and needs room to switch it
 

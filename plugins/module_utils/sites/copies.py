@@ -40,7 +40,9 @@ class Version:
         return self.id == other.id and (self.etag == other.etag or self.written > other.written)
 
 
-def only_here(local: Iterable[Version], peers: Sequence[Iterable[Version]]) -> Iterator[Version]:
+def unreplicated_versions(
+    local: Iterable[Version], peers: Sequence[Iterable[Version]]
+) -> Iterator[Version]:
     """Yield the versions that no peer has. All listings are sorted by name."""
     missing = iter(local)
     for listing in peers:
@@ -61,7 +63,7 @@ def _without(local: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Ve
                 yield version
 
 
-def list_here(admin: Admin, bucket: str) -> Iterator[Version]:
+def list_local_bucket(admin: Admin, bucket: str) -> Iterator[Version]:
     """List a bucket of this zone, without delete markers and unfinished uploads."""
     marker, size = "", _PAGE
     while True:
@@ -95,7 +97,7 @@ def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
             )
 
 
-def list_at(gateway: client.Client, bucket: str) -> Iterator[Version]:
+def list_remote_bucket(gateway: client.Client, bucket: str) -> Iterator[Version]:
     """List a bucket in another zone. Yield nothing if the bucket does not exist there."""
     query = {"versions": "", "encoding-type": "url"}
     while True:

@@ -42,7 +42,7 @@ def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]
     return cluster.connect(parameters)
 
 
-def keep(
+def save_connection(
     ceph: CephClient, store: Mapping[str, Any], secrets: Mapping[str, Any], *, check: bool
 ) -> None:
     """Store the addresses and keys of an external store, after testing that they work."""

@@ -22,7 +22,7 @@ _PROBE_SECONDS = 10.0
 _AT_ONCE = 4
 
 
-def refuse(admin: Admin, buckets: Sequence[str]) -> None:
+def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
     """Raise HostError unless every object in these buckets is known to exist in another zone."""
     if not buckets:
         return
@@ -63,10 +63,10 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
 def _describe_loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) -> str:
     """Describe the objects of a bucket that may exist only in this zone, or return ""."""
     try:
-        if not indexed and not any(copies.list_here(admin, bucket)):
+        if not indexed and not any(copies.list_local_bucket(admin, bucket)):
             return "it may have no index to compare"
-        listings = [copies.list_at(peer, bucket) for peer in peers]
-        missing = copies.only_here(copies.list_here(admin, bucket), listings)
+        listings = [copies.list_remote_bucket(peer, bucket) for peer in peers]
+        missing = copies.unreplicated_versions(copies.list_local_bucket(admin, bucket), listings)
         first, more = next(missing, None), sum(1 for __ in missing)
     except HostError as error:
         return f"not compared: {error}"

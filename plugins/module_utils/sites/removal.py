@@ -61,7 +61,7 @@ def remove_zone(admin: Admin, records: SiteEntries, entry: Raw) -> None:
     refuse_if_needed(admin, existing_pools, buckets=False)
     if entry["pools"]:
         accepted_losses = set(entry["lose_buckets"])
-        losses.refuse(
+        losses.refuse_if_only_copy(
             admin, [name for name in _buckets(admin, existing_pools) if name not in accepted_losses]
         )
     if zone := admin.find("zone", "get"):

@@ -21,7 +21,9 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 
-def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> list[Failure]:
+def record_and_check_stores(
+    client: CephClient, parameters: Mapping[str, Any], *, check: bool
+) -> list[Failure]:
     """Record in the config-key store which RGW zone each object store uses.
 
     Also check the object stores that the caller wants to remove. Return a failure for each

@@ -425,7 +425,7 @@ def _entry_name(entry: Any) -> str:  # noqa: ANN401 - an object, or in some buil
 
 def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
     always_on = dump.get("always_on_modules") or {}
-    failed = failed_modules.in_map(dump)
+    failed = failed_modules.load_errors(dump)
     return {
         "enabled": sorted(dump["modules"]),
         "always_on": sorted({name for names in always_on.values() for name in names}),

@@ -198,8 +198,8 @@ def test_a_deleted_cluster_does_not_wait_for_drivers_that_are_gone(
     keep()
     cleaned(site, site.namespace, [CLEANING])
     now = datetime.now(UTC)
-    assert not profiles.forgotten(site.namespace, now)
-    assert profiles.forgotten(site.namespace, now + timedelta(minutes=5))
+    assert not profiles.delete_for_cluster(site.namespace, now)
+    assert profiles.delete_for_cluster(site.namespace, now + timedelta(minutes=5))
     assert get(site, CEPH_CONNECTION)
     cleaned(site, site.namespace, None)
 
@@ -231,7 +231,7 @@ def test_without_the_drivers_operator_nothing_fails(site: Site, profiles: Client
     try:
         assert profiles.keep(site.namespace, group(site)) == UNSERVED
         profiles.drop(site.namespace, "some")
-        assert profiles.forgotten(site.namespace, datetime.now(UTC))
+        assert profiles.delete_for_cluster(site.namespace, datetime.now(UTC))
     finally:
         drivers.serve(site.connection)
 

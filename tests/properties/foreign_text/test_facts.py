@@ -130,7 +130,7 @@ def show(wanted: Objects, seen: Facts, plan: Plan) -> None:
     console.file = io.StringIO()
     if TAIL in str(written):
         console.print(statuses.status_table(wanted.cluster.key, written), crop=False)
-    if TAIL in str(rows := [*roster.rows(seen), *roster.beside_daemons(seen)]):
+    if TAIL in str(rows := [*roster.rows(seen), *roster.auxiliary_processes(seen)]):
         console.print(daemons.table(rows))
     if TAIL in str(plan.devices):
         console.print(devices.devices_table(Listing(devices=plan.devices)))

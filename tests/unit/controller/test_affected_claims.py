@@ -24,4 +24,4 @@ def test_a_change_concerns_one_claim_or_none_or_all(kind, namespace, expected):
 
 
 def test_the_kinds_apart_from_claims_are_in_the_table():
-    assert {kind.name for kind in CHILDREN} > affected_claims.APART_FROM_CLAIMS
+    assert {kind.name for kind in CHILDREN} > affected_claims.UNRELATED_KINDS

@@ -52,8 +52,13 @@ def cancellation():
     return Cancellation()
 
 
-def guarded(inner, cancellation, *, sure=lambda: None, on_outcome=lambda _outcome: None):
-    return Guarded(inner=inner, may=cancellation.check, sure=sure, on_outcome=on_outcome)
+def guarded(inner, cancellation, *, confirm_lease=lambda: None, on_outcome=lambda _outcome: None):
+    return Guarded(
+        inner=inner,
+        check_canceled=cancellation.check,
+        confirm_lease=confirm_lease,
+        on_outcome=on_outcome,
+    )
 
 
 def test_runs_are_passed_on_and_reported(inner, cancellation):
@@ -77,7 +82,7 @@ def test_a_cancelled_pass_starts_no_playbook(inner, cancellation):
 
 
 def test_without_the_lease_only_looks_are_allowed(inner, cancellation):
-    ansible = guarded(inner, cancellation, sure=no_lease)
+    ansible = guarded(inner, cancellation, confirm_lease=no_lease)
 
     ansible.observe()
     with pytest.raises(CanceledError, match="Lease"):
@@ -88,7 +93,7 @@ def test_without_the_lease_only_looks_are_allowed(inner, cancellation):
 def test_a_lock_can_always_be_released(inner, cancellation):
     cancellation.token.cancel("edited")
 
-    guarded(inner, cancellation, sure=no_lease).release(VARIABLES)
+    guarded(inner, cancellation, confirm_lease=no_lease).release(VARIABLES)
 
     assert inner.asked == ["release"]
 

@@ -115,7 +115,7 @@ def told_by(script):
     failures: list[Exception] = []
     one = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True),
+        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda what, raw: news.put((str(what), raw["metadata"]["name"], raw["metadata"]["uid"])),
         lambda _kind, error: failures.append(error),
     )
@@ -261,7 +261,7 @@ def test_the_periodic_list_repairs_what_was_missed():
     news = []
     one = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True),
+        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
         resync_seconds=1,
     )
@@ -278,7 +278,9 @@ def test_the_periodic_list_repairs_what_was_missed():
 def test_a_stop_ends_a_watch_that_waits():
     server = Server([a_list("95")])
     one = Informer(
-        server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), lambda *_: None
+        server,
+        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        lambda *_: None,
     )
     one.start()
     assert server.done.wait(SECONDS)
@@ -291,7 +293,9 @@ def test_a_stop_ends_a_watch_that_waits():
 def test_it_is_synced_after_the_first_list():
     server = Server([a_list("95")])
     one = Informer(
-        server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), lambda *_: None
+        server,
+        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        lambda *_: None,
     )
     assert not one.synced.is_set()
     one.start()
@@ -409,7 +413,9 @@ def test_a_change_whose_handling_failed_is_reported_again():
         if len(told) == 1:
             raise OSError("no space left on device")
 
-    one = Informer(server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), full)
+    one = Informer(
+        server, Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True), full
+    )
     one.start()
     assert server.done.wait(SECONDS)
     one.stop()

@@ -116,7 +116,7 @@ def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
 @pytest.mark.parametrize("news", [ChangeType.ADDED, ChangeType.CHANGED, ChangeType.DELETED])
 def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_deleted(manager, news):
     managed, woken = manager.managed_clusters[KEY], []
-    manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
+    manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
     manager._on_child("CephBlockPool", news, {"metadata": {"namespace": "other", "name": "images"}})
     assert woken == []
 
@@ -134,7 +134,7 @@ def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, c
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
     found = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
     manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: found)
-    manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
+    manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
     assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found
     assert woken == expected
 
@@ -200,7 +200,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     given = inputs(namespace=own, awaited_namespaces=lambda _kind: frozenset({"ns", "lost"}))
     made = Manager(replace(given, release_orphans=released.append))
     made.managed_clusters[KEY] = SimpleNamespace()
-    made.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
+    made.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     made._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert (woken, released) == ([KEY], expected)

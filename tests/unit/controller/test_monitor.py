@@ -87,7 +87,7 @@ def monitor(ceph, statuses, woken, clock):
         world=world(cluster(), room()),
         cancellation=Cancellation(),
         child_runner=ChildRunner(
-            inner=ceph, namespace="a", sure=lambda: None, on_outcome=lambda _outcome: None
+            inner=ceph, namespace="a", confirm_lease=lambda: None, on_outcome=lambda _outcome: None
         ),
         health=ceph.health,
     )
@@ -95,7 +95,7 @@ def monitor(ceph, statuses, woken, clock):
         managed=managed,
         intervals=lambda: Intervals(status=60.0, mon=45.0, osd=60.0),
         wake=woken.append,
-        unwatched=lambda: False,
+        is_mon_check_paused=lambda: False,
         metrics=Metrics(),
         clock=lambda: clock.now,
     )
@@ -181,7 +181,7 @@ def test_a_mon_out_of_quorum_wakes_a_pass_with_each_check(monitor, ceph, woken, 
 
 def test_mons_with_the_label_are_not_checked(monitor, ceph, woken):
     ceph.view = a_view(quorum=("a", "c"))
-    monitor.unwatched = lambda: True
+    monitor.is_mon_check_paused = lambda: True
     monitor.check()
 
     assert woken == []

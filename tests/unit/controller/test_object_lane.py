@@ -24,16 +24,16 @@ def test_the_pause_grows_with_each_failure_until_an_object_changes(error):
         raise error
 
     found = lane(fail)
-    assert [found.once() for _ in range(3)] == [2.0, 4.0, 8.0]
-    assert [found.once() for _ in range(9)][-1] == LONGEST_PAUSE
+    assert [found.run_once() for _ in range(3)] == [2.0, 4.0, 8.0]
+    assert [found.run_once() for _ in range(9)][-1] == LONGEST_PAUSE
     found.wake()
-    assert found.once() == 2.0
+    assert found.run_once() == 2.0
 
 
 def test_a_success_ends_the_row_of_failures():
     answers = [None, 600.0, None]
     found = lane(lambda _managed, _claims: answers.pop(0))
-    assert [found.once() for _ in range(3)] == [2.0, 600.0, 2.0]
+    assert [found.run_once() for _ in range(3)] == [2.0, 600.0, 2.0]
 
 
 def test_a_changed_object_starts_a_pass_and_the_end_of_the_cluster_ends_the_thread():

@@ -49,8 +49,8 @@ def test_without_an_address_it_listens_on_all(host):
 
 def test_metrics_are_those_of_ceph_where_ceph_has_them():
     metrics = Metrics()
-    metrics.healthy(KEY, "HEALTH_WARN")
-    metrics.healthy(KEY, "of no known kind")
+    metrics.set_health(KEY, "HEALTH_WARN")
+    metrics.set_health(KEY, "of no known kind")
     line = b'ceph_orchestrator_cluster_health_status{name="c",namespace="ns"} 1.0'
     assert line in metrics.text().splitlines()
 

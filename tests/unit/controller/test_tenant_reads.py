@@ -6,7 +6,7 @@ from itertools import count
 import pytest
 
 from orchestrator.controller.resources import tenant_reads
-from orchestrator.controller.resources.tenant_reads import LateError, TenantReads
+from orchestrator.controller.resources.tenant_reads import ListTimeoutError, TenantReads
 from orchestrator.stores import StoreError
 from tests.waiting import eventually
 
@@ -20,7 +20,7 @@ def late_reads():
         return next(numbers)
 
     for _ in range(2):
-        with pytest.raises(LateError):
+        with pytest.raises(ListTimeoutError):
             reads.take(listing, 0)
     answered.set()
     return reads, listing

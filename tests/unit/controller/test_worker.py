@@ -116,7 +116,7 @@ def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
 
 
 def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
-    turns = PassLocks()
+    pass_locks = PassLocks()
     began, go_on, passes = threading.Event(), threading.Event(), []
 
     def old(managed, token):
@@ -129,7 +129,7 @@ def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
         passes.append("new")
         return PassResult(ending=Ending.CONVERGED)
 
-    first, second = a_worker(old, turns=turns), a_worker(new, turns=turns)
+    first, second = a_worker(old, pass_locks=pass_locks), a_worker(new, pass_locks=pass_locks)
     first.start()
     second.start()
     first.queue.add(A)

@@ -95,7 +95,7 @@ def claim(*, deleting):
     return lambda seen: host("a", claims=(volume,))(daemon("mon.a", claim=volume.name)(seen))
 
 
-def kept_out(seen):
+def rejected_mon(seen):
     """Since the monmap changed, mon.c finds no peer that lets it in."""
     for _, mon in seen.daemons(DaemonType.MON):
         seen = daemon(mon.name, running_seconds=3600.0, monmap_age=100.0)(seen)
@@ -172,15 +172,15 @@ MONMAP = {
 }
 MONS = {
     "a mon restarts to let another into the quorum": Case(
-        [kept_out], now="restart mon.b", seen=cluster(out_of_quorum="c")
+        [rejected_mon], now="restart mon.b", seen=cluster(out_of_quorum="c")
     ),
     "but not while its host is in maintenance": Case(
-        [kept_out, maintenance("b")],
+        [rejected_mon, maintenance("b")],
         waits="mon.b: HostInMaintenance",
         seen=cluster(out_of_quorum="c"),
     ),
     "even if the quorum could spare it": Case(
-        [kept_out, maintenance("b")],
+        [rejected_mon, maintenance("b")],
         waits="mon.b: HostInMaintenance",
         seen=cluster("abcde", mons="abcde", out_of_quorum="c"),
     ),

@@ -61,7 +61,7 @@ def test_a_cluster_without_addons_has_nothing_for_later():
 
 def test_a_container_needs_no_protection_from_needrestart():
     host = empty_host("store-a", runtime=Runtime.PODMAN)
-    coming = list(new_daemons.among(first_plan(cluster()).changes))
+    coming = list(new_daemons.daemon_creations(first_plan(cluster()).changes))
     after = new_daemons.with_daemons(facts.changed(facts.empty(), host), coming)
     assert {bool(daemon.unit) for daemon in after.hosts["store-a"].daemons} == {True}
 

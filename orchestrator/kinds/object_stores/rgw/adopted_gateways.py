@@ -77,12 +77,12 @@ class AdoptedGateways(Gateways):
             entry["settings"] = {}
         return entry
 
-    def shortfall(self) -> Iterator[Reason]:
+    def missing_gateway_reasons(self) -> Iterator[Reason]:
         blockers = list(self._growth_blockers()) if self.lacking else []
         for text in (*blockers[:1], *self._fields_without_effect()):
             yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
         if not blockers:
-            yield from super().shortfall()
+            yield from super().missing_gateway_reasons()
 
     def _growth_blockers(self) -> Iterator[str]:
         """Yield the reasons why no gateway may be added to the adopted store."""

@@ -60,7 +60,7 @@ def find_gateways(facts: Facts) -> list[ForeignGateway]:
     return [
         read_gateway(host, daemon, facts.cluster)
         for host, daemon in facts.daemons(RGW)
-        if not is_made_here(daemon)
+        if not was_created_by_us(daemon)
     ]
 
 
@@ -124,7 +124,7 @@ def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="GatewaysWithoutRealm", message=text)
 
 
-def is_made_here(daemon: Daemon) -> bool:
+def was_created_by_us(daemon: Daemon) -> bool:
     store = daemon.id.rpartition(".")[0]
     ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
     return bool(store and ours and belongs_to_store(store, daemon.id))

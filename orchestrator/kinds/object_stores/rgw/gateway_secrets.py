@@ -186,7 +186,7 @@ class GatewaySecrets:
                 self._certificate_name, user, served, confirmed, self.facts
             )
 
-    def certificate_refusals(self) -> Iterator[Reason]:
+    def certificate_errors(self) -> Iterator[Reason]:
         """Yield the reasons why no gateway may start with the certificate."""
         name, cluster = self._certificate_name, self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)

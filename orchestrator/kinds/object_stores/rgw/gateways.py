@@ -98,10 +98,10 @@ class Gateways:
             view=self.view,
             cluster=self.cluster,
             placement=self.spec.gateway.placement,
-            keyed=self._ids_with_keys,
+            ids_with_cephx_keys=self._ids_with_keys,
             new_ids=self._new_ids,
             adopted=self.ids,
-            grows=self._grows,
+            may_add_daemons=self._grows,
             ports=self._ports,
             port_field=self._port_field,
             changed_options=self._changed_options,
@@ -191,9 +191,9 @@ class Gateways:
             fields |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
         return {**fields, "resources": limits} if limits else fields
 
-    def shortfall(self) -> Iterator[Reason]:
+    def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
-        yield from self.plan.no_place
+        yield from self.plan.rejected_host_reasons
         yield from self.plan.notices
         if not self.lacking:
             return

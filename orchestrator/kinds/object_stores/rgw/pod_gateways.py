@@ -55,7 +55,7 @@ class PodGateways:
         All gateways count as missing while the Deployment waits for its first running pod.
         Otherwise the result is 0.
         """
-        return self.count if any(self.shortfall()) else 0
+        return self.count if any(self.missing_gateway_reasons()) else 0
 
     @property
     def _id(self) -> str:
@@ -176,7 +176,7 @@ class PodGateways:
         text += supervisor.pods_command(self.view.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 
-    def shortfall(self) -> Iterator[Reason]:
+    def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
         if not self.plan.work and self._starting in self.plan.blocked:
             yield self._starting

@@ -15,7 +15,7 @@ from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.kinds.object_stores.s3_users import secrets
 from orchestrator.kinds.object_stores.s3_users.account_spec import AccountSpec
-from orchestrator.kinds.sites import SiteRecord
+from orchestrator.kinds.sites import MultisiteEntry
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model import deltas
 from orchestrator.model.applications import losses
@@ -47,13 +47,13 @@ def qualified_name(account: Account) -> str:
 
 
 @derived
-def records(cluster: Cluster | None) -> Mapping[str, SiteRecord]:
+def records(cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
     Each entry has three parts: a config hash, the account's id, and the root user's id.
     """
     return {
-        name: SiteRecord(tuple(text.split("/")), taken=taken)
+        name: MultisiteEntry(tuple(text.split("/")), taken=taken)
         for name, text, taken in sites.records_in_stores(KIND, cluster)
     }
 

@@ -88,7 +88,9 @@ class Exports:
             self._client, NFS_EXPORT, name, self._pool, check=self._check
         )
         owner_mark.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
-        stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
+        stays = bool(
+            stored and path in self._in_mgr and not exports.changes_directory(stored, wanted)
+        )
         before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
         self._ensure_mount_points(path, {**self._in_mgr, path: wanted})
         is_same_root = before is None or self._check or before[:2] == root[:2]

@@ -82,7 +82,7 @@ class Mirroring:
         if lacks_caps:
             session.do(f"fs authorize {self._name} {FS_MIRROR_USER}", self._authorize)
         if not enabled:
-            session.tell_mgr(f"{MIRROR} enable", fs_name=self._name)
+            session.change_via_mgr(f"{MIRROR} enable", fs_name=self._name)
             if session.check:
                 return
         self._sync_directories(wanted["directories"])
@@ -98,7 +98,7 @@ class Mirroring:
         if self._is_enabled():
             self._peers.remove_all()  # otherwise the peers would accept no new source
             self._sync_directories(())
-            self._session.tell_mgr(f"{MIRROR} disable", fs_name=self._name)
+            self._session.change_via_mgr(f"{MIRROR} disable", fs_name=self._name)
         self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
         self._record.delete()
 
@@ -120,7 +120,7 @@ class Mirroring:
         for path in (*(path for path in wanted if path not in late), *leaving, *late):
             if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
                 verb = "add" if path in wanted else "remove"
-                self._session.tell_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
+                self._session.change_via_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
 
 
 def _are_nested(first: str, second: str) -> bool:
@@ -162,7 +162,7 @@ class _Peers(mirror_steps.Peers):
             self.session.do(text, partial(self._stop_sending, uuid, access))
             return
         try:  # the mgr may have the peer's key in a file
-            self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
+            self.session.change_via_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
         except CephError as error:
             raise HostError(
                 f"{error}. To remove it without asking it, run "

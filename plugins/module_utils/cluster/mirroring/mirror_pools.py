@@ -200,7 +200,7 @@ class Mirroring:
         1970-01-01.
         """
         tell = partial(
-            self._session.tell_mgr,
+            self._session.change_via_mgr,
             f"{SCHEDULE} {verb}",
             level_spec=f"{self._place}/",
             interval=schedule["interval"],

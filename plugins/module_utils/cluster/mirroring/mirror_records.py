@@ -35,7 +35,7 @@ def parent(name: str) -> str:
     return "/".join(name.split("/")[:2])
 
 
-def among(stored: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+def mirroring_entries(stored: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
     """Return only the config-key entries that are about mirroring.
 
     The prefix `mirroring/` is removed from their names.

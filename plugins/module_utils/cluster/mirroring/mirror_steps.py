@@ -38,7 +38,7 @@ class Session:
             action()
         self.done.append(text)
 
-    def tell_mgr(self, prefix: str, **arguments: object) -> None:
+    def change_via_mgr(self, prefix: str, **arguments: object) -> None:
         given = {name: value for name, value in arguments.items() if value != ""}
         self.do(Command(prefix, given).shown, lambda: self.ask_mgr(prefix, **given))
 

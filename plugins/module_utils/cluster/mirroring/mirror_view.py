@@ -44,7 +44,7 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
     The result is indexed by name. `answers` has the results of earlier Ceph queries.
     """
     try:
-        stored = mirror_records.among(intents.parse(answers["intents"]))
+        stored = mirror_records.mirroring_entries(intents.parse(answers["intents"]))
         ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}
         records = {
             name: record
@@ -122,7 +122,7 @@ class _FactGatherer:
     ) -> dict[str, Any]:
         info, summary = answer()
         listing = {}
-        if "rbd_support" not in failed_modules.in_map(self._answers["mgr dump"]):
+        if "rbd_support" not in failed_modules.load_errors(self._answers["mgr dump"]):
             listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
         schedules = mirror_pools.own_schedules(place, listing)
         missing = mirror_pools.missing_schedules(record.get("schedules") or (), schedules)

@@ -150,7 +150,7 @@ class Schedules:
         return query(self._session.ask_mgr, self._filesystem, item["path"])
 
     def _send_command(self, verb: str, item: Entry, **arguments: str) -> None:
-        self._session.tell_mgr(
+        self._session.change_via_mgr(
             f"{_PREFIX} {verb}", path=item["path"], fs=self._filesystem, **arguments
         )
 

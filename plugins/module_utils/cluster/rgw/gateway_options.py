@@ -21,7 +21,7 @@ SECRETS = "GatewaySecrets"
 """The entry for options whose values came from Secrets. The facts never show these values."""
 
 
-def keep(
+def remove_stale_options(
     client: CephClient, store: str, options: Sequence[str], *, check: bool, kind: str = KIND
 ) -> Iterator[str]:
     """Unset the options that are no longer in `options`, and store the new list.
@@ -43,7 +43,7 @@ def keep(
 
 def forget(client: CephClient, store: str) -> None:
     """Unset the secret options of a deleted object store, and delete both of its option lists."""
-    list(keep(client, store, (), check=False, kind=SECRETS))
+    list(remove_stale_options(client, store, (), check=False, kind=SECRETS))
     for kind in (KIND, SECRETS):
         made_objects.delete_record(client, kind, store)
 

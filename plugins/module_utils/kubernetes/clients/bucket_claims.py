@@ -63,7 +63,7 @@ def _set_phase(api: Api, resource: Object, phase: str) -> bool:
     return True
 
 
-class Delivery:
+class ClaimObjectsWriter:
     """Writes the Secret, the ConfigMap and the ObjectBucket for one ObjectBucketClaim.
 
     `entry` is one item of the module option `claims`. The attribute `written` lists the

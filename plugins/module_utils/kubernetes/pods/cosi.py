@@ -22,7 +22,7 @@ _SIDECAR = "objectstorage-provisioner-sidecar"
 
 
 def objects(cluster: Cluster, workload: Mapping[str, Any]) -> list[Object]:
-    owner = cluster.seen_by({**workload, "type": "cosi"})
+    owner = cluster.for_daemon({**workload, "type": "cosi"})
     labels = {
         "app": owner.name,
         "rook_cluster": owner.namespace,

@@ -27,7 +27,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     The MDS daemons of a filesystem prefer different nodes, so that a standby survives a node
     failure.
 
-    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    The argument `cluster` must come from `Cluster.for_daemon(daemon)`. It then has the name and
     the pod settings of the CephFilesystem.
     """
     mds = str(daemon["id"])

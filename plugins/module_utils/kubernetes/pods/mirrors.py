@@ -26,7 +26,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
 
     All pods of the Deployment share one cephx key.
 
-    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    The argument `cluster` must come from `Cluster.for_daemon(daemon)`. It then has the name and
     the pod settings of the daemon's custom resource, such as a CephRBDMirror.
     """
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])

@@ -40,7 +40,7 @@ printf '[global]\nfsid = %s\nmon_host = %s\n\n[%s]\nkeyring = %s\n' \
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an NFS server.
 
-    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    The argument `cluster` must come from `Cluster.for_daemon(daemon)`. It then has the name and
     the pod settings of the CephNFS.
     """
     server_id, server = str(daemon["id"]), daemon["object"]["server"]

@@ -54,7 +54,7 @@ def config_map_name(deployment: str) -> str:
     return f"{deployment}-config"
 
 
-def key_mark(admin_keyring: Mapping[str, Any] | None) -> str:
+def admin_key_digest(admin_keyring: Mapping[str, Any] | None) -> str:
     return owned.digest(kubernetes_identity.secret_values(admin_keyring).get("keyring", ""))[-16:]
 
 
@@ -64,7 +64,7 @@ def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str)
     The Deployment must be written last. When a later run sees the Deployment's annotation
     `record`, it assumes that all the other objects were written too.
     """
-    owner, settings = cluster.seen_by({**workload, "type": _TYPE}), workload["settings"]
+    owner, settings = cluster.for_daemon({**workload, "type": _TYPE}), workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")
     config = {
         "apiVersion": "v1",

@@ -67,7 +67,7 @@ def mime_types_name(store: str) -> str:
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an object store's RGW gateways.
 
-    - `cluster`: must come from `Cluster.seen_by(daemon)`, so that it has the name and the pod
+    - `cluster`: must come from `Cluster.for_daemon(daemon)`, so that it has the name and the pod
       settings of the CephObjectStore
     - `daemon`: has the ports, the number of replicas and the certificate, in
       `daemon["object"]["gateway"]`

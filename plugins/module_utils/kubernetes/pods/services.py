@@ -254,7 +254,7 @@ def _drift_messages(
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
     messages = []
     desired = kubernetes_adoption.with_rooks_template(made, deployment(cluster, name, node, record))
-    desired = privileges.granted(cluster, made, desired)
+    desired = privileges.with_privileges_if_needed(cluster, made, desired)
     for wanted in (desired, *services(cluster, name)):
         kind, object_name = wanted["kind"], wanted["metadata"]["name"]
         there = live.get((kind, object_name))

@@ -18,7 +18,9 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 
-def granted(cluster: Cluster, live: Mapping[str, Any] | None, wanted: Object) -> Object:
+def with_privileges_if_needed(
+    cluster: Cluster, live: Mapping[str, Any] | None, wanted: Object
+) -> Object:
     """Return the desired Deployment, with privileges if its pod needs them."""
     if not cluster.operator.get("privileged") or (live and _unprivileged(live) and _is_ready(live)):
         return wanted

@@ -107,7 +107,7 @@ def container(
     }
 
 
-def holder(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Object:
+def keep_open_container(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Object:
     """Return the container that keeps an OSD's encrypted volumes open.
 
     The volumes then stay open while the OSD's container restarts. When the whole pod ends, for

@@ -108,7 +108,7 @@ def _with_encryption(
     mapper, *later = pod["initContainers"]
     (folder,) = mapper["volumeMounts"]
     opener = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
-    holder = kubernetes_osd_encryption.holder(cluster, claim["volumes"], folder)
+    holder = kubernetes_osd_encryption.keep_open_container(cluster, claim["volumes"], folder)
     return {
         **pod,
         "initContainers": [mapper, {**opener, "resources": mapper["resources"]}, *later],

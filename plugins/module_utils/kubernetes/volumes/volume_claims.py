@@ -99,7 +99,9 @@ def with_size(live: Mapping[str, Any], size: str) -> Object:
     return {**live, "spec": {**live["spec"], "resources": amounts}}
 
 
-def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None) -> Object:
+def with_fsid_annotation(
+    live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None
+) -> Object:
     """Return the PVC with the cluster's fsid in an annotation.
 
     If `osd` is given, store it in a second annotation. Also remove Rook's ownerReference

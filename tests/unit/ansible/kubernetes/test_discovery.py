@@ -117,7 +117,7 @@ def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
     disks.note(node, empty, {"devices": ["d"]})
 
     for basis in (NodeState(discovered=between), NodeState(discovered=between), empty):
-        disks.follow_discovery({node: basis})
+        disks.update_cached_states({node: basis})
 
     assert disks.notes()[node].basis.stale(empty)
     assert disks.notes()[node].report["devices"] == ["d"]

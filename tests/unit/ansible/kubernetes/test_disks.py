@@ -147,7 +147,7 @@ def test_the_pods_of_a_look_are_gone_after_it(server, found):
 
 
 def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, found):
-    with found.staying():
+    with found.keeping_pods():
         scan_pods(found, ONE, TWO)
         begun = dict(server.jobs_)
         with found.reached([ONE]) as pods:
@@ -158,7 +158,7 @@ def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server
 
 def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
     def cut_off():
-        with found.staying():
+        with found.keeping_pods():
             scan_pods(found, ONE)
             assert server.jobs_
             raise RuntimeError
@@ -170,7 +170,7 @@ def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
 
 @pytest.mark.parametrize("purpose", [disks.jobs.PREPARE, disks.jobs.CLEANUP])
 def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpose):
-    with found.staying():
+    with found.keeping_pods():
         scan_pods(found, ONE)
         if purpose is disks.jobs.PREPARE:
             server.going = True
@@ -189,7 +189,7 @@ def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
 
 
 def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
-    with found.staying():
+    with found.keeping_pods():
         with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
             assert pods == {ONE: "pod-node-1"}
         assert scan_pods(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
@@ -201,7 +201,7 @@ def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
 
 
 def test_every_look_for_mons_is_a_new_one(server, found):
-    with found.staying():
+    with found.keeping_pods():
         for made in (1, 2):
             with found.scan_pods([ONE], disks.jobs.MON_SEARCH):
                 assert server.made == made
@@ -251,7 +251,7 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     monkeypatch.setattr(disks.time, "sleep", sleep)
     server.state = {"waiting": {"reason": "PodInitializing"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
-    with found.staying():
+    with found.keeping_pods():
         with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
             assert (found.mons(pods), clock[0]) == ({ONE: ()}, 0)
         server.steps = []

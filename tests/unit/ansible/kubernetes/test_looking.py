@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from orchestrator.ansible.kubernetes import ClusterRunner, fact_gathering
-from orchestrator.ansible.kubernetes.fact_gathering import FactsError, Looker
+from orchestrator.ansible.kubernetes.fact_gathering import FactsError, FactsReader
 from orchestrator.ansible.processes import find_process
 from tests.fakes.runners import cluster_runner
 
@@ -20,12 +20,12 @@ PIDS = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('C
 
 @pytest.fixture
 def looker(monkeypatch, tmp_path):
-    """Return a function that creates a `Looker` that runs the given Python source."""
+    """Return a function that creates a `FactsReader` that runs the given Python source."""
 
     def made(text):
         (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {text}")
         monkeypatch.setattr(fact_gathering, "PAUSE_SECONDS", 0.02)
-        return Looker({}, fact_gathering.FactsServer(tmp_path, "a_look"))
+        return FactsReader({}, fact_gathering.FactsServer(tmp_path, "a_look"))
 
     return made
 
@@ -62,7 +62,7 @@ def wait_until_ended(pid):
 
 def test_clusters_share_the_server_but_no_process_and_no_environment(looker):
     plain = looker(PIDS)
-    first, second = Looker({"CEPH_CONF": "a"}, plain._server).look({}), plain.look({})
+    first, second = FactsReader({"CEPH_CONF": "a"}, plain._server).look({}), plain.look({})
     assert first["server"] == second["server"]
     assert first["own"] != second["own"]
     assert (first["conf"], second["conf"]) == ("a", None)
@@ -89,7 +89,7 @@ def test_a_hanging_look_holds_no_other_and_is_killed(looker, tmp_path):
 
 
 def test_the_collection_answers_without_ansible(tmp_path):
-    found = Looker({"CEPH_CONF": str(tmp_path / "ceph.conf")}).look({"stored": {}})
+    found = FactsReader({"CEPH_CONF": str(tmp_path / "ceph.conf")}).look({"stored": {}})
     assert found["cluster"] is None
 
 

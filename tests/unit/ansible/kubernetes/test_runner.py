@@ -33,7 +33,7 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     runner = SimpleNamespace(run=lambda order, _callbacks: told.append(order.overlay))
     monkeypatch.setattr(found, "_runner", runner)
 
-    found.glance(lambda: False)
+    found.gather_without_disks(lambda: False)
     found.beside(Variables(playbook="objects.yml", targets=(), hosts={}, extra={}), lambda: False)
 
     seen, overlay = told
@@ -56,6 +56,6 @@ def test_an_annotation_makes_the_look_thorough(monkeypatch, tmp_path, value, tho
     looker = SimpleNamespace(look=lambda given, _canceled: asked.update(given) or nothing)
     monkeypatch.setattr(runner, "_looker", looker)
 
-    runner.glance(lambda: False)
+    runner.gather_without_disks(lambda: False)
 
     assert asked["thorough"] is thorough

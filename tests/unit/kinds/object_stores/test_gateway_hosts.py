@@ -52,7 +52,7 @@ def lines(found):
 def test_only_hosts_that_match_the_placement_get_a_gateway():
     found = gateways({"placement": ON_S3, "instances": 2}, c=LABELLED)
     assert lines(found) == ["create s.a on store-c"]
-    assert "GatewayPlacement" in [one.code for one in found.shortfall()]
+    assert "GatewayPlacement" in [one.code for one in found.missing_gateway_reasons()]
 
 
 def test_a_gateway_leaves_a_host_only_after_it_was_replaced():
@@ -76,7 +76,11 @@ def test_equal_quantities_restart_nothing():
 
 def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
     found = gateways({"instances": 2}, a={**CLOSED, **running("s.a")}, b=CLOSED, c=CLOSED)
-    told = {one.host: one.message for one in found.shortfall() if one.code == "PortsClosed"}
+    told = {
+        one.host: one.message
+        for one in found.missing_gateway_reasons()
+        if one.code == "PortsClosed"
+    }
     assert list(told) == ["store-a", "store-b"]
     assert "`firewall-cmd --add-port=80/tcp`" in told["store-a"]
     assert lines(found) == ["create s.b on store-b"]
@@ -86,10 +90,10 @@ def test_a_managed_firewall_is_opened_for_a_running_gateway():
     found = gateways(a={**CLOSED, **running("s.a"), "firewall_managed": True})
     assert [one.change.reason for one in found.plan.work] == ["open 80/tcp for rgw.s.a"]
     assert found.entry("s.a") == gateways().entry("s.a")
-    assert list(found.shortfall()) == []
+    assert list(found.missing_gateway_reasons()) == []
 
 
 def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
     found = gateways({"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED)
-    assert "keeps 81/tcp, 443/tcp closed" in next(found.shortfall()).message
+    assert "keeps 81/tcp, 443/tcp closed" in next(found.missing_gateway_reasons()).message
     assert (found.entry("s.a")["port"], found.entry("s.a")["more_ports"]) == (81, [443])

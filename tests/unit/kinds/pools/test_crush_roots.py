@@ -50,4 +50,4 @@ def test_cephs_own_rule_follows_if_no_data_moves(hosts_in, size, roles):
     rule = replace(RULE, name="replicated_rule")
     pool = replace(IMAGES, name=".mgr", rule=rule.name, stored=size)
     facts = stored(pool, root=hosts_in, crush_rules=(rule,))
-    assert crush_roots.plan_cephs_rule("fast", facts.cluster).roles == roles
+    assert crush_roots.plan_default_rule("fast", facts.cluster).roles == roles

@@ -58,16 +58,20 @@ def cluster(*groups, rules=(PLAIN,), size=3):
     ],
 )
 def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
-    assert f"its rule finds {found} among" in room.lacking_domains(ceph, {0})
+    assert f"its rule finds {found} among" in room.too_few_domains_message(ceph, {0})
 
 
 def test_only_the_pools_of_the_osd_need_domains():
-    assert not room.lacking_domains(cluster(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0})
+    assert not room.too_few_domains_message(
+        cluster(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0}
+    )
 
 
 def test_a_drain_is_stuck_only_if_an_osd_is_too_full():
     def stuck(*checks):
-        return room.lacking_space(facts.view(status={"health": {"checks": dict.fromkeys(checks)}}))
+        return room.backfill_full_message(
+            facts.view(status={"health": {"checks": dict.fromkeys(checks)}})
+        )
 
     assert stuck("PG_BACKFILL_FULL", "OSD_BACKFILLFULL")
     assert not stuck("PG_BACKFILL_FULL")

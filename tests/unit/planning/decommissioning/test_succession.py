@@ -45,7 +45,7 @@ def with_database(path, *, kind="lvm", dead=False):
 def notes(found, node="store-c", **config):
     nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
     proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
-    checked = succession.checked(facts.spec(storage={"nodes": nodes}), found, proposal)
+    checked = succession.validate_replacement(facts.spec(storage={"nodes": nodes}), found, proposal)
     return "".join(checked.lines[len(proposal.lines) :])
 
 

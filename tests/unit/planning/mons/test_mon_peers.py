@@ -20,7 +20,7 @@ def outage(seconds):
     return Outage(since=SINCE, seconds=seconds)
 
 
-def kept_out(*, age=60.0, out=50.0, state="probing", older="ac", **values):
+def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
     """Return facts where mon.b has been probing since the monmap changed.
 
     The mons in `older` were started before that change.
@@ -43,7 +43,7 @@ def restarts(seen):
 
 
 def test_a_mon_that_does_not_lead_restarts_first_and_alone():
-    (step,) = restarts(kept_out())
+    (step,) = restarts(rejected_mon())
 
     assert step.restarts == ("c",)
     assert (step.admin_host, [one.host for one in step.targets]) == ("store-c", ["store-c"])
@@ -58,7 +58,7 @@ def test_a_mon_that_does_not_lead_restarts_first_and_alone():
 
 
 def test_the_leader_restarts_if_the_others_did_not_help():
-    assert [step.restarts for step in restarts(kept_out(older="a"))] == [("a",)]
+    assert [step.restarts for step in restarts(rejected_mon(older="a"))] == [("a",)]
 
 
 @pytest.mark.parametrize(
@@ -74,11 +74,11 @@ def test_the_leader_restarts_if_the_others_did_not_help():
     ids=["all-are-younger", "copies", "was-in", "is-down", "went-out-later", "age-unknown"],
 )
 def test_no_mon_restarts_if_the_other_is_out_for_another_reason(values):
-    assert restarts(kept_out(**values)) == []
+    assert restarts(rejected_mon(**values)) == []
 
 
 def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
-    found = plan(kept_out(unreached=("a", "c")))
+    found = plan(rejected_mon(unreached=("a", "c")))
 
     assert found.steps == ()
     text = (
@@ -91,15 +91,15 @@ def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
 
 
 def test_only_mons_that_the_other_one_reaches_restart():
-    assert [step.restarts for step in restarts(kept_out(unreached=("c",)))] == [("a",)]
+    assert [step.restarts for step in restarts(rejected_mon(unreached=("c",)))] == [("a",)]
 
 
 def test_a_mon_that_only_some_others_hear_calls_elections_in_vain():
-    assert [step.restarts for step in restarts(kept_out(state="electing", out=1.0))] == [("c",)]
+    assert [step.restarts for step in restarts(rejected_mon(state="electing", out=1.0))] == [("c",)]
 
 
 def test_a_mon_that_is_still_starting_is_awaited():
-    found = plan(kept_out(age=10.0, out=8.0))
+    found = plan(rejected_mon(age=10.0, out=8.0))
 
     assert found.steps == ()
     assert [(one.code, one.transient, one.host) for one in found.blocked] == [
@@ -110,7 +110,7 @@ def test_a_mon_that_is_still_starting_is_awaited():
 
 @pytest.mark.parametrize(("age", "restarted"), [(10.0, []), (60.0, [("c",)])], ids=["soon", "now"])
 def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
-    seen = kept_out(age=age)
+    seen = rejected_mon(age=age)
     for host in tuple(seen.hosts.values()):
         behind = replace(host.conf, mon_host="[v2:192.0.2.1:3300]")
         seen = facts.changed(seen, replace(host, conf=behind))
@@ -122,14 +122,14 @@ def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
 
 @pytest.mark.parametrize("name", ["store-b", "store-c"], ids=["of-the-mon", "of-a-peer"])
 def test_after_a_restart_the_mon_gets_time_to_join(name):
-    seen = facts.with_daemon(kept_out(older="a"), name, DaemonType.MON, running_seconds=3.0)
+    seen = facts.with_daemon(rejected_mon(older="a"), name, DaemonType.MON, running_seconds=3.0)
 
     assert restarts(seen) == []
     assert [one.code for one in plan(seen).blocked] == ["MonOutOfQuorum"]
 
 
 def test_no_mon_restarts_for_one_that_will_be_replaced():
-    seen = kept_out()
+    seen = rejected_mon()
     found = plan(seen, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
 
     assert not [step for step in found.steps if isinstance(step, MonStep) and step.restarts]
@@ -138,7 +138,7 @@ def test_no_mon_restarts_for_one_that_will_be_replaced():
 def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
     network = {"connections": {"requireMsgr2": True}}
 
-    found = plan(kept_out(state="synchronizing"), network=network)
+    found = plan(rejected_mon(state="synchronizing"), network=network)
 
     assert not any(isinstance(step, MonStep) and step.readdressed for step in found.steps)
     (reason,) = found.blocked
@@ -151,7 +151,7 @@ def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
 
 def without_quorum(**values):
     known = {"mon_state": "probing", "monmap_age": 60.0, "running_seconds": 900.0, **values}
-    seen = replace(kept_out(), cluster=None, outages={})
+    seen = replace(rejected_mon(), cluster=None, outages={})
     for letter in "abc":
         seen = facts.with_daemon(seen, f"store-{letter}", DaemonType.MON, **known)
     return seen
@@ -192,7 +192,7 @@ def test_without_a_quorum_a_stopped_mon_is_started_and_no_other_restarts():
 
 @pytest.mark.parametrize(("out", "expected"), [(89.0, []), (91.0, [("c",)])])
 def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
-    seen = kept_out(age=100.0, out=out)
+    seen = rejected_mon(age=100.0, out=out)
     hosts = (replace(host, pods=True) for host in seen.hosts.values())
 
     found = restarts(facts.changed(seen, *hosts))
@@ -201,7 +201,7 @@ def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
 
 
 def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
-    seen = kept_out()
+    seen = rejected_mon()
     cordon = Taint(key=UNSCHEDULABLE, effect="NoSchedule")
     seen = facts.changed(seen, replace(seen.hosts["store-c"], taints=(cordon,)))
 

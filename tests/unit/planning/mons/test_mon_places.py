@@ -26,7 +26,7 @@ def located(found, identity=KNOWN, **mon):
 def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
     found = located(EMPTY, FRESH, count=3)
 
-    assert found.forming
+    assert found.is_new_cluster
     assert places(found.missing) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
@@ -97,7 +97,7 @@ def test_an_interrupted_creation_keeps_its_places():
 
     found = located(facts.changed(EMPTY, begun), FRESH, count=3)
 
-    assert found.forming
+    assert found.is_new_cluster
     assert [mon.name for mon in found.placed] == ["b"]
     assert [mon.name for mon in found.missing] == ["a", "c"]
 
@@ -210,7 +210,7 @@ def test_a_member_whose_host_has_no_data_is_created_again_there():
 
     found = located(facts.changed(facts.healthy(), wiped), count=3)
 
-    assert places(found.remade) == [("b", "store-b", "192.0.2.2")]
+    assert places(found.recreated) == [("b", "store-b", "192.0.2.2")]
     assert [mon.name for mon in found.placed] == ["a", "c"]
 
 

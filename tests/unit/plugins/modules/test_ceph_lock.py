@@ -48,7 +48,7 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
     result = run(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]) == (True, None)
-    found = lock_attempts.parse_claim(file.read_text())
+    found = lock_attempts.parse_attempt(file.read_text())
     assert (found.owner, found.id, found.held) == ("root@here", "ours", True)
     assert found.expires == pytest.approx(time.time() + 300.0, abs=5.0)
     assert file.stat().st_mode & 0o777 == 0o600
@@ -57,10 +57,10 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
 @needs_root
 def test_taking_it_again_extends_it(run, file):
     run(ceph_lock, **US, seconds=10)
-    first = lock_attempts.parse_claim(file.read_text())
+    first = lock_attempts.parse_attempt(file.read_text())
 
     assert run(ceph_lock, **US)["changed"] is False
-    assert lock_attempts.parse_claim(file.read_text()).expires > first.expires
+    assert lock_attempts.parse_attempt(file.read_text()).expires > first.expires
 
 
 @needs_root
@@ -71,7 +71,7 @@ def test_a_released_lock_is_not_renewed(run, file, store):
     assert not store
     run(ceph_lock, **US, in_cluster=True, seconds=10)
     run(ceph_lock, **US, in_cluster=True, renew=True)
-    assert lock_attempts.parse_claim(file.read_text()).seconds == 300.0
+    assert lock_attempts.parse_attempt(file.read_text()).seconds == 300.0
 
 
 def test_a_lock_file_of_another_owner_is_left_alone(run, file):
@@ -82,7 +82,7 @@ def test_a_lock_file_of_another_owner_is_left_alone(run, file):
 
     assert (result["changed"], result["holder"]["owner"]) == (False, "root@there")
     assert result["holder"]["seconds_left"] == pytest.approx(300.0, abs=5.0)
-    assert lock_attempts.parse_claim(file.read_text()).id == "theirs"
+    assert lock_attempts.parse_attempt(file.read_text()).id == "theirs"
 
 
 @needs_root
@@ -93,7 +93,7 @@ def test_an_expired_lock_file_is_taken_over(run, file):
     result = run(ceph_lock, **US)
 
     assert result["diff"] == {"before": "", "after": "root@here"}
-    assert lock_attempts.parse_claim(file.read_text()).id == "ours"
+    assert lock_attempts.parse_attempt(file.read_text()).id == "ours"
 
 
 @needs_root
@@ -123,7 +123,7 @@ def test_only_our_own_lock_is_released(run, file, store):
     file.parent.mkdir()
     file.write_text(theirs().text())
     assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
-    assert lock_attempts.parse_claim(file.read_text()).id == "theirs"
+    assert lock_attempts.parse_attempt(file.read_text()).id == "theirs"
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])

@@ -28,7 +28,7 @@ def store(*, locked=False):
 def test_a_plain_claim_sends_one_plain_request():
     plain = store()
     lasting.check_place(plain, "b", {})
-    lasting.protect(plain, {}, "b", {}, ["maxSize"])
+    lasting.set_versioning_and_lock(plain, {}, "b", {}, ["maxSize"])
     assert plain.mock_calls == []
     lasting.create(plain, {}, "b", {"bucketPlacement": ""})
     assert plain.s3().bucket.mock_calls == [call("PUT", "b", body=b"", headers={})]
@@ -58,7 +58,7 @@ def test_a_bucket_is_made_with_its_placement_and_its_lock():
 )
 def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, rule):
     old = store(locked=locked)
-    lasting.protect(old, {}, "b", config, changed)
+    lasting.set_versioning_and_lock(old, {}, "b", config, changed)
     sent = [] if rule is None else [call("PUT", "b", {"object-lock": ""}, ON.format(rule).encode())]
     assert old.s3().bucket.mock_calls == sent
 
@@ -69,7 +69,7 @@ def test_a_refused_lock_has_a_remedy():
     with pytest.raises(
         HostError, match=r"Versioning: Enabled, and Ceph 18\.2\.8, 19\.2\.3 or newer"
     ):
-        lasting.protect(old, {}, "b", {LOCK: "Enabled"}, [LOCK])
+        lasting.set_versioning_and_lock(old, {}, "b", {LOCK: "Enabled"}, [LOCK])
 
 
 def test_a_bucket_in_another_class_is_refused():

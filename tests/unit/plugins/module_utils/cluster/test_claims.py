@@ -103,11 +103,11 @@ def test_a_rival_that_only_asks_does_not_stop_the_owner():
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "null", '{"owner": "x"}', '{"expires": "soon"}'])
 def test_a_text_that_is_no_claim_is_ignored(text):
-    assert lock_attempts.parse_claim(text) is None
+    assert lock_attempts.parse_attempt(text) is None
 
 
 def test_a_claim_can_be_written_and_read():
-    assert lock_attempts.parse_claim(claim("a").text()) == claim("a")
+    assert lock_attempts.parse_attempt(claim("a").text()) == claim("a")
 
 
 class Turns:

@@ -42,13 +42,13 @@ def osd(tmp_path, monkeypatch):
 def test_a_host_has_daemons_of_both_runtimes(osd):
     (layout.DATA / "osd/ceph-3").mkdir(parents=True)
     units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
-    assert [one.unit for one in layout.with_folders()] == units
+    assert [one.unit for one in layout.daemons_with_data_folder()] == units
     assert layout.on_host(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
 
 
 def test_containers_of_another_cluster_are_not_ours(osd):
     layout.CONF.write_text(CONF.replace("0a1b", "ffff"))
-    assert (layout.with_folders(), layout.parse_unit_name(osd.unit)) == ([], None)
+    assert (layout.daemons_with_data_folder(), layout.parse_unit_name(osd.unit)) == ([], None)
 
 
 @needs_root

@@ -26,19 +26,19 @@ def mount(tmp_path, monkeypatch):
 def test_the_mark_follows_links_and_names_the_machine_only_for_a_local_file(link, mount):
     state = link.stat()
     mount()
-    assert shared_files.mark(link) == ""
+    assert shared_files.shared_file_id(link) == ""
     mount("nfs4")
-    assert shared_files.mark(link) == f"nfs4:{state.st_ino}"
+    assert shared_files.shared_file_id(link) == f"nfs4:{state.st_ino}"
     mount("xfs")
-    assert shared_files.mark(link) == f"boot:{state.st_dev}:{state.st_ino}"
+    assert shared_files.shared_file_id(link) == f"boot:{state.st_dev}:{state.st_ino}"
 
 
 def test_a_file_that_a_run_would_create_has_the_mark_of_its_folder(link, mount):
     mount("nfs")
     link.resolve().unlink()
-    assert shared_files.mark(link) == f"nfs:{link.with_name('there').stat().st_ino}"
+    assert shared_files.shared_file_id(link) == f"nfs:{link.with_name('there').stat().st_ino}"
 
 
 def test_a_link_into_the_folder_of_proxmox_is_always_shared(tmp_path):
     (tmp_path / "ceph.conf").symlink_to("/etc/pve/ceph.conf")
-    assert shared_files.mark(tmp_path / "ceph.conf") == PROXMOX
+    assert shared_files.shared_file_id(tmp_path / "ceph.conf") == PROXMOX

@@ -24,8 +24,12 @@ def flags(deployment):
 
 
 def test_a_new_pod_is_privileged_only_with_the_setting():
-    assert flags(privileges.granted(SELINUX, None, mon())) == [True, True, True]
-    assert flags(privileges.granted(cluster(), None, mon())) == [False, False, False]
+    assert flags(privileges.with_privileges_if_needed(SELINUX, None, mon())) == [True, True, True]
+    assert flags(privileges.with_privileges_if_needed(cluster(), None, mon())) == [
+        False,
+        False,
+        False,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -33,11 +37,14 @@ def test_a_new_pod_is_privileged_only_with_the_setting():
     [(cluster(), 0, True), (cluster(), 1, False), (SELINUX, 0, False), (SELINUX, 1, False)],
 )
 def test_only_a_pod_that_fails_without_privileges_is_replaced(written_by, ready, restarts):
-    live = drift.with_last_applied(privileges.granted(written_by, None, mon()))
+    live = drift.with_last_applied(privileges.with_privileges_if_needed(written_by, None, mon()))
     live["status"] = {"readyReplicas": ready}
 
     assert privileges.are_missing(SELINUX, live) is restarts
-    assert renewal.needs_new_pod(live, privileges.granted(SELINUX, live, mon())) is restarts
+    assert (
+        renewal.needs_new_pod(live, privileges.with_privileges_if_needed(SELINUX, live, mon()))
+        is restarts
+    )
     assert not privileges.are_missing(cluster(), live)
 
 

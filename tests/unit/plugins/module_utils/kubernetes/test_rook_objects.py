@@ -160,7 +160,7 @@ def test_services_lead_to_the_same_places() -> None:
         kubernetes_mon.service(CLUSTER, "a"),
         *kubernetes_mgr.services(CLUSTER),
         *kubernetes_services.services(CLUSTER, "exporter"),
-        kubernetes_rgw.service(CLUSTER.seen_by(GATEWAYS), GATEWAYS),
+        kubernetes_rgw.service(CLUSTER.for_daemon(GATEWAYS), GATEWAYS),
     ]
     found = {
         one["metadata"]["name"]: {

@@ -40,7 +40,10 @@ LISTED = {
 def test_differences_are_named(change, told, moves):
     wanted = exports.document(WANTED | change)
 
-    assert (exports.differences(LISTED, wanted), exports.moves(LISTED, wanted)) == (told, moves)
+    assert (exports.differences(LISTED, wanted), exports.changes_directory(LISTED, wanted)) == (
+        told,
+        moves,
+    )
 
 
 def test_with_clients_nobody_else_has_access():

@@ -30,7 +30,7 @@ def entry(name, instance="", flags=0):
     ],
 )
 def test_a_copy_has_the_same_version_with_the_same_or_newer_content(theirs, missing):
-    assert list(copies.only_here([TOWER], [[], theirs])) == missing
+    assert list(copies.unreplicated_versions([TOWER], [[], theirs])) == missing
 
 
 def test_pages_lose_no_version(monkeypatch):
@@ -43,7 +43,9 @@ def test_pages_lose_no_version(monkeypatch):
     index += [entry("c", "1", flags=7), entry("d")]
     monkeypatch.setattr(copies, "_PAGE", 2)
     monkeypatch.setattr(Admin, "query", query)
-    listed = [f"{version.name}{version.id}" for version in copies.list_here(BERLIN, "photos")]
+    listed = [
+        f"{version.name}{version.id}" for version in copies.list_local_bucket(BERLIN, "photos")
+    ]
     assert listed == ["_anull", "b1", "b2", "b3", "b4", "b5", "dnull"]
 
 
@@ -71,4 +73,4 @@ def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status,
     monkeypatch.setattr(Admin, "query", lambda _admin, noun, *_words: local[noun])
     monkeypatch.setattr(Client, "bucket", answer)
     with pytest.raises(losses.HostError, match=words):
-        losses.refuse(BERLIN, ["photos"])
+        losses.refuse_if_only_copy(BERLIN, ["photos"])

@@ -17,7 +17,7 @@ def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, r
 
     monkeypatch.setattr(zone_stores.removal, "read_pools", lambda _: {".rgw.root": {"id": 1}})
     monkeypatch.setattr(zone_stores.removal, "refuse_if_needed", refuse)
-    monkeypatch.setattr(zone_stores.Records, "stores_of", lambda _self, _zone: ["a", "b"])
+    monkeypatch.setattr(zone_stores.SiteEntries, "stores_of", lambda _self, _zone: ["a", "b"])
     site = {"realm": "world", "zonegroup": "europe", "zone": "east"}
     asked = {"stores": [], "forgotten": [], "removed": [{"name": one, **site} for one in names]}
-    assert list(map(str, zone_stores.keep(None, asked, check=True))) == refused
+    assert list(map(str, zone_stores.record_and_check_stores(None, asked, check=True))) == refused

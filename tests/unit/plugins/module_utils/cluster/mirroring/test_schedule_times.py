@@ -18,12 +18,12 @@ BARE = "14:00:00-05:00"
 def test_a_time_gets_a_date_if_ceph_needs_one(accepted):
     added = []
 
-    def tell_mgr(_prefix, *, start_time, **_others):
+    def change_via_mgr(_prefix, *, start_time, **_others):
         if start_time != accepted:
             raise CephError(errno.EINVAL, "Invalid start time")
         added.append(start_time)
 
-    session = mock.Mock(tell_mgr=tell_mgr, ask_mgr=lambda *_words, **_named: {})
+    session = mock.Mock(change_via_mgr=change_via_mgr, ask_mgr=lambda *_words, **_named: {})
     mirroring = mirror_pools.Mirroring(session, "images", mock.Mock())
     mirroring._add_schedules([{"interval": "24h", "start": BARE}], ())
     assert added == [accepted]

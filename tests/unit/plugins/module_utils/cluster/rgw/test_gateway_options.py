@@ -17,6 +17,10 @@ WRITES = [
 @pytest.mark.parametrize(("check", "writes"), [(False, WRITES), (True, [])])
 def test_a_dropped_option_is_unset_before_it_is_forgotten(check, writes):
     ceph = Mock(command=Mock(return_value="client.a/kept client.a/old"))
-    done = list(gateway_options.keep(ceph, "s3", ["client.a/new", "client.a/kept"], check=check))
+    done = list(
+        gateway_options.remove_stale_options(
+            ceph, "s3", ["client.a/new", "client.a/kept"], check=check
+        )
+    )
     assert done == ["config rm who=client.a name=old"]
     assert ceph.command.mock_calls[1:] == writes

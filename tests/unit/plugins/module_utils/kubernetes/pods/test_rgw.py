@@ -52,7 +52,7 @@ def frontends(daemon):
 
 
 def service(daemon):
-    found = kubernetes_rgw.service(CLUSTER.seen_by(daemon), daemon)
+    found = kubernetes_rgw.service(CLUSTER.for_daemon(daemon), daemon)
     return {one["name"]: (one["port"], one["targetPort"]) for one in found["spec"]["ports"]}
 
 
@@ -137,5 +137,5 @@ def test_probes_follow_the_manifest_and_never_restart_a_busy_gateway():
 
 
 def test_types_of_objects_are_told_by_their_names():
-    text = kubernetes_rgw.mime_types(CLUSTER.seen_by(gateways()))["data"]["mime.types"]
+    text = kubernetes_rgw.mime_types(CLUSTER.for_daemon(gateways()))["data"]["mime.types"]
     assert any(line.startswith("text/html ") and "html" in line for line in text.splitlines())
