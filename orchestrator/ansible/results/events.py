@@ -21,6 +21,10 @@ from orchestrator.model.outcome import REFUSED, Cause, Difference, Explanation, 
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
 LOCK_MODULE = "ceph_lock"
+_CONNECTION_LOST = Explanation(
+    "the connection to the host was lost", "bring the host back, and run again"
+)
+"""In a task with `no_log`, Ansible hides even why the host is unreachable."""
 _MODULE_DIED = Explanation(
     "a module of Ansible ended without a result: it crashed, or was killed",
     "check the host's free memory and disk space, and run again",
@@ -173,7 +177,8 @@ class EventCollector:
     ) -> None:
         if "censored" in result and host in self.failures:
             return
-        explanation = _explain(result)
+        is_cause_hidden = "censored" in result and kind == "unreachable"
+        explanation = _CONNECTION_LOST if is_cause_hidden else _explain(result)
         self.failures[host] = Failure(
             host=host,
             task=str(data.get("task", "")),

@@ -106,6 +106,14 @@ def test_the_rescues_message_takes_the_place_of_a_censored_failure():
     ]
 
 
+def test_a_host_that_is_lost_during_a_task_with_secrets_is_named_as_lost():
+    lost = event("runner_on_unreachable", res=CENSORED)
+    (failure,) = folded(lost, stats(dark={"store-a": 1}), rc=4).failures
+
+    assert (failure.unreachable, failure.has_remedy) == (True, True)
+    assert failure.message.startswith("the connection to the host was lost")
+
+
 def test_a_later_censored_failure_does_not_hide_what_is_known():
     found = folded(
         event("runner_on_failed", res={"msg": "real"}),
