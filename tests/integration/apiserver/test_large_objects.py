@@ -56,8 +56,12 @@ def shapes(share):
     )
 
 
-MIX = (0, 1, 2, 3, 5, 4, 1, 2, 3, 5, 2, 1, 2, 3, 5, 6, 1, 2, 5, 7)
-"""Which of the shapes the long test takes. One with empty maps costs the server 100 MB."""
+MIX = (0, 7, 6, 4, *islice(cycle((1, 2, 3, 5)), 196))
+"""The shapes of the long test's 200 objects.
+
+Those with many small values cost the API server up to 100 MB each, so there is one of each. The
+operator pays for them only while it parses their page.
+"""
 
 
 def create(scene, name, shape):
@@ -193,9 +197,9 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
         eventually(lambda: pools.is_in(site, name, "Ready"), 300, pause=1)
         print(f"{name}: ready after {time.monotonic() - began:.0f} s")  # noqa: T201
 
-    for number, shape in enumerate(islice(cycle(map(shapes(1).__getitem__, MIX)), 200)):
+    for number, shape in enumerate(map(shapes(1).__getitem__, MIX)):
         raw = store_in_etcd(plane, site, f"large-{number}", shape)
-        if number % 10 == 0:
+        if number % 8 == 0:
             create_parts(connection, raw)
     store_in_etcd(plane, site, "small", (USER, {}, {}, None))
     operator = start("operator")
