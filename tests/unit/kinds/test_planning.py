@@ -39,7 +39,7 @@ def kind(role, subject):
     change = Change(action=Action.CREATE, subject=subject, reason="it is missing")
 
     def plan(objects, found):
-        assert found is FACTS
+        assert found == FACTS
         names = [child.key.name for child in objects.children]
         return ObjectPlan(
             changes=(change,), roles={role: {f"{role}_wanted": names}}, blocked=(WAITS,)

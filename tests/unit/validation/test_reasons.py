@@ -387,7 +387,7 @@ ONLY_WITH_INVENTORY = [
         [annotated(store(), virtual_address=ADDRESS, virtual_hosts="gone")],
     ),
 ]
-BEFORE_ANY_PLAN = {"ImageUnusable", "SeveralClusters"}
+BEFORE_ANY_PLAN = {"VariableMistyped", "ImageUnusable", "SeveralClusters"}
 """The operator says these itself. See test_operator.py."""
 
 
@@ -510,3 +510,8 @@ def test_a_refused_cluster_hides_no_mistake_of_a_resource():
 def test_what_the_laws_have_run_on_real_clusters_has_no_mistake(row, pods):
     case = Case("", "", [*row.needs, row.manifest, *row.served_by], pods=pods)
     assert case.judge(with_inventory=False).mistakes == ()
+
+
+def test_a_mistyped_variable_is_a_warning():
+    case = Case("VariableMistyped", WARNING, [], {name: {"ceph_lables": {}} for name in NAMES})
+    assert [warning.code for warning in case.judge().warnings] == [case.code]

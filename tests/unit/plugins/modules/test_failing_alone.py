@@ -200,7 +200,7 @@ def test_no_handler_that_reports_an_object_lists_causes():
     ]
     assert narrow == [
         ("ceph_pool", "CephError"),
-        ("ceph_retirement", "retirement_orders.RefusedError"),
+        ("ceph_retirement", "decommission_commands.RefusedError"),
     ]
 
 
