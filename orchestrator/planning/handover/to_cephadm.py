@@ -1,4 +1,4 @@
-"""Plans `orchestrator release` for a containerized cluster, which is handed over to cephadm.
+"""Plans `orchestrator release` for a cluster in containers, which is handed over to cephadm.
 
 No daemon stops. A "service" here is a cephadm service, such as `mon` or `mds.myfs`.
 """
