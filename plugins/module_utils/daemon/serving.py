@@ -14,8 +14,7 @@ from ..cluster import cluster
 from ..common import layout, managed_file
 from ..common.managed_file import HostError
 from ..conf import ceph_conf
-from ..host import probes
-from ..shared import daemon_types, rgw_frontends
+from ..shared import daemon_types, probes, rgw_frontends
 from ..systemd import systemctl
 from . import endpoints, running_options
 

@@ -11,8 +11,8 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from ..common import records
+from ..shared import probes
 from ..systemd import unit_states
-from . import probes
 
 KIND = "addon"
 _SECONDS = 3.0

@@ -14,9 +14,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     serving,
     serving_setup,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import probes
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import rgw_frontends
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import (
+    probes,
+    rgw_frontends,
+)
 
 from orchestrator.kinds.object_stores.rgw import frontends
 
