@@ -85,7 +85,7 @@ options:
         key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).
       - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
         has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
-        a C(pool) has C(copies) or C(rule), and C(steps) if the rule is new.
+        a C(pool) has C(copies), C(pg_num) or C(rule), and C(steps) if the rule is new.
     type: dict
     default: {}
   runtime:

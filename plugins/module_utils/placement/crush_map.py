@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..cluster.pool import crush_text
 from ..common import program
+from ..common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -31,6 +32,12 @@ _PLACES = re.compile(r"\[[\d,]*\]")
 
 class CrushMap:
     """A compiled CRUSH map. The `with_...` methods return an edited copy."""
+
+    start_cost = 3_000
+    """The cost of starting crushtool, expressed as a number of PGs to map."""
+
+    seeds_at_once = 16384
+    """How many PGs one call of `places` should map. Several calls run side by side."""
 
     def __init__(self, compiled: bytes) -> None:
         self.compiled = compiled
@@ -136,6 +143,8 @@ class CrushMap:
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs that CRUSH chooses for each PG number in `seeds`, ignoring upmaps."""
+        if self.dump.get("choose_args", {}).keys() - {"-1"}:
+            raise HostError("crushtool cannot test a pool that has a weight set of its own")
         hashed = "hashpspool" in pool["flags_names"]
         first = seeds.start + (0 if hashed else pool["pool"])
         text = _run_crushtool(

@@ -1,6 +1,6 @@
-"""Rebuilds a CRUSH map from its JSON dump, as found in `ceph report`.
+"""A CRUSH map from its JSON dump, as found in `ceph report`. It needs no program of Ceph.
 
-crushtool cannot read JSON, so the dump is converted to the text format first.
+Only for the steps of MSR rules, the dump is converted to text, compiled and given to crushtool.
 """
 
 from __future__ import annotations
@@ -8,11 +8,13 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from . import crush_map
+from ..common.managed_file import HostError
+from . import crush_edits, crush_hash, crush_map
 from .crush_map import ONE, CrushMap
+from .crush_mapper import UNNAMED_STEPS, Mapper, UnknownStepError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator, Mapping, Sequence
 
     Json = Mapping[str, Any]
 
@@ -22,19 +24,72 @@ _TUNABLES = (
     *("straw_calc_version", "allowed_bucket_algs"),
 )
 _RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
-_UNNAMED_STEPS = {
-    10: "set_choose_local_tries",
-    11: "set_choose_local_fallback_tries",
-    12: "set_chooseleaf_vary_r",
-    13: "set_chooseleaf_stable",
-}
 
 
 class DumpedCrush(CrushMap):
-    """A CRUSH map from a JSON dump. It is compiled only when PGs must be mapped."""
+    """A CRUSH map from a JSON dump, which is edited and evaluated in Python.
 
-    def __init__(self, dump: Json) -> None:
-        self.dump = dump
+    `reweights` has the OSDs whose reweight is below 1 today. The PGs are mapped once with these.
+    """
+
+    start_cost = 0
+    seeds_at_once = 2**32
+
+    def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
+        self.dump, self._reweights = dump, reweights or {}
+        self._mapped: dict[tuple[object, ...], tuple[Sequence[int], list[list[int]]]] = {}
+
+    def with_weight(self, osd: int, weight: float) -> CrushMap:
+        return self.with_osd(osd, weight, {})
+
+    def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
+        return DumpedCrush(
+            crush_edits.with_item(self.dump, osd, int(weight * ONE), location), self._reweights
+        )
+
+    def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
+        return DumpedCrush(
+            crush_edits.with_item(self.dump, self.ids[name], 0, location), self._reweights
+        )
+
+    def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
+        return DumpedCrush(crush_edits.with_classes(self.dump, changed, order), self._reweights)
+
+    def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
+        edited = DumpedCrush(crush_edits.with_rule(self.dump, name, steps), self._reweights)
+        edited._mapped = dict(self._mapped)  # the other rules map as before
+        return edited
+
+    def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
+        try:
+            return self._places_in_python(pool, seeds, reweights)
+        except UnknownStepError as unknown_step:
+            try:
+                return super().places(pool, seeds, reweights)
+            except HostError as error:
+                raise HostError(f"{unknown_step}, and {error}") from error
+
+    def _places_in_python(
+        self, pool: Json, seeds: range, reweights: Mapping[int, float]
+    ) -> list[list[int]]:
+        """Map the PGs. A lower reweight can only move the PGs of its OSD, so only those are."""
+        mapper = Mapper(self.dump, pool, reweights)
+        if any(reweights.get(osd, 1) > today for osd, today in self._reweights.items()):
+            return mapper.places(_inputs(pool, seeds))
+        inputs, today = self._places_today(pool, seeds)
+        lowered = {osd for osd, weight in reweights.items() if weight != self._reweights.get(osd)}
+        affected = [pg for pg, osds in enumerate(today) if not lowered.isdisjoint(osds)]
+        places = list(today)
+        for pg, osds in zip(affected, mapper.places([inputs[pg] for pg in affected])):
+            places[pg] = osds
+        return places
+
+    def _places_today(self, pool: Json, seeds: range) -> tuple[Sequence[int], list[list[int]]]:
+        key = (pool["pool"], pool["crush_rule"], pool["size"], seeds)
+        if key not in self._mapped:
+            inputs = _inputs(pool, seeds)
+            self._mapped[key] = inputs, Mapper(self.dump, pool, self._reweights).places(inputs)
+        return self._mapped[key]
 
     @cached_property
     def compiled(self) -> bytes:  # type: ignore[override]
@@ -86,6 +141,13 @@ class DumpedCrush(CrushMap):
         return sorted({name.partition("~")[2] for name in self.ids} - {""})
 
 
+def _inputs(pool: Json, seeds: range) -> Sequence[int]:
+    """Return the number that CRUSH gets for each PG of a pool."""
+    if "hashpspool" in pool["flags_names"]:
+        return crush_hash.hashes_with(seeds, pool["pool"])
+    return [seed + pool["pool"] for seed in seeds]
+
+
 def _rule(rule: Json) -> Iterator[str]:
     yield from (f"rule {rule['rule_name']} {{", f"id {rule['rule_id']}")
     yield from (f"type {_RULE_TYPES[rule['type']]}", "min_size 1", "max_size 99")  # for Ceph 16
@@ -95,7 +157,7 @@ def _rule(rule: Json) -> Iterator[str]:
 
 def _step(step: Json) -> str:
     if "op" not in step:
-        return f"{_UNNAMED_STEPS[step['opcode']]} {step['arg1']}"
+        return f"{UNNAMED_STEPS[step['opcode']]} {step['arg1']}"
     if step["op"] == "take":
         return f"take {step['item_name'].replace('~', ' class ')}"
     if "type" in step:

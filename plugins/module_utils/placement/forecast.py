@@ -7,6 +7,7 @@ OSDs of each PG, by pool. A "seed" is a PG's number within its pool.
 from __future__ import annotations
 
 from collections import Counter
+from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
@@ -61,6 +62,7 @@ class Forecast:
     """
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
+        maps = _with_split_pools(maps, edits)
         self._maps, self._future = maps, Future(maps, edits)
         current: Places = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
         self.places = current
@@ -149,6 +151,16 @@ class Forecast:
                 "now": round(maps.used[osd] / maps.sizes[osd], 4) if osd in maps.sizes else None,
                 "after": round(self._after.shares[osd], 4) if is_in else None,
             }
+
+
+def _with_split_pools(maps: Maps, edits: Sequence[Json]) -> Maps:
+    """Split the PGs of each pool whose `pg_num` is raised. As in Ceph, that moves no data yet."""
+    wanted = {edit["pool"]: edit["pg_num"] for edit in edits if "pg_num" in edit}
+    pools = {
+        number: pool.split(wanted[pool.name]) if pool.name in wanted else pool
+        for number, pool in maps.pools.items()
+    }
+    return replace(maps, pools=pools) if wanted else maps
 
 
 def answer(

@@ -10,9 +10,9 @@ from functools import cached_property
 from itertools import count
 from typing import TYPE_CHECKING, Any
 
-from ..common.managed_file import HostError
 from . import upmaps
 from .crush_map import ONE
+from .maps import parent_seed
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_SEEDS_AT_ONCE = 16384
 _MAX_PROCESSES = 4  # leave CPU time for the mon on this host
 
 
@@ -68,6 +67,7 @@ class Future:
     def _edit_pool(self, edit: Json) -> None:
         entry = {pool["pool_name"]: pool for pool in self.pools.values()}[edit["pool"]]
         entry["size"] = edit.get("copies", entry["size"])
+        entry["pg_placement_num"] = edit.get("pg_num", entry["pg_placement_num"])
         if name := edit.get("rule"):
             if name not in self._rule_ids() and edit.get("steps"):
                 self.crush = self.crush.with_rule(name, edit["steps"])
@@ -80,13 +80,12 @@ class Future:
     def _crush_mappings(self) -> dict[int, list[list[int]]]:
         from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few facts need it
 
-        if self.maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
-            raise HostError("crushtool cannot test a pool that has a weight set of its own")
+        at_once = self.crush.seeds_at_once
         lowered = {osd: weight for osd, weight in self.reweights.items() if weight < 1}
         jobs = [
-            (entry, range(entry["pg_placement_num"])[first : first + _SEEDS_AT_ONCE])
+            (entry, range(entry["pg_placement_num"])[first : first + at_once])
             for entry in self.pools.values()
-            for first in range(0, entry["pg_placement_num"], _SEEDS_AT_ONCE)
+            for first in range(0, entry["pg_placement_num"], at_once)
         ]
         raw: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
         with ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROCESSES)) as threads:
@@ -101,7 +100,9 @@ class Future:
         Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
         entry, raw = self.pools[pool], self._crush_mappings[pool]
-        places = raw + [raw[_parent(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])]
+        places = raw + [
+            raw[parent_seed(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])
+        ]
         full_upmaps, swaps = (
             upmaps.pg_upmaps(self.maps.dump, pool),
             upmaps.pg_upmap_items(self.maps.dump, pool),
@@ -118,12 +119,3 @@ class Future:
 
     def up_osds(self, osds: Sequence[int]) -> list[int]:
         return [osd for osd in osds if osd in self.reweights and osd not in self.down]
-
-
-def _parent(seed: int, placed: int) -> int:
-    """Return the PG number (seed) that CRUSH uses to place a PG.
-
-    While pgp_num is below pg_num, a PG has the same OSDs as the PG that it was split from.
-    """
-    mask = (1 << (placed - 1).bit_length()) - 1
-    return seed & mask if seed & mask < placed else seed & (mask >> 1)

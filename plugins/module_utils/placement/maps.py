@@ -5,7 +5,8 @@ from __future__ import annotations
 import errno
 import json
 import re
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, replace
 from functools import cached_property
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -65,6 +66,15 @@ class Pool:
         stored = sum(pg.bytes * (len(pg.acting) - pg.acting.count(HOLE)) for pg in self.pgs)
         return self.raw_bytes / stored if self.raw_bytes and stored else 1 / self.needed
 
+    def split(self, pg_num: int) -> Pool:
+        """Return the pool with at least `pg_num` PGs. New PGs are still on their parents' OSDs."""
+        parents = [parent_seed(seed, len(self.pgs)) for seed in range(max(pg_num, len(self.pgs)))]
+        pieces = Counter(parents)
+        pgs = [
+            self.pgs[seed]._replace(bytes=self.pgs[seed].bytes // pieces[seed]) for seed in parents
+        ]
+        return replace(self, entry={**self.entry, "pg_num": len(pgs)}, pgs=pgs)
+
     def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
         """List the OSDs that receive data when a PG moves from `before` to `after`.
 
@@ -121,6 +131,15 @@ def read(client: CephClient) -> Maps:
         sizes={node["id"]: node["kb"] << 10 for node in nodes},
         used={node["id"]: node["kb_used"] << 10 for node in nodes},
     )
+
+
+def parent_seed(seed: int, placed: int) -> int:
+    """Return the PG number (seed) that CRUSH uses to place a PG.
+
+    While pgp_num is below pg_num, a PG has the same OSDs as the PG that it was split from.
+    """
+    mask = (1 << (placed - 1).bit_length()) - 1
+    return seed & mask if seed & mask < placed else seed & (mask >> 1)
 
 
 def pg_name(pool: int, seed: int) -> str:

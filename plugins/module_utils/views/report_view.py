@@ -39,7 +39,9 @@ class Report:
 
     def __init__(self, answers: Json) -> None:
         self._answers, self._report = answers, answers["report"]
-        self._crush = DumpedCrush(self._report["crushmap"])
+        osds = self._report["osdmap"]["osds"]
+        reweights = {osd["osd"]: osd["weight"] for osd in osds if osd["weight"] < 1}
+        self._crush = DumpedCrush(self._report["crushmap"], reweights)
 
     def facts(self) -> dict[str, Any]:
         errors: list[str] = []

@@ -234,12 +234,12 @@ def test_names_from_the_cluster_stay_text(tmp_path):
 @pytest.mark.parametrize(
     ("report", "code", "said"),
     [
-        (changed(), 0, "not known: crushtool not found"),
-        (changed(crush_rule=1), 1, "whether these pools stop: data"),
+        (changed(), 0, "healing      by itself"),
+        (changed(crush_rule=1), 3, "STOP: data (12 PGs)"),
         (with_mons_on_one_host(), 3, "NO QUORUM"),
     ],
 )
-def test_what_if_tells_what_it_can_without_crushtool(report, code, said):
+def test_what_if_answers_without_crushtool(report, code, said):
     done = call(report, "--lose", "h0", command="what-if")
     assert (done.exit_code, said in done.stdout) == (code, True), done.output
 

@@ -137,6 +137,7 @@ def test_a_pool_that_lacks_a_copy_gains_no_room():
 def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
     found = cluster(down=[1])
     found.crush.dump["choose_args"] = {"1": []}
+    found.crush.places = super(FirstThatAreIn, found.crush).places
     (told,) = losses.Losses(found, losses.OPTIONS).together(["osd.0"])["losses"]
     assert (told["inactive_pgs"], "weight set" in told["healing"]["unknown"]) == (
         {"data": 10},
