@@ -22,6 +22,7 @@ from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.disks import unusable_devices
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.shared.stored import ORCH_MODULE
@@ -116,10 +117,9 @@ def snapshot(
 
     An unreachable host gets no new entry, so its previous entry remains.
     """
-    rows, disks = (
-        grouped([*roster.rows(facts), *roster.auxiliary_processes(facts)], lambda row: row.host),
-        grouped(devices, lambda decision: decision.host),
-    )
+    daemons = roster.rows(View.of(facts).with_adopted_daemons(objects))
+    rows = grouped([*daemons, *roster.auxiliary_processes(facts)], lambda row: row.host)
+    disks = grouped(devices, lambda decision: decision.host)
     hosts = {
         f"host/{host.name}": {
             "seen": stamp,

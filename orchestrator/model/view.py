@@ -8,12 +8,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, fields, replace
 from types import MappingProxyType
 
+from orchestrator.model import adoption
 from orchestrator.model.daemons.directive import USUAL, Directive, Suspension
 from orchestrator.model.daemons.upgrade import Upgrade
-from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import DaemonName, HostName
+from orchestrator.model.objects import Objects
 
 Directives = Mapping[tuple[HostName, DaemonName], Directive]
+
+_KINDS_WITH_ADOPTED_DAEMONS = {DaemonType.MDS: "CephFilesystem", DaemonType.RGW: "CephObjectStore"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,11 +27,14 @@ class View(Facts):
     - `upgrade`: the upgrade that is pending or under way
     - `directives`: what an upgrade, a conversion or a maintenance asks of each daemon
     - `outside_hosts`: the hosts that get no new daemon, because they are not the cluster's
+    - `adopted_by`: the filesystem or object store that each adopted daemon belongs to. Such a
+      daemon has kept the name that another tool gave it, so only the manifest tells its resource.
     """
 
     upgrade: Upgrade | None = None
     directives: Directives = field(default_factory=dict)
     outside_hosts: frozenset[HostName] = frozenset()
+    adopted_by: Mapping[str, str] = field(default_factory=dict)
 
     @staticmethod
     def of(facts: Facts) -> "View":
@@ -47,6 +54,16 @@ class View(Facts):
     def with_directives(self, directives: Directives) -> "View":
         """Return the view in which these daemons have these directives."""
         return replace(self, directives={**self.directives, **directives}) if directives else self
+
+    def with_adopted_daemons(self, objects: Objects) -> "View":
+        """Return the view that knows which resource in `objects` has adopted which daemon."""
+        adopted_by = {
+            f"{daemon_type}.{daemon_id}": resource.key.name
+            for daemon_type, kind in _KINDS_WITH_ADOPTED_DAEMONS.items()
+            for resource in objects.of(kind)
+            for daemon_id in adoption.daemon_ids(resource.annotations)
+        }
+        return replace(self, adopted_by=adopted_by) if adopted_by else self
 
     def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":
         """Return the view that has only these hosts."""

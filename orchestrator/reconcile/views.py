@@ -29,7 +29,7 @@ from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, 
 
 def with_run_memory(objects: Objects, facts: Facts, memory: Memory) -> View:
     """Return a view in which the hosts that failed in this run are unreachable."""
-    view = View.of(facts)
+    view = View.of(facts).with_adopted_daemons(objects)
     if objects.cluster.deleting and view.identity is None:
         view = replace(view, identity=memory.wiped)
     failed = memory.failed_hosts
@@ -99,7 +99,7 @@ def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
 
 def with_directives(objects: Objects, facts: Facts) -> View:
     """Return a view with each daemon's directive: what an upgrade or a maintenance asks of it."""
-    view = upgrading.mark_daemons(objects, facts)
+    view = upgrading.mark_daemons(objects, facts).with_adopted_daemons(objects)
     return view.with_directives(in_service.directives(view))
 
 

@@ -204,6 +204,10 @@ def test_the_manifest_adds_a_gateway_and_a_user_to_the_adopted_zone(hosts: Site)
         checked(hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json"))
     )
     assert key["endpoint"] == f"http://{clusters.addresses(hosts)['ceph-2']}:8080"
+    before = clusters.processes(hosts)
+    checked(hosts.orchestrator("restart", "rgw.default"))
+    ended = sorted({*before} - {*clusters.processes(hosts)})
+    assert [line.split()[::2] for line in ended] == [["ceph-1:", "radosgw"], ["ceph-2:", "radosgw"]]
     write_through_both_gateways(hosts, key)
 
 

@@ -113,7 +113,7 @@ def gather_facts(workstation: on_hosts.Workstation) -> Facts:
 def named(rows: Sequence[Listed], name: str) -> list[Listed]:
     """Return the daemon with this name, or all daemons of a service such as `rgw.objects`."""
     matches = [row for row in rows if row.name == name]
-    matches = matches or [row for row in rows if row.service == name and name not in TYPES]
+    matches = matches or [row for row in rows if row.belongs_to(name) and name not in TYPES]
     if not matches:
         alike = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
         hint = f", such as {', '.join(sorted(alike))}" if alike else ""

@@ -10,7 +10,11 @@ from orchestrator.model.daemons.supervised import Supervised
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import HostName
+from orchestrator.model.view import View
 from orchestrator.shared.wording import join_limited
+
+_SEPARATORS = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}
+"""What follows the resource's name in a daemon's id, as in `files-a` and `objects.a`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,32 +41,51 @@ class Process:
     def service(self) -> str:
         return self.name.removesuffix(f".{self.host}")
 
+    def belongs_to(self, service: str) -> bool:
+        return service == self.service
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row(Process):
-    """A Ceph daemon. `host` is None if Ceph lists the daemon but no reachable host has it."""
+    """A Ceph daemon. `host` is None if Ceph lists the daemon but no reachable host has it.
+
+    `adopted_by` is the name of the filesystem or object store whose manifest has adopted it.
+    """
 
     type: DaemonType
     cephadm_service: str = ""
     zone: str = ""
+    adopted_by: str = ""
 
     @property
     def set_name(self) -> str:
-        """The name of its group of redundant daemons. Adopted gateways are grouped by zone."""
-        is_adopted = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
-        return f"{self.type}.{self.zone}" if self.zone and is_adopted else self.service
+        """The name of its group of redundant daemons.
+
+        Gateways of another tool that no manifest has adopted are grouped by their zone.
+        """
+        has_foreign_name = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
+        if self.zone and has_foreign_name and not self.adopted_by:
+            return f"{self.type}.{self.zone}"
+        return self.service
 
     @property
     def service(self) -> str:
         """The name of its service, as used in commands, such as `rgw.objects`."""
-        mark = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}.get(self.type)
-        owner = self.id.rpartition(mark)[0] if mark else ""
-        if mark and self.cephadm_service:
+        separator = _SEPARATORS.get(self.type)
+        if separator is None:
+            return str(self.type)
+        if self.cephadm_service and not self.adopted_by:
             return self.cephadm_service
-        return f"{self.type}.{owner}" if owner else str(self.type)
+        resource = self.adopted_by or self.id.rpartition(separator)[0]
+        return f"{self.type}.{resource}" if resource else str(self.type)
+
+    def belongs_to(self, service: str) -> bool:
+        """Return whether it is part of this service. Its former service of cephadm counts too."""
+        return service in {self.service, self.cephadm_service}
 
 
 def rows(facts: Facts) -> list[Row]:
+    """Return all Ceph daemons. Adopted ones know their resource only if `facts` is a view."""
     serving_by_type = overview.serving(facts)
     on_hosts = [
         _row(host, daemon, serving_by_type.get(daemon.type), facts)
@@ -75,9 +98,14 @@ def rows(facts: Facts) -> list[Row]:
     ]
     names = {row.name for row in on_hosts}
     unseen = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
+    adopted_by = facts.adopted_by if isinstance(facts, View) else {}
+    all_rows = (
+        replace(row, adopted_by=adopted_by[row.name]) if row.name in adopted_by else row
+        for row in (*on_hosts, *unseen.values())
+    )
     order = list(DaemonType)
     return sorted(
-        (*on_hosts, *unseen.values()),
+        all_rows,
         key=lambda row: (order.index(row.type), row.service, len(row.id), row.id),
     )
 

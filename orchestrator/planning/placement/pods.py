@@ -4,11 +4,12 @@ Selectors in `spec.placement` use Rook's labels, so daemons on bare hosts get th
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import LabelSelector, Placement, PodAffinityTerm
+from orchestrator.model.view import View
 from orchestrator.planning.placement import placing
 from orchestrator.planning.placement.label_selectors import Labels, selects
 from orchestrator.shared.well_known import HOSTNAME_LABEL
@@ -85,10 +86,14 @@ def existing_pods(
 
     Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
     """
+    adopted_by = facts.adopted_by if isinstance(facts, View) else {}
     for host in facts.hosts.values():
         for daemon in host.daemons:
             if daemon.name not in leaving and (daemon.data or daemon.running or daemon.record):
                 daemon_pod = pod(spec, daemon.type, daemon.id, namespace)
+                if daemon.type is DaemonType.MDS and daemon.name in adopted_by:
+                    labels = {**daemon_pod.labels, FILESYSTEM: adopted_by[daemon.name]}
+                    daemon_pod = replace(daemon_pod, labels=labels)
                 yield Placed(pod=daemon_pod, host=host)
 
 

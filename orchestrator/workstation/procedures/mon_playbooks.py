@@ -4,7 +4,9 @@ from collections.abc import Mapping
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
+from orchestrator.model.view import View
 from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_round
 from orchestrator.stores import files
@@ -21,7 +23,13 @@ def gather_facts(workstation: Workstation) -> Facts:
             workstation.cluster.key, workstation.world, workstation.cluster
         )
     require_facts(workstation, gathering)
-    return membership.members(facts)
+    members = View.of(membership.members(facts))
+    if facts.platform.places_daemons:  # only hosts have adopted daemons
+        return members
+    cluster = workstation.cluster
+    return members.with_adopted_daemons(
+        Objects(cluster=cluster, children=workstation.world.children(cluster))
+    )
 
 
 def require_facts(workstation: Workstation, gathering: Outcome | None) -> None:
