@@ -33,12 +33,12 @@ def help_lines(reasons: Iterable[Reason]) -> list[str]:
 def _troubleshooting_url() -> str:
     """Return the URL or path of the troubleshooting page.
 
-    If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file, as a
-    relative path if the file is below the working directory.
+    If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file. Its path
+    is relative only inside a checkout: a service runs in `/`, and its log is read elsewhere.
     """
     site = os.environ.get(SITE)
     if site:
         return f"{site.rstrip('/')}/{PAGE}/"
     file = troubleshooting_file()
-    here = Path.cwd()
-    return str(file.relative_to(here)) if file.is_relative_to(here) else file.as_uri()
+    is_in_checkout = Path.cwd() == content.root()
+    return str(file.relative_to(content.root())) if is_in_checkout else file.as_uri()

@@ -113,8 +113,9 @@ def test_a_link_leads_to_the_installed_file(monkeypatch, tmp_path):
     monkeypatch.delenv(links.SITE, raising=False)
     monkeypatch.chdir(ROOT)
     assert links.help_link("NoQuorum") == "docs/troubleshooting.md#noquorum"
-    monkeypatch.chdir(tmp_path)
-    assert links.help_link("NoQuorum") == f"{PAGE.as_uri()}#noquorum"
+    for folder in (tmp_path, ROOT.parent, "/"):
+        monkeypatch.chdir(folder)
+        assert links.help_link("NoQuorum") == f"{PAGE.as_uri()}#noquorum"
 
 
 def test_a_link_leads_to_the_site_if_one_is_served(monkeypatch):
