@@ -134,7 +134,7 @@ def observe(client: CephClient, username: str) -> DashboardState:
     return DashboardState(
         certificate=any(config_keys.exists(client, key) for key in keys),
         users=frozenset(map(str, accounts.get("users") or ())),
-        password=str(login.get("password") or "") if login.get("username") == username else "",
+        password=config_view.given_password(login) if login.get("username") == username else "",
     )
 
 
@@ -260,7 +260,7 @@ def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
 
 
 def _save_password(module: AnsibleModule, password: str) -> None:
-    login = {"username": module.params["username"], "password": password}
+    login = config_view.login_entry(module.params["username"], password)
     with cluster.connect(module.params) as client:
         config_keys.put(client, owned.DASHBOARD, login)
 

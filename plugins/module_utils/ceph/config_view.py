@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from . import ceph_client
 
 DASHBOARD = "mgr/dashboard/"
+_LINE_BREAKS = "\r\n"
 
 
 def describe_settings(
@@ -65,6 +66,29 @@ def normalize_record(written: object) -> dict[str, Any]:
     return owned.Owned(written).document()
 
 
+def login_entry(username: str, password: str) -> dict[str, str]:
+    """Return the config-key entry from which admins read the dashboard's login.
+
+    The dashboard drops line breaks at the end of a password, so the entry does too. It has them
+    under `line_break`, because the plan compares the password with that of the Secret.
+    """
+    typed = password.rstrip(_LINE_BREAKS)
+    entry = {"username": username, "password": typed}
+    if typed != password:
+        entry["line_break"] = password[len(typed) :]
+    return entry
+
+
+def given_password(login: Mapping[str, Any]) -> str:
+    """Return the password of a `login_entry` as its Secret has it.
+
+    An older entry may have the line break inside `password`. It is dropped here, so that the entry
+    differs from the Secret and is written again.
+    """
+    typed = str(login.get("password") or "").rstrip(_LINE_BREAKS)
+    return typed + str(login.get("line_break") or "")
+
+
 def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, Any] | None:
     """Return the facts about the dashboard, or None if `dashboard_state` is None.
 
@@ -83,7 +107,7 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
             else {}
         ),
         "users": sorted(str(name) for name in accounts.get("users") or ()),
-        "password": owned.digest(str(login["password"])) if login.get("password") else "",
+        "password": owned.digest(given_password(login)) if login.get("password") else "",
     }
 
 

@@ -7,6 +7,7 @@ import errno
 import json
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_view, owned
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -110,6 +111,22 @@ def test_a_given_password_is_stored_after_the_user_got_it(run, ceph, dashboard) 
     run(ceph_dashboard, password=MARKER)
     assert told(ceph) == [CREATE, "config-key set"]
     assert password(ceph, CREATE) == MARKER
+
+
+@pytest.mark.parametrize("ending", ["", "\n", "\r\n", "\n\n"])
+def test_the_stored_password_is_the_one_that_the_dashboard_takes(run, ceph, dashboard, ending):
+    dashboard(certificate=True)
+    run(ceph_dashboard, password=MARKER + ending)
+    stored = json.loads(password(ceph, "config-key set"))
+    assert stored["password"] == MARKER
+    state = {"certificate": True, "accounts": {}, "login": stored}
+    assert config_view.describe_dashboard(state)["password"] == owned.digest(MARKER + ending)
+
+
+def test_a_password_that_was_stored_with_its_line_break_is_stored_again(run, ceph, dashboard):
+    dashboard(certificate=True, users=["admin"], password=f"{MARKER}\n")
+    assert run(ceph_dashboard, password=f"{MARKER}\n")["changes"] == ["password"]
+    assert json.loads(password(ceph, "config-key set"))["password"] == MARKER
 
 
 def test_only_a_different_password_is_set(run, ceph, dashboard) -> None:
