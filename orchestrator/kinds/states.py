@@ -151,8 +151,14 @@ def deletion_blocked_state(
 
 
 def deleting_state(kind: Kind, child: Child[Any]) -> State:
-    """Return the state of a deleted resource that has no dependents."""
-    text = f"{_resource_label(kind, child)} can be deleted safely"
+    """Return the state of a deleted resource that has no dependents.
+
+    If it can hold data, its removal may still be refused, so it is not yet called safe.
+    """
+    label = _resource_label(kind, child)
+    text = (
+        f"no other object depends on {label}" if kind.contents else f"{label} can be deleted safely"
+    )
     condition = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(
         phase=Phase.DELETING,
