@@ -19,6 +19,11 @@ from orchestrator.console.output import echo
 @click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
 @click.option("-v", "--verbose", is_flag=True, help="List each default option of a new cluster.")
+@click.option(
+    "--strict",
+    is_flag=True,
+    help="Exit with 3 if anything is blocked for good, even if other changes are pending.",
+)
 @options.thorough_option
 @report.page_option
 @options.gathers_facts_early
@@ -30,6 +35,7 @@ def plan(  # noqa: PLR0913 - one for each option
     explain: bool,
     diff: bool,
     verbose: bool,
+    strict: bool,
     thorough: bool,
     page: Path | None,
 ) -> NoReturn:
@@ -69,4 +75,5 @@ def plan(  # noqa: PLR0913 - one for each option
         report.write_picture(
             page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
         )
-    sys.exit(ending.plan_exit_code(wanted))
+    needs_a_person = any(not reason.transient for reason in wanted.blocked)
+    sys.exit(ending.BLOCKED if strict and needs_a_person else ending.plan_exit_code(wanted))

@@ -1,10 +1,13 @@
 """`orchestrator plan` shows everything that a run would do, and changes nothing."""
 
 import json
+from dataclasses import replace
 
 import pytest
 import yaml
 
+from orchestrator.model.plan import Reason
+from orchestrator.reconcile import planner
 from tests.fakes.commands import home
 
 
@@ -37,6 +40,27 @@ def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake):
 
     assert result.exit_code == 3
     assert result.stdout.startswith("rook-ceph/test: nothing can be done now\n\nblocked: ")
+
+
+@pytest.mark.parametrize(
+    ("has_steps", "transient", "usual", "strict"),
+    [(True, None, 10, 10), (True, True, 10, 10), (True, False, 10, 3), (False, True, 3, 3)],
+)
+def test_strict_tells_a_lasting_blocker_from_pending_changes(
+    orchestrator, monkeypatch, has_steps, transient, usual, strict
+):
+    real = planner.plan
+    blocker = Reason(code="CertificateRefused", message="expired", transient=bool(transient))
+
+    def with_blocker(*inputs):
+        plan = real(*inputs)
+        blocked = () if transient is None else (blocker,)
+        return replace(plan, steps=plan.steps if has_steps else (), blocked=blocked)
+
+    monkeypatch.setattr(planner, "plan", with_blocker)
+
+    assert orchestrator("plan", "-f", "F", "-i", "I").exit_code == usual
+    assert orchestrator("plan", "-f", "F", "-i", "I", "--strict").exit_code == strict
 
 
 @pytest.mark.parametrize("form", ["json", "yaml"])
