@@ -13,6 +13,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         recipients: "{{ backup_recipients }}"
         dest: "{{ backup_file }}"
+        install: "{{ ceph_packages | default('') != 'unmanaged' }}"
       register: _backup
 
     - name: Store a note of the backup in the cluster

@@ -24,6 +24,10 @@ options:
         has other content, and old backups in the folder are pruned.
     type: str
     default: ""
+  install:
+    description: Whether the package C(age) is installed if the host lacks it, except in check mode.
+    type: bool
+    default: false
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
@@ -66,10 +70,31 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import backup_archive, cluster
+from ..module_utils.common import program
 from ..module_utils.common.managed_file import HostError
+from ..module_utils.packages import installation
+
+
+def _install_age_if_missing() -> bool:
+    """Install age from the host's own repositories if it is missing. Return whether it was."""
+    try:
+        program.require(["age"])
+    except HostError as missing:
+        if not installation.manager_name():
+            raise
+        try:
+            installation.add(["age"])
+        except HostError as error:
+            raise HostError(f"{missing}; that was tried, and failed: {error}") from error
+        return True
+    return False
 
 
 def _read(module: AnsibleModule) -> dict[str, Any]:
+    try:
+        installed = module.params["install"] and not module.check_mode and _install_age_if_missing()
+    except HostError as error:
+        raise CephError(errno.ENOPKG, str(error)) from error
     with cluster.connect(module.params) as client:
         files, summary = backup_archive.collect(client)
         recorded = backup_archive.is_recorded(client, summary)
@@ -77,7 +102,7 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
         archive = backup_archive.encrypt(backup_archive.pack(files), module.params["recipients"])
     except HostError as error:
         raise CephError(errno.EIO, str(error)) from error
-    return {"changed": False, "archive": archive, "summary": summary, "recorded": recorded}
+    return {"changed": installed, "archive": archive, "summary": summary, "recorded": recorded}
 
 
 def main() -> None:
@@ -86,6 +111,7 @@ def main() -> None:
             **cluster.ARGUMENTS,
             "recipients": {"type": "list", "elements": "str", "required": True},
             "dest": {"type": "str", "default": ""},
+            "install": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

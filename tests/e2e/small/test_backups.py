@@ -35,7 +35,6 @@ def file(east, tmp_path_factory):
     file = tmp_path_factory.mktemp("backup") / "east {{ 1 }}.age"
     checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(file.with_name("key"))]))
     luks = f"dm-crypt/osd/{east.ceph('osd', 'dump')['osds'][0]['uuid']}/luks"
-    east.ssh("apt-get update -qq -o Acquire::Check-Valid-Until=false; apt-get install -qq age")
     east.ssh(
         "set -e; ceph auth get-or-create client.saved mon 'allow r' -o /root/saved.keyring;"
         f"printf '\\377\\0a' | ceph config-key set {BINARY} -i -;"
