@@ -33,8 +33,8 @@ def help_lines(reasons: Iterable[Reason]) -> list[str]:
 def _troubleshooting_url() -> str:
     """Return the URL or path of the troubleshooting page.
 
-    If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file. Its path
-    is relative only inside a checkout: a service runs in `/`, and its log is read elsewhere.
+    If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file. The
+    path is relative only inside a checkout: a service runs in `/`, and its log is read elsewhere.
     """
     site = os.environ.get(SITE)
     if site:

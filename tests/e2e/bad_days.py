@@ -18,8 +18,6 @@ def back_up(site: Site, folder: Path) -> tuple[str, ...]:
     """Return the options with which `recover` uses the backup."""
     key, file = folder / "key", folder / "backup.age"
     checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(key)]))
-    install = "apt-get update -qq -o Acquire::Check-Valid-Until=false; apt-get install -qq age"
-    site.ssh("ceph-1", f"type age || {{ {install}; }}")
     checked(site.orchestrator("backup", "-o", str(file), "-r", f"{key}.pub"))
     return "--from", str(file), "--identity", str(key)
 

@@ -43,11 +43,11 @@ def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake):
 
 
 @pytest.mark.parametrize(
-    ("has_steps", "transient", "usual", "strict"),
-    [(True, None, 10, 10), (True, True, 10, 10), (True, False, 10, 3), (False, True, 3, 3)],
+    ("has_steps", "transient", "codes"),
+    [(True, None, [10, 10]), (True, True, [10, 10]), (True, False, [10, 3]), (False, True, [3, 3])],
 )
 def test_strict_tells_a_lasting_blocker_from_pending_changes(
-    orchestrator, monkeypatch, has_steps, transient, usual, strict
+    orchestrator, monkeypatch, has_steps, transient, codes
 ):
     real = planner.plan
     blocker = Reason(code="CertificateRefused", message="expired", transient=bool(transient))
@@ -59,8 +59,8 @@ def test_strict_tells_a_lasting_blocker_from_pending_changes(
 
     monkeypatch.setattr(planner, "plan", with_blocker)
 
-    assert orchestrator("plan", "-f", "F", "-i", "I").exit_code == usual
-    assert orchestrator("plan", "-f", "F", "-i", "I", "--strict").exit_code == strict
+    results = [orchestrator("plan", "-f", "F", "-i", "I", *more) for more in ((), ("--strict",))]
+    assert [result.exit_code for result in results] == codes
 
 
 @pytest.mark.parametrize("form", ["json", "yaml"])
