@@ -10,6 +10,7 @@ from pathlib import Path
 
 import jmespath
 
+from orchestrator.ansible.kubernetes import nodes
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
@@ -39,6 +40,8 @@ class PodShell:
                 pod["spec"]["nodeName"] in self._node_names(host)
                 and _labels(pod)["app"] == "rook-ceph-osd"
             ):
+                if problem := self._node_problem(pod):
+                    raise shells.UnreachableError(f"the disks cannot be reached: {problem}")
                 return self._kubectl("exec", pod["metadata"]["name"], "-cosd", "--", *words)
         raise shells.UnreachableError(
             f"the disks of {host} are reached in an OSD's pod, and none runs"
@@ -57,9 +60,13 @@ class PodShell:
         pods = self._pods_of(daemon) if isinstance(daemon, Row) else []
         if not pods:
             raise shells.UnreachableError(f"{daemon.name} has no pod")
+        problems = [self._node_problem(pod) for pod in pods]
+        if all(problems):
+            raise shells.UnreachableError(f"the log of {daemon.name} cannot be read: {problems[0]}")
         labels = _labels(pods[0])
         return self._kubectl(
             "logs",
+            f"--ignore-errors={any(problems)}",
             f"--selector=app={labels['app']},ceph_daemon_id={labels['ceph_daemon_id']}",
             f"--container={_container(pods[0])}",
             f"--since={since}s",
@@ -97,10 +104,11 @@ class PodShell:
 
         It is read from the kubelets, so no metrics-server is needed.
         """
-        nodes = {pod["spec"]["nodeName"] for pod in filter(is_running, self._daemon_pods)}
+        pods = (pod for pod in self._daemon_pods if is_running(pod) and not self._node_problem(pod))
+        node_names = {pod["spec"]["nodeName"] for pod in pods}
         path = "--raw=/api/v1/nodes/{}/proxy/stats/summary?only_cpu_and_memory=true"
         summaries, _ = shells.outputs(
-            nodes, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
+            node_names, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
         )
         # Sum up the containers, because the total of a newly started pod is still 0.
         pairs = '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
@@ -120,6 +128,18 @@ class PodShell:
             node for node in self._nodes if _labels(node).get("kubernetes.io/hostname") == host
         )
         return {host, *(node["metadata"]["name"] for node in named)}
+
+    def _node_problem(self, pod: Raw) -> str:
+        """Return why the pod's kubelet cannot be asked, or "". Logs and commands go through it."""
+        name = pod["spec"].get("nodeName")
+        if not name:
+            return "its pod is not scheduled; `orchestrator status` says why"
+        trouble = self._node_troubles.get(name, "the node no longer exists")
+        return f"its pod is on {name}, and {trouble}" if trouble else ""
+
+    @cached_property
+    def _node_troubles(self) -> dict[str, str]:
+        return {node.object_name: node.trouble for node in nodes.read(self._nodes)}
 
     @cached_property
     def _nodes(self) -> Sequence[Raw]:

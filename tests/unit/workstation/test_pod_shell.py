@@ -1,0 +1,64 @@
+"""Logs and commands in pods need the kubelet of the pod's node."""
+
+from pathlib import Path
+
+import pytest
+
+from orchestrator.model.daemons.roster import Row
+from orchestrator.model.facts import DaemonType
+from orchestrator.workstation.shells import UnreachableError, pod_shell
+
+OSD = Row(type=DaemonType.OSD, id="0")
+
+
+def node(name, ready):
+    condition = {"type": "Ready", "status": ready, "message": "Kubelet stopped posting status."}
+    return {"metadata": {"name": name}, "status": {"conditions": [condition]}}
+
+
+def pod(node_name):
+    labels = {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "pod-template-hash": "h"}
+    return {
+        "metadata": {"name": "pod", "generateName": "rook-ceph-osd-0-h-", "labels": labels},
+        "spec": {"nodeName": node_name, "containers": [{"name": "osd"}]},
+        "status": {"containerStatuses": [{"state": {"running": {"startedAt": "2026-01-01"}}}]},
+    }
+
+
+@pytest.fixture
+def shell_with_pods_on(monkeypatch):
+    monkeypatch.setattr(pod_shell.shutil, "which", lambda program: program)
+
+    def build(*node_names):
+        shell = pod_shell.PodShell(Path("kubeconfig"), "rook-ceph", "rook-ceph")
+        vars(shell).update(
+            _daemon_pods=[pod(name) for name in node_names],
+            _nodes=[node("up", "True"), node("off", "Unknown")],
+        )
+        return shell
+
+    return build
+
+
+@pytest.mark.parametrize(
+    ("node_name", "why"),
+    [
+        ("off", "its pod is on off, and the node is not ready: Kubelet stopped posting status."),
+        ("deleted", "its pod is on deleted, and the node no longer exists"),
+        (None, "its pod is not scheduled; `orchestrator status` says why"),
+    ],
+)
+def test_a_log_that_no_kubelet_can_give_is_explained(shell_with_pods_on, node_name, why):
+    with pytest.raises(UnreachableError) as raised:
+        shell_with_pods_on(node_name).log(OSD, since=0, tail=1, follow=False)
+    assert str(raised.value) == f"the log of osd.0 cannot be read: {why}"
+
+
+def test_the_logs_of_the_other_replicas_are_read(shell_with_pods_on):
+    command = shell_with_pods_on("off", "up").log(OSD, since=0, tail=1, follow=False)
+    assert "--ignore-errors=True" in command
+
+
+def test_the_disks_of_a_node_that_is_off_are_not_asked(shell_with_pods_on):
+    with pytest.raises(UnreachableError, match="the node is not ready"):
+        shell_with_pods_on("off").on_host("off", ["true"])
