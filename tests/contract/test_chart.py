@@ -176,3 +176,17 @@ def test_a_volume_for_backups_is_mounted():
     pod = operator({"backupVolume": source})
     assert {"name": "backups", **source} in pod["volumes"]
     assert {"name": "backups", "mountPath": "/backups"} in pod["containers"][0]["volumeMounts"]
+
+
+def test_a_second_release_shares_no_cluster_wide_name_with_the_first():
+    values = {"serveCOSI": True, "admissionPolicy": True}
+    first, second = rendered(values), rendered(values | {"besideAnotherOperator": True}, "second")
+    cluster_wide = {
+        key: body for key, body in second.items() if "namespace" not in body["metadata"]
+    }
+    assert not cluster_wide.keys() & first.keys()
+    for (kind, _), body in cluster_wide.items():
+        if kind == "ClusterRoleBinding":
+            assert ("ClusterRole", body["roleRef"]["name"]) in second
+        if kind == "ValidatingAdmissionPolicyBinding":
+            assert ("ValidatingAdmissionPolicy", body["spec"]["policyName"]) in second

@@ -157,3 +157,38 @@ def test_after_helm_uninstall_a_cluster_keeps_its_accounts_and_its_guards(new_co
     for name in ("namespace/storage", "crd/cephfilesystems.ceph.rook.io", "sa/rook-ceph-osd"):
         assert "ValidatingAdmissionPolicy" in eventually(partial(refusal, name), pause=1)
     releases.install(CHART, "ceph", namespace="storage")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("first_with", ["helm", "kubectl"])
+def test_a_second_namespace_gets_its_own_operator(new_control_plane, first_with):
+    config = new_control_plane().kubeconfig
+    call = partial(kubectl.run, config)
+
+    def releases(namespace: str) -> helm.Config:
+        return helm.Config(kubeconfig_path=config, namespace=namespace)
+
+    def may_list_nodes(namespace: str) -> bool:
+        account = f"--as=system:serviceaccount:{namespace}:rook-ceph-system"
+        return " nodes " in " ".join(call("auth", "can-i", "--list", account).split())
+
+    for namespace in ("rook-ceph", "second"):
+        call("create", "namespace", namespace)
+    if first_with == "helm":
+        releases("rook-ceph").install(CHART, "ceph", namespace="rook-ceph")
+    else:
+        call("apply", "--server-side", "--kustomize", str(DEPLOY))
+    releases("second").install(CHART, "ceph", namespace="second")
+    releases("second").upgrade(CHART, "ceph", namespace="second")
+    if first_with == "helm":
+        releases("rook-ceph").upgrade(CHART, "ceph", namespace="rook-ceph")
+    assert (may_list_nodes("rook-ceph"), may_list_nodes("second")) == (True, True)
+    policies = call("get", "validatingadmissionpolicies", "--output=name").split()
+    assert [name.partition("/")[2] for name in policies if "daemons" in name] == [
+        "rook-ceph-daemons",
+        "rook-ceph-daemons-second",
+    ]
+
+    releases("second").uninstall("ceph")
+
+    assert (may_list_nodes("rook-ceph"), may_list_nodes("second")) == (True, False)

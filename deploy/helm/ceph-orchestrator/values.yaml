@@ -28,6 +28,9 @@ csi:
 
 # Look after the clusters of all namespaces. The operator can then read all Secrets.
 allNamespaces: false
+# Another namespace has an operator too, so the names of cluster-wide objects end with this release's namespace.
+# auto: Helm looks for one. Argo CD and `helm template` cannot look, so say true there.
+besideAnotherOperator: auto
 # Rights in all namespaces, for bucket claims and other objects of tenants. They include all Secrets.
 serveTenants: true
 # The account of the COSI driver. Its rights include all Secrets too. auto: if COSI's CRDs are installed.
