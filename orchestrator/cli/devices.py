@@ -1,6 +1,8 @@
 """`orchestrator devices`: lists every disk and says why it is used or not."""
 
+import difflib
 import sys
+from collections.abc import Collection
 from dataclasses import replace
 
 import click
@@ -15,6 +17,20 @@ from orchestrator.console.output import echo
 @options.target_options
 @options.output_format_option("table")
 @click.option(
+    "--host",
+    "hosts",
+    multiple=True,
+    metavar="NAME",
+    help="Only the disks of this host; may be given more than once.",
+)
+@click.option(
+    "--state",
+    "states",
+    multiple=True,
+    type=click.Choice(["osd", "selected", "skipped", "failing"]),
+    help="Only the disks in this state; may be given more than once. failing: by SMART.",
+)
+@click.option(
     "--locate",
     metavar="DISK",
     shell_complete=lambda context, option, begun: daemons.complete(context, option, begun or "osd"),
@@ -23,7 +39,15 @@ from orchestrator.console.output import echo
 @click.option("--off", is_flag=True, help="With --locate: turn the light off.")
 @options.gathers_facts_early
 @ending.report_user_errors
-def devices(target: options.Target, output: str, locate: str | None, *, off: bool) -> None:
+def devices(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    output: str,
+    *,
+    hosts: tuple[str, ...],
+    states: tuple[str, ...],
+    locate: str | None,
+    off: bool,
+) -> None:
     """Show every disk of every host: its health, whether it is used, and why."""
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import devices as device_lists
@@ -50,11 +74,24 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
             )
             echo(text if output == "table" else documents.dumps({"lights": lit}, output))
             return
-        listing = replace(
-            listing, smart=disks.health(shell, listing, daemons.gather_facts(workstation))
-        )
+        facts = daemons.gather_facts(workstation)
+        _require_known(hosts, {*facts.hosts, *(device.host for device in listing.devices)})
+        # The hosts are chosen first, so that SMART is read only there.
+        listing = listing.on_hosts(hosts) if hosts else listing
+        listing = replace(listing, smart=disks.health(shell, listing, facts))
+    listing = listing.in_states(states) if states else listing
     if output == "table":
         console = styled.console(width=None if sys.stdout.isatty() else daemons.WIDE)
         console.print(device_lists.devices_table(listing), crop=False)
     else:
         echo(documents.dumps(device_lists.devices_document(listing), output))
+
+
+def _require_known(hosts: Collection[str], known: Collection[str]) -> None:
+    for host in hosts:
+        if host not in known:
+            alike = difflib.get_close_matches(host, known, cutoff=0)
+            raise click.UsageError(
+                f"--host {host}: the cluster has no such host; it has, for example, "
+                f"{', '.join(sorted(alike))}"
+            )

@@ -5,8 +5,8 @@ tens of thousands of devices. So the most important devices are listed, and the 
 counted.
 """
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator.model.disks.decisions import Decision, State
@@ -32,6 +32,27 @@ class Listing:
     aside: tuple[Reason, ...] = ()
     unmatched: tuple[Reason, ...] = ()
     smart: Mapping[tuple[HostName, str], Smart] = field(default_factory=dict)
+
+    def on_hosts(self, hosts: Collection[str]) -> "Listing":
+        """Return the devices and messages of these hosts, and the messages that name no host."""
+        shown = {None, *hosts}
+        return replace(
+            self,
+            devices=tuple(device for device in self.devices if device.host in shown),
+            aside=tuple(reason for reason in self.aside if reason.host in shown),
+            unmatched=tuple(reason for reason in self.unmatched if reason.host in shown),
+        )
+
+    def in_states(self, states: Collection[str]) -> "Listing":
+        """Return the devices that are in one of these states. "failing" is what SMART says."""
+        failing = {place for place, health in self.smart.items() if not health.passed}
+        chosen = (
+            device
+            for device in self.devices
+            if device.state in states
+            or ("failing" in states and (device.host, device.disk.path) in failing)
+        )
+        return replace(self, devices=tuple(chosen))
 
 
 def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...]:

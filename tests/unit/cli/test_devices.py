@@ -5,6 +5,9 @@ import json
 import pytest
 import yaml
 
+from orchestrator.model.disks.smart import Smart
+from orchestrator.workstation.procedures import disks
+
 
 def test_devices_tells_of_every_disk_and_touches_nothing(orchestrator, fake):
     fake.machines.machines["store-2"].disks[0].content = "ext4"
@@ -67,3 +70,32 @@ def test_devices_without_any_answer_exits_with_1(orchestrator, fake):
     result = orchestrator("devices", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stdout) == (1, "")
+
+
+@pytest.mark.parametrize(
+    ("words", "hosts"),
+    [
+        ("--host store-1 --host store-2", ["store-1", "store-2"]),
+        ("--state skipped", ["store-2"]),
+        ("--state selected --state osd", ["store-1", "store-3"]),
+        ("--host store-2 --state selected", []),
+        ("--state failing", ["store-3"]),
+    ],
+)
+def test_devices_takes_hosts_and_states(orchestrator, fake, monkeypatch, words, hosts):
+    fake.machines.machines["store-2"].disks[0].content = "ext4"
+    health = {(f"store-{n}", "/dev/sda"): Smart(passed=n != 3, wear=0, defects=0) for n in (1, 3)}
+    monkeypatch.setattr(disks, "health", lambda *_: health)
+
+    result = orchestrator("devices", "-f", "F", "-i", "I", "-o", "json", *words.split())
+
+    assert [device["host"] for device in json.loads(result.stdout)["devices"]] == hosts
+
+
+def test_a_mistyped_host_is_no_empty_list(orchestrator):
+    result = orchestrator("devices", "-f", "F", "-i", "I", "--host", "stor-1")
+
+    assert result.exit_code == 2
+    assert (
+        "--host stor-1: the cluster has no such host; it has, for example, store-1" in result.stderr
+    )
