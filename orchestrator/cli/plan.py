@@ -18,7 +18,7 @@ from orchestrator.console.output import echo
 @options.output_format_option("text")
 @click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
-@click.option("-v", "--verbose", is_flag=True, help="List each default option of a new cluster.")
+@click.option("-v", "--verbose", is_flag=True, help="List each change and note, however many.")
 @click.option(
     "--strict",
     is_flag=True,

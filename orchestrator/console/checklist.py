@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console import phrases
+from orchestrator.console.tally import Tally
 from orchestrator.console.upgrades import duration_text
 from orchestrator.model import deltas
 from orchestrator.model.daemons import overview
@@ -31,6 +32,8 @@ from orchestrator.reconcile.one_round import Result
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
 _SINGLE_HOST_BLOCKERS = {"HostUnreachable", "HostFailed"}
+LARGE_RUN = 150
+"""In a run with more changes than this, the finished ones are summed up instead of listed."""
 _SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
 
@@ -54,6 +57,20 @@ class Checklist:
         self._first_batches: dict[DaemonType, tuple[float, int]] = {}
         self.done = self.total = 0
         self.time_left = ""
+        self._tally = Tally(clock)
+
+    @property
+    def is_large(self) -> bool:
+        return self.total > LARGE_RUN and not self._verbose
+
+    def summary(self, *, force: bool = False) -> Iterator[str]:
+        """Yield one line about the changes of a large run that are done, if it is time for one."""
+        if finished := self._tally.take(self.done, self.total, force=force):
+            yield "; ".join(filter(None, (f"{self._position} {finished}", self.time_left)))
+
+    @property
+    def _position(self) -> str:
+        return f"[{self.done:>{len(str(self.total))}}/{self.total}]"
 
     @property
     def awaited(self) -> list[str]:
@@ -61,10 +78,9 @@ class Checklist:
         return [name for name, _ in tuple(self._open)]
 
     def begin(self, plan: Plan, step: Step) -> None:
+        verb = phrases.verbs_of(plan)
         for change in phrases.shown_changes(step, verbose=self._verbose):
-            self._open[_key(change)] = _Line(
-                change, step, self._clock(), phrases.verb(change, plan)
-            )
+            self._open[_key(change)] = _Line(change, step, self._clock(), verb(change))
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
@@ -74,11 +90,11 @@ class Checklist:
         for line in tuple(self._open.values()) if up else ():
             change, disk = line.change, line.change.subject.of
             if change.action is Action.CREATE and change.subject in up:
-                yield self._mark_done(line, [change.subject])
+                yield from self._mark_done(line, [change.subject])
             elif change.action is Action.PREPARE and disk and change.host == task.host:
                 names = [name for name, path in task.ready.items() if path == disk.name]
                 if osds := [Subject(DaemonType.OSD, name.removeprefix("osd.")) for name in names]:
-                    yield self._mark_done(line, osds)
+                    yield from self._mark_done(line, osds)
 
     def after_round(self, result: Result) -> Iterator[str]:
         """Yield a text for each line that the result proves to be done."""
@@ -106,12 +122,16 @@ class Checklist:
             )
             serve = (serving.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
             if (line.applied or proven) and all(serve):
-                yield self._mark_done(line, daemons)
+                yield from self._mark_done(line, daemons)
 
-    def _mark_done(self, line: _Line, daemons: list[Subject]) -> str:
+    def _mark_done(self, line: _Line, daemons: list[Subject]) -> Iterator[str]:
+        """Count the change as done, and yield its line. In a large run, `summary` reports it."""
         change = line.change
         del self._open[_key(change)]
         self.done += 1
+        if self.is_large:
+            self._tally.add(_participle(line.verb), change)
+            return
         name, words = label(change), [_participle(line.verb)]
         if change.differs:
             text, first = deltas.text(change.differs), change.differs[0].label
@@ -125,7 +145,7 @@ class Checklist:
             words += [state, duration_text(self._clock() - line.began)]
         if daemons and change.action is Action.PREPARE:
             name = f"{', '.join(daemons)} on {change.host} ({change.subject.of})"
-        return f"[{self.done:>{len(str(self.total))}}/{self.total}] {name}: {', '.join(words)}"
+        yield f"{self._position} {name}: {', '.join(words)}"
 
     def _changes(self, plan: Plan) -> list[Change]:
         by_step = (phrases.shown_changes(step, verbose=self._verbose) for step in plan.steps)

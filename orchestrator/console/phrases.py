@@ -1,5 +1,7 @@
 """Chooses the wording for steps and changes in text output. JSON output keeps the raw names."""
 
+from collections.abc import Callable
+
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
@@ -67,22 +69,28 @@ def title(step: Step) -> str:
     return "new cluster" if isinstance(step, CreationStep) else _TITLES[step.phase]
 
 
-def verb(change: Change, plan: Plan) -> str:
-    """Return the verb to display.
+def verbs_of(plan: Plan) -> Callable[[Change], str]:
+    """Return a function that gives the verb to display for a change of this plan.
 
     For example, an update that stops an OSD is shown as a restart.
     """
-    if phrase := _phrase_of_part(change):
-        return phrase[0]
-    if change.action is Action.RELEASE:  # avoid confusion with the command `orchestrator release`
-        step = next((step for step in plan.steps if change in step.changes), None)
-        if isinstance(step, MoveStep):
-            return "backfill"
-        if isinstance(step, DecommissionStep) and change.subject.noun is Noun.HOST:
-            return "return"
-    is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
-    stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting
-    return Action.RESTART if stops else change.action
+    restarting_osds = {str(osd) for osd in plan.restarts.waiting} if plan.restarts else set()
+
+    def verb(change: Change) -> str:
+        if phrase := _phrase_of_part(change):
+            return phrase[0]
+        if change.action is Action.RELEASE:  # unlike the command `orchestrator release`
+            step = next((step for step in plan.steps if change in step.changes), None)
+            if isinstance(step, MoveStep):
+                return "backfill"
+            if isinstance(step, DecommissionStep) and change.subject.noun is Noun.HOST:
+                return "return"
+        is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
+        return (
+            Action.RESTART if is_osd and change.subject.name in restarting_osds else change.action
+        )
+
+    return verb
 
 
 def subject(change: Change) -> str:

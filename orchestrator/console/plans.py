@@ -1,20 +1,24 @@
 """Prints a plan as readable text. Each change is shown with its daemon, host and reason."""
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 
-from orchestrator.console import escaping, forecasts, links, phrases, upgrades
+from orchestrator.console import escaping, folding, forecasts, links, phrases, upgrades
 from orchestrator.model.derived import grouped
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import wording
 
+_MOST_REASONS_OF_A_CODE = 8
+_EXAMPLES_OF_A_CODE = 3
+
 
 def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
     path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
     first = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
-    second = [*_reason_lines(plan)]
+    second = [*_reason_lines(plan, verbose=verbose)]
     # Show the notices first, while the user can still decide against the take-over.
     if any(change.takes_over for change in plan.changes):
         first, second = second, first
@@ -41,19 +45,28 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
 
 
 def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
-    shown = [
-        (step, _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan))
-        for step in plan.steps
-    ]
-    widths = _column_widths((*(change for _, changes in shown for change in changes), *plan.later))
-    for number, (step, changes) in enumerate(shown, start=1):
-        yield ""
-        yield f"step {number}: {phrases.title(step)}"
-        for change in changes:
-            yield _change_line(change, plan, widths)
+    verb = phrases.verbs_of(plan)
+
+    def lines_of(changes: Sequence[Change]) -> list[tuple[str, Change]]:
+        if verbose:
+            return [(verb(change), change) for change in changes]
+        return folding.fold(changes, verb)
+
+    sections = {}
+    for number, step in enumerate(plan.steps, start=1):
+        changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
+        sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
     if plan.later:
-        yield from ("", "then, each when the daemon before it serves:")
-        yield from (_change_line(change, plan, widths) for change in plan.later)
+        sections["then, each when the daemon before it serves:"] = lines_of(plan.later)
+    listed = [change for lines in sections.values() for _, change in lines]
+    widths = _column_widths(listed)
+    for heading, lines in sections.items():
+        yield from ("", heading)
+        yield from (_change_line(action, change, widths) for action, change in lines)
+    is_large = any(len(step.changes) > folding.MOST_LINES for step in plan.steps)
+    is_large = is_large or len(plan.later) > folding.MOST_LINES
+    if is_large and not verbose and len(listed) < len(plan.changes) + len(plan.later):
+        yield from ("", "`orchestrator plan -v` lists each change")
 
 
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
@@ -69,15 +82,15 @@ def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Chang
     return (Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"), *rest)
 
 
-def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:
+def _column_widths(changes: Sequence[Change]) -> tuple[int, int]:
     subjects = max((len(phrases.subject(change)) for change in changes), default=0)
     hosts = max((len(change.host or "") for change in changes), default=0)
     return subjects, hosts
 
 
-def _change_line(change: Change, plan: Plan, widths: tuple[int, int]) -> str:
+def _change_line(verb: str, change: Change, widths: tuple[int, int]) -> str:
     subject, host = phrases.subject(change).ljust(widths[0]), (change.host or "").ljust(widths[1])
-    return f"  {phrases.verb(change, plan):<8} {subject}  {host}  {change.reason}".rstrip()
+    return f"  {verb:<8} {subject}  {host}  {change.reason}".rstrip()
 
 
 def warning_lines(changes: Iterable[Change]) -> list[str]:
@@ -85,32 +98,43 @@ def warning_lines(changes: Iterable[Change]) -> list[str]:
     return [escaping.line(f"warning: {change.warning}") for change in changes if change.risk]
 
 
-def _reason_lines(plan: Plan) -> Iterator[str]:
+def _reason_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
     if warnings := warning_lines(plan.changes):
         yield from ("", *warnings)
     if plan.blocked:
-        yield from ("", *blocked_lines(plan.blocked))
+        yield from ("", *blocked_lines(plan.blocked, short=not verbose))
     if plan.notices:
-        yield from ("", *note_lines(plan.notices))
+        yield from ("", *note_lines(plan.notices, short=not verbose))
     if plan.blocked or plan.notices:
         yield from ("", *links.help_lines((*plan.blocked, *plan.notices)))
 
 
-def note_lines(notices: Iterable[Reason]) -> Iterator[str]:
-    return merged_lines("note", notices)
+def note_lines(notices: Iterable[Reason], *, short: bool = False) -> Iterator[str]:
+    return merged_lines("note", notices, short=short)
 
 
-def blocked_lines(reasons: Iterable[Reason]) -> Iterator[str]:
-    return merged_lines("blocked", reasons)
+def blocked_lines(reasons: Iterable[Reason], *, short: bool = False) -> Iterator[str]:
+    return merged_lines("blocked", reasons, short=short)
 
 
-def merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
-    """Yield a line for each reason. Equal reasons about several hosts share one line."""
-    for (code, message), equal in grouped(
-        reasons, lambda reason: (reason.code, reason.message)
-    ).items():
-        hosts = ", ".join(dict.fromkeys(reason.host for reason in equal if reason.host))
-        yield escaping.line(": ".join(filter(None, (word, code, hosts, message))))
+def merged_lines(word: str, reasons: Iterable[Reason], *, short: bool = False) -> Iterator[str]:
+    """Yield a line for each reason. Equal reasons about several hosts share one line.
+
+    With `short`, long lists of hosts are cut, and a code with many lines gets only a few examples.
+    """
+    by_text = grouped(reasons, lambda reason: (reason.code, reason.message))
+    totals = Counter(code for code, _ in by_text)
+    printed: Counter[str] = Counter()
+    for (code, message), equal in by_text.items():
+        printed[code] += 1
+        is_cut = short and totals[code] > _MOST_REASONS_OF_A_CODE
+        if not is_cut or printed[code] <= _EXAMPLES_OF_A_CODE:
+            hosts = list(dict.fromkeys(reason.host for reason in equal if reason.host))
+            names = wording.join_limited(hosts) if short else ", ".join(hosts)
+            yield escaping.line(": ".join(filter(None, (word, code, names, message))))
+        if is_cut and printed[code] == _EXAMPLES_OF_A_CODE:
+            left_out = totals[code] - _EXAMPLES_OF_A_CODE
+            yield f"{word}: {code}: {left_out} more; `orchestrator plan -v` lists them"
 
 
 def reason_text(reason: Reason) -> str:

@@ -41,7 +41,8 @@ class Plain:
     """Prints a line when a step begins, and one for each change when it is done.
 
     With `verbose`, it also prints Ansible's tasks, the hosts that each task changed, and the cause
-    of a failure. Otherwise the cause is printed only when the command ends.
+    of a failure. Otherwise the cause is printed only when the command ends. A large run
+    prints a line for each tenth of its changes instead, and none for each batch.
     """
 
     def __init__(
@@ -57,6 +58,8 @@ class Plain:
         self._checklist = Checklist(clock, verbose=verbose)
         self._waiting: Reason | None = None
         self._check = False
+        self._step_title = ""
+        self._announced_waits: set[str] = set()
         self._failures: set[str] = set()
 
     def _say(self, line: str, style: str = "") -> None:
@@ -66,20 +69,35 @@ class Plain:
     def on_step(self, plan: Plan, step: Step) -> None:
         self._waiting = None
         self._failures.clear()
+        is_next_batch = self._checklist.is_large and phrases.title(step) == self._step_title
+        self._step_title = phrases.title(step)
+        if not is_next_batch:
+            self._say_summary(force=True)
         if not self._check:
             self._checklist.begin(plan, step)
-        parts = (step_line(plan, step, check=self._check), self._checklist.time_left)
-        self._say("; ".join(filter(None, parts)), "bold")
+        if not is_next_batch:
+            parts = (step_line(plan, step, check=self._check), self._checklist.time_left)
+            self._say("; ".join(filter(None, parts)), "bold")
+            self._announced_waits.clear()
         for line in warning_lines(step.changes):
             self._say(line, "bold yellow")
 
     def on_result(self, result: Result) -> None:
         for line in self._checklist.after_round(result):
             self._say(line)
+        self._say_summary()
+
+    def _say_summary(self, *, force: bool = False) -> None:
+        for line in self._checklist.summary(force=force):
+            self._say(line)
 
     def on_wait(self, reason: Reason) -> None:
-        if self._waiting is None or self._waiting.code != reason.code:
+        """Print why the run waits. A large run says it once, and not after each batch."""
+        is_new = self._waiting is None or self._waiting.code != reason.code
+        is_repeated = self._checklist.is_large and reason.code in self._announced_waits
+        if is_new and not is_repeated:
             self._say(f"waiting: {reason_text(reason)}")
+        self._announced_waits.add(reason.code)
         self._waiting = reason
 
     def on_progress(self, progress: Progress) -> None:
@@ -97,6 +115,7 @@ class Plain:
             self._say(f"{name}: {progress.host}: {result} ({progress.seconds:.1f} s)", "dim")
         for line in self._checklist.after_task(progress):
             self._say(line)
+        self._say_summary()
 
     @contextmanager
     def showing(self, *, check: bool = False) -> Iterator[None]:
@@ -104,6 +123,7 @@ class Plain:
         self._failures.clear()
         lines = self._checklist = Checklist(self._clock, verbose=self._verbose)
         yield
+        self._say_summary(force=True)
         if names := wording.join_limited(lines.awaited, 5 * MOST_NAMES):
             self._say(f"{lines.done} of {lines.total} done; not confirmed: {names}", "yellow")
 
@@ -139,9 +159,8 @@ def step_line(plan: Plan, step: Step, *, check: bool = False) -> str:
 
     For example: `mons: create mon.a on ceph-1, …; 2 more steps planned`.
     """
-    changes = tuple(
-        f"{phrases.verb(change, plan)} {label(change)}" for change in phrases.shown_changes(step)
-    )
+    verb = phrases.verbs_of(plan)
+    changes = tuple(f"{verb(change)} {label(change)}" for change in phrases.shown_changes(step))
     left = len(plan.steps) - 1
     after = f"; {wording.pluralize(left, 'more step')} planned" if left else ""
     start = f"check {phrases.title(step)}, changing nothing" if check else phrases.title(step)

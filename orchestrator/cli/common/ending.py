@@ -173,8 +173,8 @@ def exit_code_and_messages(
     checks = workstation.health_checks() if answered and not deleting else {}
     words = (
         *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
-        *plans.note_lines(result.plan.notices),
-        *plans.blocked_lines(result.plan.blocked),
+        *plans.note_lines(result.plan.notices, short=True),
+        *plans.blocked_lines(result.plan.blocked, short=True),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
     )
     if result.plan.blocked:

@@ -34,7 +34,7 @@ def test_each_phase_has_a_title_that_is_no_playbook(phase):
 )
 def test_a_change_has_no_inner_name(action, subject, expected):
     change = Change(action=action, subject=subject, reason="")
-    assert f"{phrases.verb(change, Plan())} {phrases.subject(change)}" == expected
+    assert f"{phrases.verbs_of(Plan())(change)} {phrases.subject(change)}" == expected
 
 
 @pytest.mark.parametrize("verbose", [False, True])
