@@ -22,6 +22,7 @@ def step(  # noqa: PLR0913, PLR0917 - three of the arguments only identify the c
     mons: tuple[PlacedMon, ...],
     admin_host: HostName,
 ) -> AbsentStep:
+    """Return the step that removes these daemons. `data` says what happens to their data."""
     changes = tuple(_change(*removal) for removal in removals)
     daemons = tuple(
         RemovedDaemon(type=daemon.type, id=daemon.id, host=host.name, data=data)
@@ -33,6 +34,14 @@ def step(  # noqa: PLR0913, PLR0917 - three of the arguments only identify the c
 
 
 def _change(host: Host, daemon: Daemon, why: str) -> Change:
-    place = None if daemon in host.stranded else host.name
+    """Return the line of the plan for one removal.
+
+    It names no host if the daemon is on an unreachable node, for which `host` only reports it.
+    `ends` names a daemon that stops for good and may still have clients, so that the gate checks
+    it.
+    """
+    shown_host = None if daemon in host.stranded else host.name
     ends = "" if daemon.type in _NOT_SERVING_WHEN_REMOVED else daemon.name
-    return Change(action=Action.REMOVE, subject=daemon.subject, host=place, reason=why, ends=ends)
+    return Change(
+        action=Action.REMOVE, subject=daemon.subject, host=shown_host, reason=why, ends=ends
+    )

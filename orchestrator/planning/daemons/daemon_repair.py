@@ -2,6 +2,8 @@
 
 `daemon.record` is the hash of the configuration that we last applied; it is empty if another tool
 set the daemon up. A `Directive` says what an upgrade or a maintenance requires of the daemon.
+
+`supervisor` hides whether systemd or Kubernetes runs the daemon.
 """
 
 import re
@@ -76,22 +78,18 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if fault is None:
         return None
     action, reason = fault
-    subject = (
-        daemon.subject
-        if daemon_fault
-        else (CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET)
-    )
+    subject = daemon.subject
+    if not daemon_fault:
+        subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET
     # Adopting a daemon only writes files, so all daemons can be adopted in one step.
     takes_over = action is Action.UPDATE and not daemon.record
     is_adopted = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
-    differs = (
-        _differences(daemon, record, directive)[1]
-        if action is Action.UPDATE and daemon.record
-        else ()
-    )
+    differs: tuple[Delta, ...] = ()
+    if action is Action.UPDATE and daemon.record:
+        _, differs = _differences(daemon, record, directive)
     changed = (
         bool(daemon.drifted or directive.upgrade_to or directive.renewal) or daemon.record != record
     )
@@ -164,13 +162,19 @@ def _file_fault(daemon: Daemon, record: str, directive: Directive) -> tuple[Acti
 def _differences(
     daemon: Daemon, record: str, directive: Directive
 ) -> tuple[str, tuple[Delta, ...]]:
+    """Return why the daemon is outdated, and the settings that differ.
+
+    `daemon.described` has the settings that were applied last, if they were stored. `daemon.stale`
+    says why its pod is outdated even with the same hash.
+    """
     text, differences = config_hashes.compare(record, daemon.described)
+    known_differences = differences if daemon.described else ()
     if directive.renewal:
-        return directive.renewal, differences if daemon.described else ()
+        return directive.renewal, known_differences
     if not daemon.stale:
         return text, differences
-    of_pod = config_hashes.between(*map(config_hashes.as_texts, daemon.pod_settings or ({}, {})))
-    differs = (*(differences if daemon.described else ()), *of_pod)
+    pod_settings = map(config_hashes.as_texts, daemon.pod_settings or ({}, {}))  # now, and before
+    differs = (*known_differences, *config_hashes.between(*pod_settings))
     return deltas.text(differs) or daemon.stale, differs
 
 
@@ -208,19 +212,20 @@ def _conf_writer_type(host: Host) -> DaemonType:
 
 
 def _difference(current: set[Listed], wanted: set[Listed]) -> str:
-    current_ips, wanted_ips = (
-        {address for _, address, _ in current},
-        {address for _, address, _ in wanted},
-    )
-    lacking, foreign = (
-        ", ".join(sorted(wanted_ips - current_ips)),
-        ", ".join(sorted(current_ips - wanted_ips)),
-    )
+    """Return how the mon addresses in ceph.conf differ from the wanted ones, or ""."""
+    current_ips = {address for _, address, _ in current}
+    wanted_ips = {address for _, address, _ in wanted}
+    lacking = ", ".join(sorted(wanted_ips - current_ips))
+    foreign = ", ".join(sorted(current_ips - wanted_ips))
     if not lacking and not foreign and current != wanted:
-        ports = sorted({address for _, address, _ in current ^ wanted})
-        return f"has other ports for the mons {', '.join(ports)}"
-    parts = (f"lacks the mons {lacking}" if lacking else "", foreign and f"lists {foreign} as mons")
-    return " and ".join(part for part in parts if part)
+        ips_with_other_ports = sorted({address for _, address, _ in current ^ wanted})
+        return f"has other ports for the mons {', '.join(ips_with_other_ports)}"
+    parts = []
+    if lacking:
+        parts.append(f"lacks the mons {lacking}")
+    if foreign:
+        parts.append(f"lists {foreign} as mons")
+    return " and ".join(parts)
 
 
 def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[Listed]:
@@ -236,10 +241,10 @@ def parse_mon_host(mon_host: str) -> set[Listed]:
     """
     listed: set[Listed] = set()
     for word in re.split(r"[,\s]+", mon_host):
-        read = endpoints.parse_address_vector(word)
+        parsed = endpoints.parse_address_vector(word)
         bare = word.strip("[]")
-        if read and not addresses.family_of(bare):
-            listed |= {(_messenger(kind, port), host, port) for kind, host, port in read}
+        if parsed and not addresses.family_of(bare):
+            listed |= {(_messenger(kind, port), host, port) for kind, host, port in parsed}
         elif word:
             listed |= set(
                 endpoints.parse_address_vector(endpoints.address_vector(bare, endpoints.BOTH))
@@ -248,4 +253,6 @@ def parse_mon_host(mon_host: str) -> set[Listed]:
 
 
 def _messenger(kind: str, port: int) -> str:
-    return kind if kind != "any" else ("v2" if port == endpoints.MSGR2_PORT else "v1")
+    if kind != "any":
+        return kind
+    return "v2" if port == endpoints.MSGR2_PORT else "v1"

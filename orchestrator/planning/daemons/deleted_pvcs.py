@@ -32,6 +32,7 @@ def has_terminating_pvc(facts: Facts, daemon: Daemon) -> bool:
 
 
 def _needed_daemons(facts: Facts) -> Iterator[Daemon]:
+    """Yield the mons and OSDs on PVCs, except OSDs that Ceph has purged."""
     cluster = facts.cluster
     known = cluster is not None and "osds" not in cluster.unanswered
     listed = {osd.uuid for osd in cluster.osds} if cluster else set()
@@ -44,7 +45,9 @@ def _needed_daemons(facts: Facts) -> Iterator[Daemon]:
 
 def notices(facts: Facts) -> Iterator[Reason]:
     deleted = {claim.name: claim for claim in facts.claims or () if claim.deleting and claim.volume}
-    for daemon in _needed_daemons(facts) if deleted else ():
+    if not deleted:
+        return
+    for daemon in _needed_daemons(facts):
         remedy = (
             f"move its data away with `orchestrator osd remove {daemon.id}`"
             if daemon.type is DaemonType.OSD
@@ -61,7 +64,9 @@ def notices(facts: Facts) -> Iterator[Reason]:
 
 
 def lost_osd_reasons(facts: Facts) -> Iterator[Reason]:
-    for daemon in _needed_daemons(facts) if facts.claims is not None else ():
+    if facts.claims is None:
+        return
+    for daemon in _needed_daemons(facts):
         if daemon.type is DaemonType.OSD and (lost := missing_pvcs(facts, daemon)):
             text = (
                 f"{daemon.name} cannot start: its PVC {' '.join(lost)} is gone. If the volume "

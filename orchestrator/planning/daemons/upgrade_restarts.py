@@ -32,6 +32,7 @@ def _only_restarts(step: Step, view: View) -> bool:
 
 
 def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
+    """Return whether the daemon of `change` runs from packages, and needs only the upgrade."""
     host = view.hosts[change.host or step.admin_host]
     daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
     wanted_hash = dict(_wanted_config_hashes(step)).get(daemon.id, "")
@@ -49,5 +50,7 @@ def _wanted_config_hashes(step: Part) -> Iterator[tuple[str, str]]:
         return
     for host in step.hosts:
         for osd in host.restarts:
-            of_class = host.classes.get(host.device_classes.get(osd, "")) or host.classes.get("")
-            yield str(osd), (of_class or host).record
+            device_class = host.device_classes.get(osd, "")
+            # Classes with their own resources have their own hash. "" stands for all other classes.
+            class_settings = host.classes.get(device_class) or host.classes.get("")
+            yield str(osd), class_settings.record if class_settings else host.record

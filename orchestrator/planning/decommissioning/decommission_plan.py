@@ -1,4 +1,9 @@
-"""Plans the steps that take OSDs and hosts out of service."""
+"""Plans the steps that take OSDs and hosts out of service.
+
+Commands such as `orchestrator osd remove` store a request in the mons' config-key store. In
+Kubernetes, an annotation or a deleted Node can cause a request too. This planner carries the stored
+requests out.
+"""
 
 import shlex
 from collections.abc import Iterator
@@ -34,17 +39,21 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         return NOTHING
     osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
     reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
-    new_requests = tuple(work.steps(layout, kubernetes_requests.work(spec, facts, cluster, osds)))
+    request_changes = kubernetes_requests.work(spec, facts, cluster, osds)
+    steps_storing_requests = tuple(work.steps(layout, request_changes))
     notices = (
         *kubernetes_requests.notices(spec, facts, cluster, osds),
         *osd_steps.notices(osds, reused_ids),
         *host_steps.notices(facts, cluster),
     )
     hosts_in_maintenance = (notice.host for notice in notices if notice.code == "HostInMaintenance")
+    noout_steps = work.steps(layout, host_steps.flag_work(facts, cluster))
+    # New requests are stored first. The steps for OSDs then follow in the next plan.
+    steps_for_osds = steps_storing_requests or osd_steps.steps(layout, facts, osds, reused_ids)
     return Proposal(
         steps=(
-            *work.steps(layout, host_steps.flag_work(facts, cluster)),
-            *(new_requests or osd_steps.steps(layout, facts, osds, reused_ids)),
+            *noout_steps,
+            *steps_for_osds,
             *host_steps.drain_steps(layout, facts, cluster),
         ),
         blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),

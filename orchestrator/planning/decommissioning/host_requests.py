@@ -38,14 +38,17 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = decommissioning.host_request(facts, name)
     request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
-    if stored:
-        request = stored if stored.goal is HostGoal.DRAIN else replace(request, noout=stored.noout)
+    if stored and stored.goal is HostGoal.DRAIN:
+        request = stored
+    elif stored:  # the drain takes over the `noout` flag of a maintenance, to unset it later
+        request = replace(request, noout=stored.noout)
     ids = [osd.id for osd in _osds(cluster, host, bucket)]
     osds = osd_requests.decommission(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
     removals = [
         removal for removal in decommissioning.osd_requests(facts) if removal.goal is OsdGoal.REMOVE
     ]
     earlier_sources = {removal.key: removal.source for removal in removals}
+    # With --zap, also wipe the OSDs that an earlier command has removed without wiping.
     unwiped = [
         removal
         for removal in removals
@@ -110,6 +113,7 @@ def maintenance(
             f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
         )
     osds = _osds(cluster, host, bucket)
+    # If all OSDs are down already, wait afterwards for those that are in.
     running = [osd for osd in osds if osd.up] or [osd for osd in osds if osd.in_]
     request = HostRequest(
         host=name,

@@ -68,7 +68,7 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
 
 
 def flag_work(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
-    """Yield the work that keeps `noout` set during a host's maintenance, and unsets it later."""
+    """Yield the changes that keep `noout` set during a maintenance, and end the maintenance."""
     for request in decommissioning.host_requests(facts):
         host, key = request.host, request.key
         end: InCeph = {"orders": {"key": key, "action": "return"}}
@@ -92,6 +92,7 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
 
 
 def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step]:
+    """Yield the steps that remove an MDS from each drained host, and finish completed drains."""
     for request in decommissioning.host_requests(facts):
         host = facts.hosts.get(request.host)
         if request.goal is not HostGoal.DRAIN:
@@ -150,12 +151,12 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     if serving < sum(filesystem.ranks for filesystem in cluster.filesystems):
         return not mds.running  # Ceph may still list a standby that was just removed
     fsmap = cluster.status.get("fsmap") or {}
-    ranks = [
-        (entry.get("filesystem_id"), entry.get("rank"), entry.get("name"))
+    holders = [  # the active and standby-replay daemons, each as ((filesystem, rank), name)
+        ((entry.get("filesystem_id"), entry.get("rank")), entry.get("name"))
         for entry in fsmap.get("by_rank") or ()
     ]
-    own_ranks = {rank[:2] for rank in ranks if rank[2] == mds.id}
-    has_standby_replay = any(rank[:2] in own_ranks and rank[2] != mds.id for rank in ranks)
+    own_ranks = {rank for rank, name in holders if name == mds.id}
+    has_standby_replay = any(rank in own_ranks and name != mds.id for rank, name in holders)
     active = any(mds.id in filesystem.active for filesystem in cluster.filesystems)
     return not active or has_standby_replay or bool(fsmap.get("up:standby"))
 
@@ -175,11 +176,10 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
     else:
         names |= {f"mon.{mon.name}" for mon in cluster.mons if mon.name in request.mons}
         lost = _lost_mgrs(facts, cluster)
-        names |= (
-            {UNKNOWN_MGRS}
-            if lost is None
-            else lost & {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
-        )
+        if lost is None:
+            names.add(UNKNOWN_MGRS)
+        else:
+            names |= lost & {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
     return sorted(names)
 
 
@@ -204,10 +204,12 @@ def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
 
 
 def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> DecommissionChange:
+    """Return the change that removes an empty host's CRUSH bucket, and the keys of lost mgrs."""
     host = facts.hosts.get(request.host)
     users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster) or ())
     text = "it has no daemons any more, and leaves the CRUSH map"
-    text += f"; the keys of {', '.join(users)} are deleted" if users else ""
+    if users:
+        text += f"; the keys of {', '.join(users)} are deleted"
     in_ceph: InCeph = {"orders": {"key": request.key, "action": "drained", "users": users}}
     return DecommissionChange(
         Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, in_ceph

@@ -13,7 +13,10 @@ from orchestrator.planning.decommissioning import host_steps, leaving_osd
 
 
 def directives(view: View) -> Directives:
-    """Return the directives that suspend the daemons of a host until its maintenance ends."""
+    """Return the directives that suspend the daemons of a host until its maintenance ends.
+
+    `rest` is why a daemon is suspended. `held`, an upgrade's pin on the version, stays as it is.
+    """
     return {
         (host.name, daemon.name): Directive(held=view.directive(host, daemon).held, rest=why)
         for host, daemon, why in _suspended_daemons(view)
@@ -23,10 +26,10 @@ def directives(view: View) -> Directives:
 def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]]:
     # If the stored requests could not be read, a stopped daemon may be in maintenance, so do not
     # start it. This is common: just after an admin stops a mon, Ceph often answers too late.
-    for host in facts.hosts.values() if decommissioning.are_requests_unanswered(facts) else ():
-        yield from (
-            (host, daemon, Suspension.UNKNOWN) for daemon in host.daemons if not daemon.running
-        )
+    if decommissioning.are_requests_unanswered(facts):
+        for host in facts.hosts.values():
+            stopped = (daemon for daemon in host.daemons if not daemon.running)
+            yield from ((host, daemon, Suspension.UNKNOWN) for daemon in stopped)
     for request in decommissioning.maintenances(facts):
         if request.host in facts.hosts and not host_steps.is_back(request, facts):
             host = facts.hosts[request.host]
@@ -42,11 +45,15 @@ def without_decommissioned(facts: Facts) -> View:
 
 
 def _without_stopped_osds(view: View) -> View:
+    """Return the view without the units and Deployments of leaving OSDs that must not run."""
     osds = [osd for osd in leaving_osd.find_all(view) if osd.request.goal is not OsdGoal.KEEP]
     if not osds:
         return view
     hosts = dict(view.hosts)
-    for owner, unit in (osd.unit for osd in osds if osd.unit and not osd.should_run):
+    for osd in osds:
+        if not osd.unit or osd.should_run:
+            continue
+        owner, unit = osd.unit
         host = hosts[owner.name]
         hosts[host.name] = replace(
             host,

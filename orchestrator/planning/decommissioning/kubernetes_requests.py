@@ -2,6 +2,11 @@
 
 An OSD is replaced if it has Rook's annotation for a replacement. An OSD is removed if
 its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
+
+Both cases store the same kind of request as `orchestrator osd replace` and `osd remove` do. A
+request is canceled by changing its goal to `KEEP`. A `LeavingOsd` is a stored request with the
+OSD's present state: `old` is the OSD while it still exists, and `host` is its host while that is
+reachable.
 """
 
 from collections.abc import Iterator, Sequence
@@ -38,6 +43,7 @@ def work(
 def _annotation_changes(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[DecommissionChange]:
+    """Yield the changes that start and cancel replacements, and clear a stale progress label."""
     known = {osd.uuid: osd for osd in cluster.osds}
     stored = {retiring.request.uuid: retiring.request for retiring in osds}
     for new, blocker in _new_replacements(spec, facts, cluster, osds):
@@ -73,9 +79,11 @@ def _new_replacements(
     stored = {retiring.request.uuid: retiring.request for retiring in osds}
     annotated_uuids = {daemon.osd_uuid for daemon in daemons if _has_replace_annotation(daemon)}
     annotated_uuids -= {uuid for uuid, request in stored.items() if request.destroys}
-    for osd in (
-        osd for osd in cluster.osds if osd.uuid in annotated_uuids and cluster.requests.are_known
-    ):
+    if not cluster.requests.are_known:
+        return
+    for osd in cluster.osds:
+        if osd.uuid not in annotated_uuids:
+            continue
         request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
@@ -85,7 +93,7 @@ def _new_replacements(
 
 def _capacity_blocker(cluster: Cluster, request: OsdRequest) -> str:
     why = cluster.forecast.blocker(request.key) if cluster.forecast else ""
-    return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
+    return f"{why}. Add disks, or use `orchestrator osd replace --force`" if why else ""
 
 
 def _deleted_node_changes(

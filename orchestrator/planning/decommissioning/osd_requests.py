@@ -2,6 +2,9 @@
 
 A request is an entry in the mons' config-key store, such as "remove osd.3". Later plans carry it
 out. A `RequestChange` has the requests to store, and a description for the user.
+
+A `LeavingOsd` is a request with the OSD's present state: `old` is the OSD while it still exists,
+and `successor` is a new OSD that has got its id.
 """
 
 from collections.abc import Iterator, Sequence
@@ -40,8 +43,9 @@ def decommission(
     cluster = require_cluster(facts)
     osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
     requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in osds]
-    for osd in osds if zap or goal is OsdGoal.REPLACE else ():
-        _refuse_if_on_pvc(facts, osd.request)
+    if zap or goal is OsdGoal.REPLACE:
+        for osd in osds:
+            _refuse_if_on_pvc(facts, osd.request)
     leaving = [osd.old for osd in osds if osd.old]
     if not force:
         _check_domains(cluster, leaving, goal)
@@ -64,18 +68,25 @@ def _refuse_if_on_pvc(facts: Facts, request: OsdRequest) -> None:
 
 
 def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> LeavingOsd:
+    """Return the request that a new command for this OSD id updates.
+
+    That is a stored request that is still open, or else a new request for the OSD in the OSD map,
+    or else the request of a finished removal. Raise NotFoundError if there is none of these, and
+    RefusedError if the command is impossible.
+    """
     stored = [retiring for retiring in leaving_osd.find_all(facts) if retiring.request.id == osd_id]
     entry = next((osd for osd in cluster.osds if osd.id == osd_id), None)
     for retiring in stored:
-        same = retiring.request.goal is goal is OsdGoal.REPLACE
-        if retiring.old or (not retiring.request.done and (same or not retiring.successor)):
+        replaces_again = goal is OsdGoal.REPLACE and retiring.request.goal is OsdGoal.REPLACE
+        is_open = not retiring.request.done and (replaces_again or not retiring.successor)
+        if retiring.old or is_open:
             return _require_possible(retiring, goal)
     if entry:
         request = new_request(facts, cluster, entry)
         return _require_possible(LeavingOsd(request=request, facts=facts, cluster=cluster), goal)
-    removed = [retiring for retiring in stored if retiring.request.goal is goal is OsdGoal.REMOVE]
-    if removed:
-        return min(removed, key=lambda retiring: retiring.request.zap)
+    removed = [retiring for retiring in stored if retiring.request.goal is OsdGoal.REMOVE]
+    if goal is OsdGoal.REMOVE and removed:
+        return min(removed, key=lambda retiring: retiring.request.zap)  # prefer an unwiped one
     known = wording.join_limited([str(osd.id) for osd in cluster.osds], SHOWN) or "none"
     raise NotFoundError(f"the cluster has no osd.{osd_id}; its OSDs are: {known}")
 
@@ -113,7 +124,8 @@ def _updated_request(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bo
     from the new command only. The result is a copy of `request`.
     """
     source = request.source if request.goal is goal else Source.COMMAND
-    wiped = request.wiped and (request.zap or not zap)
+    is_zap_new = zap and not request.zap
+    wiped = request.wiped and not is_zap_new
     return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
 
 
@@ -145,12 +157,11 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     tree = Tree(host=host)
     data_disks = retired_disks.data_devices(host, osd.uuid)
     volumes = next((volume for volume in host.osds_lvm if volume.uuid == osd.uuid), None)
-    unknown = (
-        not data_disks
-        and osd.uuid != DESTROYED
-        and any(disk.type == "lvm" for disk in host.devices)
-    )
-    has_lvm_database = bool(volumes.db or volumes.wal) if volumes else unknown
+    if volumes:
+        has_lvm_database = bool(volumes.db or volumes.wal)
+    else:  # if the data disk is gone, any logical volume of the host may be the database
+        is_disk_gone = not data_disks and osd.uuid != DESTROYED
+        has_lvm_database = is_disk_gone and any(disk.type == "lvm" for disk in host.devices)
     return OsdRequest(
         id=osd.id,
         uuid=osd.uuid,
@@ -168,6 +179,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
 
 
 def _database_bytes(osd: Osd, tree: Tree) -> int:
+    """Return the size of the logical volume with the OSD's database, or 0 if there is none."""
     for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
         labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
         if labelled or any(served.uuid == osd.uuid for served in tree.served(volume)):
@@ -248,8 +260,8 @@ def cancel(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
         _require_possible(unfinished[osd], OsdGoal.KEEP).request for osd in ids if osd in unfinished
     ]
     idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in unfinished)
-    kept = cancellation(requests)
-    return replace(kept, lines=(*idle, *kept.lines))
+    canceled = cancellation(requests)
+    return replace(canceled, lines=(*idle, *canceled.lines))
 
 
 def cancellation(requests: Sequence[OsdRequest]) -> RequestChange:

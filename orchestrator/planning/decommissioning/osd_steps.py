@@ -2,6 +2,11 @@
 
 The steps follow Ceph's procedure: mark out, wait for safe-to-destroy, stop, then destroy or purge.
 A device is wiped only after its OSD has been destroyed or purged.
+
+A `LeavingOsd` is a stored request with the OSD's present state: `old` is the OSD while it still
+exists, `successor` is a new OSD that has got its id, and `unit` is its systemd unit or Deployment.
+A `DecommissionChange` is one line of the plan, followed by what the Ansible role `retirement` does
+for it in Ceph and on the host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -38,7 +43,9 @@ def steps(
     layout: Layout, facts: Facts, osds: Sequence[LeavingOsd], reused: Collection[int]
 ) -> Iterator[DecommissionStep]:
     """Yield the next steps for these OSDs. `reused` has the ids that new disks get in this plan."""
-    units = [change for osd in osds for change in _unit_work(osd, reused=osd.request.id in reused)]
+    units = [
+        change for osd in osds for change in _unit_changes(osd, reused=osd.request.id in reused)
+    ]
     yield from work.steps(layout, (change for osd in osds for change in out_or_in_work(osd)))
     yield from work.steps(layout, (_destruction(osd) for osd in osds if osd.may_be_destroyed))
     yield from work.steps(layout, (*units, *_units_of_purged_osds(facts, osds)))
@@ -66,8 +73,8 @@ def out_or_in_work(osd: LeavingOsd) -> Iterator[DecommissionChange]:
         text = f"its data moves to other OSDs (osd {request.goal})"
         in_ceph = _ceph_task(request, "out", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} out")
-        group = edits.FORCED if request.force else {"key": edits.OUT}
-        edit = {**group, "osd": request.id, **_weight(osd.wanted_weight), "reweight": 0}
+        forecast_group = edits.FORCED if request.force else {"key": edits.OUT}
+        edit = {**forecast_group, "osd": request.id, **_weight(osd.wanted_weight), "reweight": 0}
         yield DecommissionChange(Action.SET, subject, request.host, text, in_ceph, moves=(edit,))
 
 
@@ -75,10 +82,9 @@ def _return_edits(osd: LeavingOsd) -> tuple[Edit, ...]:
     """Return the OSD map edit that restores the OSD's CRUSH weight and marks it `in` again."""
     request = osd.request
     is_out = any(known.uuid == request.uuid and not known.in_ for known in osd.cluster.osds)
-    changed = {
-        **_weight(osd.wanted_weight),
-        **({"reweight": 1} if request.was_in and is_out else {}),
-    }
+    changed = _weight(osd.wanted_weight)
+    if request.was_in and is_out:
+        changed["reweight"] = 1
     return ({**edits.FORCED, "osd": request.id, **changed},) if changed else ()
 
 
@@ -94,6 +100,7 @@ def _ceph_task(
 
 
 def _destruction(osd: LeavingOsd) -> DecommissionChange:
+    """Return the change that checks the OSD once more, stops it, and destroys or purges it."""
     request = osd.request
     why = "all data is available without it" if request.force else "it is safe to destroy"
     follow_up = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
@@ -126,7 +133,7 @@ def _unit_removal(osd: object, data: str = "delete") -> OnHost:
     return {"units": {"id": str(osd), "data": data}}
 
 
-def _unit_work(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChange]:
+def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChange]:
     """Yield the work that removes the unit or Deployment of a destroyed OSD.
 
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
@@ -161,9 +168,9 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
         if daemon.running or daemon.osd_uuid in known or daemon.fsid != cluster.fsid:
             continue
         uuids_on_disks = {disk.osd.uuid for disk in host.devices if disk.osd}
-        if daemon.record and daemon.osd_uuid not in uuids_on_disks | {
-            volume.uuid for volume in host.osds_lvm
-        }:
+        uuids_on_disks |= {volume.uuid for volume in host.osds_lvm}
+        was_set_up_by_us = bool(daemon.record)
+        if was_set_up_by_us and daemon.osd_uuid not in uuids_on_disks:
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")
             subject = Subject(Noun.PART, f"old {daemon.name}")
@@ -204,6 +211,7 @@ def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
 
 
 def _completion(osd: LeavingOsd) -> Iterator[DecommissionChange]:
+    """Yield the change that closes the request, once the old OSD is gone and any new one is up."""
     request, new = osd.request, osd.successor
     if request.done or osd.old or request.goal is OsdGoal.KEEP:
         return
@@ -258,10 +266,10 @@ def blocked(osds: Sequence[LeavingOsd]) -> Iterator[Reason]:
 def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
     cluster = moving[0].cluster
     unforced = [osd.request.id for osd in moving if not osd.request.force]
-    if unforced and (
-        why := room.too_few_domains_message(cluster, unforced)
-        or room.backfill_full_message(cluster)
-    ):
+    why = ""
+    if unforced:
+        why = room.too_few_domains_message(cluster, unforced) or room.backfill_full_message(cluster)
+    if why:
         ids = " ".join(map(str, unforced))
         text = (
             f"the data of {', '.join(f'osd.{osd}' for osd in unforced)} has no place to go: {why}. "
@@ -274,6 +282,7 @@ def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
 
 
 def _hint(osd: LeavingOsd) -> str:
+    """Return a remark for an OSD that is down while the cluster lacks replicas, or ""."""
     if osd.old is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
         return ""
     if osd.unit and deleted_pvcs.missing_pvcs(osd.facts, osd.unit.daemon):

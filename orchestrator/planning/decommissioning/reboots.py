@@ -58,11 +58,13 @@ def foreign_request_reason(facts: Facts, name: HostName) -> str:
     lacks `marks_maintenance`, that flag was not written, so any maintenance counts as ours.
     """
     request = decommissioning.host_request(facts, name)
-    is_ours = request and request.for_reboot
+    if request and request.for_reboot:
+        return ""
     reboot = facts.requests.reboots.get(name, RebootRequest())
-    is_unmarked = not reboot.marks_maintenance and not decommissioning.is_drained(facts, name)
-    why = "" if is_ours or is_unmarked else decommissioning.out_of_service_reason(facts, name)
-    return why and f"{name}: {why}; see `orchestrator host return`"
+    if not reboot.marks_maintenance and not decommissioning.is_drained(facts, name):
+        return ""
+    why = decommissioning.out_of_service_reason(facts, name)
+    return f"{name}: {why}; see `orchestrator host return`" if why else ""
 
 
 def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> list[HostName]:
@@ -84,19 +86,19 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
                 f"an earlier reboot has not ended for {join_limited(remaining)}; go on with "
                 "--all, or give it up with --cancel"
             )
-        if why := next(
-            filter(None, (foreign_request_reason(facts, name) for name in remaining)), ""
-        ):
-            raise RefusedError(why)
+        for name in remaining:
+            if why := foreign_request_reason(facts, name):
+                raise RefusedError(why)
         return remaining
     in_use = (
         host.name
         for host in facts.hosts.values()
         if host.daemons or host.addons or not host.reachable
     )
-    chosen = [*dict.fromkeys(names)] or [
-        name for name in in_use if not decommissioning.is_drained(facts, name)
-    ]
+    if names:
+        chosen = list(dict.fromkeys(names))
+    else:
+        chosen = [name for name in in_use if not decommissioning.is_drained(facts, name)]
     for host in (facts.hosts[name] for name in chosen):
         if not host.reachable:
             raise RefusedError(f"{host.name} is unreachable; bring it back, or name the others")
@@ -124,19 +126,18 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
         "host",
     )
     daemon_types: dict[HostName, set[str]] = {name: set() for name in names}
-    for row in (*rows, *roster.addons(facts)):
-        if (
-            row.host
-            and row.host in daemon_types
-            and row.type in {*DaemonType, "keepalived"} - {"osd"}
-        ):
+    redundant_types = {*DaemonType, "keepalived"} - {"osd"}
+    for row in (*rows, *roster.addons(facts)):  # one row for each daemon and add-on
+        if row.host and row.host in daemon_types and row.type in redundant_types:
             daemon_types[row.host].add(row.type)
     begun = tuple(name for name in names if has_begun(facts, name))
     others = (facts.hosts[name] for name in names if name not in begun)
-    ordered: list[Group] = []
-    for hosts in grouped(
+    hosts_by_domain = grouped(
         others, lambda host: survival.location(host, cluster).get(domain_type, host.name)
-    ).values():
+    )
+    ordered: list[Group] = []
+    for hosts in hosts_by_domain.values():
+        # Each host joins the first group that has no daemon of its types. Some groups stay empty.
         domain_groups: list[list[HostName]] = [[] for _ in hosts]
         for host in hosts:
             without_conflict = (
@@ -145,7 +146,7 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
                 if not any(daemon_types[member] & daemon_types[host.name] for member in group)
             )
             next(without_conflict).append(host.name)
-        ordered += map(tuple, filter(None, domain_groups))
+        ordered += [tuple(group) for group in domain_groups if group]
     in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
     ordered.sort(
         key=lambda group: (in_maintenance.isdisjoint(group), len(active_daemons(facts, group)))
@@ -178,11 +179,11 @@ def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
         served_elsewhere = {row.set_name for row in rows if row.host not in group}
         for service in sorted({row.set_name for row in rows} - served_elsewhere):
             yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
-        for name in (
-            container for host in group for container in facts.hosts[host].containers.unmanaged
-        ):
-            yield f"   warning: {name} of cephadm stops with the host"
-    seconds = last.seconds if (last := require_cluster(facts).requests.last_reboot) else 0
+        for host in group:
+            for name in facts.hosts[host].containers.unmanaged:
+                yield f"   warning: {name} of cephadm stops with the host"
+    last_reboot = require_cluster(facts).requests.last_reboot
+    seconds = last_reboot.seconds if last_reboot else 0
     time = f"about {format_duration(seconds * len(order))}" if seconds else "not known yet"
     yield f"{pluralize(len(order), 'round')}; time by the last reboot in this cluster: {time}"
 

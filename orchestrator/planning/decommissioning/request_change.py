@@ -42,6 +42,7 @@ class RequestChange:
     forgotten: tuple[Request, ...] = ()
 
     def predict_facts(self, facts: Facts) -> Facts:
+        """Return the facts as they will be once this change is stored."""
         return decommissioning.with_requests(
             facts, self.stored, (request.key for request in self.forgotten)
         )
@@ -54,13 +55,13 @@ class RequestChange:
         if not (forecast := plan.forecast):
             return ""
         osds = {request.id for request in self.stored if isinstance(request, OsdRequest)}
-        keys = {
+        edit_keys = {  # under these keys, the forecast has judged the data movement of our OSDs
             edit["key"]
             for edit in forecast.asked
             if edit.get("osd") in osds and not edit.get("forced")
         }
-        codes = {"ClientsTooOld"} if keys else set()
-        if any(map(forecast.blocker, keys)):
+        codes = {"ClientsTooOld"} if edit_keys else set()
+        if any(forecast.blocker(key) for key in edit_keys):
             codes |= {"OsdDataCannotMove", "ConsequencesUnknown"}
         return "; ".join(reason.message for reason in plan.blocked if reason.code in codes)
 
@@ -74,17 +75,13 @@ class RequestChange:
         osds = [
             osd for osd in leaving_osd.find_all(self.predict_facts(facts)) if osd.request in new
         ]
-        works = (
-            *(_work(Action.CREATE, "store", request) for request in new),
-            *(_work(Action.REMOVE, "forget", request) for request in self.forgotten),
-            *(
-                item
-                for osd in osds
-                for item in osd_steps.out_or_in_work(osd)
-                if item.change in plan.changes
-            ),
-        )
-        return next(work.steps(plan.layout, works), None)
+        changes = [_request_change(Action.CREATE, "store", request) for request in new]
+        changes += [_request_change(Action.REMOVE, "forget", request) for request in self.forgotten]
+        for osd in osds:  # mark it out or in right away, unless the plan has held that back
+            changes += [
+                mark for mark in osd_steps.out_or_in_work(osd) if mark.change in plan.changes
+            ]
+        return next(work.steps(plan.layout, changes), None)
 
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
         """Return whether the orchestrator and Ceph have done all they can for this command."""
@@ -98,9 +95,10 @@ class RequestChange:
             return False  # the throttled move must end, and restore the options that it changed
         hosts = (request for request in decommissioning.host_requests(facts) if request.key in keys)
         osds = (osd for osd in leaving_osd.find_all(facts) if osd.request.key in keys)
-        return all(
+        are_hosts_done = all(
             request.done or request.goal is HostGoal.MAINTENANCE for request in hosts
-        ) and all(_has_nothing_left_to_do(osd, plan) for osd in osds)
+        )
+        return are_hosts_done and all(_has_nothing_left_to_do(osd, plan) for osd in osds)
 
     def is_overruled(self, facts: Facts) -> bool:
         """Return whether somebody has canceled or changed an operation that this command began.
@@ -132,7 +130,7 @@ def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     return is_blocked and decision.host == request.host
 
 
-def _work(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
+def _request_change(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
     task: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
     name = request.name if isinstance(request, OsdRequest) else request.host
     subject = Subject(Noun.PART, f"request for {name}")

@@ -12,19 +12,25 @@ from orchestrator.model.names import OsdId
 
 
 def too_few_domains_message(cluster: Cluster, leaving: Collection[OsdId]) -> str:
-    """Return a message if a pool has too few failure domains without these OSDs, or ""."""
+    """Return a message if a pool has too few failure domains without these OSDs, or "".
+
+    Each `take` of a CRUSH rule selects some OSDs, and must place `copies` replicas among them.
+    """
     rules = {rule.name: rule for rule in cluster.crush_rules}
     remaining_osds = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
     leaving_osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
-    for pool in (pool for pool in cluster.pools or () if pool.rule in rules):
+    for pool in cluster.pools or ():
+        if pool.rule not in rules:
+            continue
         for take in rule_places.takes(rules[pool.rule], pool.size):
-            if (
-                any(map(take.reaches, leaving_osds))
-                and (domain_count := take.places(remaining_osds)) < take.copies
-            ):
+            if not any(take.reaches(osd) for osd in leaving_osds):
+                continue
+            domain_count = take.places(remaining_osds)
+            if domain_count < take.copies:
+                domain_type = take.levels[-1][1]
                 return (
                     f"pool {pool.name} needs {take.copies} failure domains of the type "
-                    f"{take.levels[-1][1]}, and its rule finds {domain_count} among the other OSDs"
+                    f"{domain_type}, and its rule finds {domain_count} among the other OSDs"
                 )
     return ""
 

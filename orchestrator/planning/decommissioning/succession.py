@@ -113,9 +113,13 @@ class Successor:
                 yield f"create {asked.name} on the new disk, or use the old one again with --zap"
 
     def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
+        """Yield why `disk` cannot serve the new OSD. The manifest has it as `key: name`.
+
+        `key` is `metadataDevice` or `walDevice`.
+        """
         settings, tree = self._settings, self._devices_after_wipe
-        kept = (old for old in self._databases if old.name in disk.children)
-        if volume_names := " or ".join(map(_name, kept)):
+        old_volumes = (old for old in self._databases if old.name in disk.children)
+        if volume_names := " or ".join(map(_name, old_volumes)):
             yield (
                 f"{key} {name} is divided into volumes or partitions of your own. "
                 f"Name {volume_names} as {key} in the entry of this OSD in `devices`"
@@ -135,6 +139,7 @@ class Successor:
 
     @cached_property
     def _databases(self) -> list[Device]:
+        """The devices with the old OSD's database and WAL."""
         return retired_disks.database_devices(self.host, self.request.uuid)
 
     @cached_property
@@ -152,8 +157,11 @@ class Successor:
         If its data disk is gone, they come from the entry that names its database device.
         """
         selector = self.disk_inventory.selector(self.host)
-        if selector is None or self._selected_data:
-            return next((asked.settings for _, asked in self._selected_data), OsdSettings())
+        if self._selected_data:
+            _, request = self._selected_data[0]
+            return request.settings
+        if selector is None:
+            return OsdSettings()
         parents = filter(None, map(Tree(host=self.host).parent, self._databases))
         sharing = (
             entry.settings
@@ -176,6 +184,7 @@ class Successor:
 
 
 def _is_generated(disk: Device) -> bool:
+    """Return whether the device is a logical volume that was created for an OSD, not by a user."""
     return any(map(lvm_layout.is_generated, device_names(disk)))
 
 

@@ -68,29 +68,31 @@ def store_task(request: Request) -> InCeph:
 
 def steps(
     layout: Layout,
-    works: Iterable[DecommissionChange],
+    changes: Iterable[DecommissionChange],
     kind: type[DecommissionStep] = DecommissionStep,
     phase: Phase = Phase.RETIREMENT,
 ) -> Iterator[DecommissionStep]:
-    """Yield one step that does all of `works`, unless that is empty."""
-    listed = list(works)
-    hosts = dict.fromkeys(work.host for work in listed if work.host and work.on_host)
-    if listed and layout.admin_host:
+    """Yield one step that makes all `changes`; none without changes or without an admin host."""
+    items = list(changes)
+    hosts = dict.fromkeys(item.host for item in items if item.host and item.on_host)
+    if items and layout.admin_host:
         yield kind(
             phase=phase,
-            changes=tuple(work.change for work in listed),
+            changes=tuple(item.change for item in items),
             fsid=layout.fsid,
             mons=layout.mons,
             admin_host=layout.admin_host,
-            roles={"retirement": _lists(work.in_ceph for work in listed)},
+            roles={"retirement": _role_variables(item.in_ceph for item in items)},
             hosts={
-                host: _lists(work.on_host for work in listed if work.host == host) for host in hosts
+                host: _role_variables(item.on_host for item in items if item.host == host)
+                for host in hosts
             },
         )
 
 
-def _lists(items: Iterable[Mapping[str, Any]]) -> dict[str, list[Any]]:
+def _role_variables(inputs: Iterable[Mapping[str, Any]]) -> dict[str, list[Any]]:
     variables: dict[str, list[Any]] = {}
-    for name, item in (pair for entries in items for pair in entries.items()):
-        variables.setdefault(f"retirement_{name}", []).append(item)
+    for entries in inputs:
+        for name, value in entries.items():
+            variables.setdefault(f"retirement_{name}", []).append(value)
     return variables

@@ -100,6 +100,7 @@ class DeviceEvaluator:
     exclusion_text: str = ""
 
     def verdict(self, disk: Disk) -> Decision:
+        """Return the decision about one device: it has an OSD, gets one, or is skipped."""
         request = self.requests.get(disk.name)
         osds = self.tree.ours(disk, self.fsid)
         if osds and not disk.unfinished and not disk.multipath_member:
@@ -108,8 +109,10 @@ class DeviceEvaluator:
         if request is None or self.selector is None:
             return self._skipped(disk, why_not or self._not_selected_reason(disk))
         mismatch = self.selector.data_filters.mismatch(disk)
-        why_not = why_not or (("NotMatched", mismatch) if mismatch else None)
-        why_not = why_not or next(request_mismatches(disk, self.tree.host, request), None)
+        if why_not is None and mismatch:
+            why_not = "NotMatched", mismatch
+        if why_not is None:
+            why_not = next(request_mismatches(disk, self.tree.host, request), None)
         if why_not is None:
             return self._selected_decision(disk, request)
         return self._refused_decision(disk, request, why_not, passes_filters=not mismatch)
@@ -143,6 +146,10 @@ class DeviceEvaluator:
     def _refused_decision(
         self, disk: Disk, request: Request, finding: Finding, *, passes_filters: bool
     ) -> Decision:
+        """Return the decision for a device that the manifest selects, but that cannot be used.
+
+        `missed` causes a notice for the user. `mistaken` makes it an error in the manifest.
+        """
         named = bool(request.name)
         code, _ = finding
         harmless_codes = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
@@ -179,6 +186,7 @@ class DeviceEvaluator:
         return decision
 
     def _identity(self, labels: list[OsdLabel]) -> Finding:
+        """Return the code and the text that name the OSDs with these labels."""
         text = ", ".join(f"osd.{label.id}, uuid {label.uuid}" for label in labels)
         if any(label.uuid in self.cloned for label in labels):
             return "DuplicateOsd", f"{text}: another device shows the same, so neither is started"

@@ -47,6 +47,7 @@ class DiskInventory:
 
     @cached_property
     def assignment(self) -> storage_nodes.Assignment:
+        """Which entry of `storage.nodes` belongs to which host."""
         requests = decommissioning.host_requests(self.facts)
         drained = [request.host for request in requests if request.goal is HostGoal.DRAIN]
         return storage_nodes.assign(self.spec, self.hosts, drained)
@@ -120,7 +121,7 @@ class DiskInventory:
 
     def _exclusion_reason(self, host: Host) -> str:
         return (
-            inventory_groups.exclusion_message(host, self.alike)
+            inventory_groups.exclusion_message(host, self.alike)  # outside a group like `ceph_osd`
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or host_rules.osd_exclusion_reason(self.spec, host)
             or self.conflicts.get(host.name, "")
@@ -140,6 +141,7 @@ class DiskInventory:
 
     @cached_property
     def conflicts(self) -> Mapping[HostName, str]:
+        """The hosts whose topology labels contradict those of other hosts, with the reason."""
         return topology.conflicts(self.spec, self.buckets)
 
     @cached_property
@@ -170,6 +172,7 @@ class DiskInventory:
         }
 
     def _would_get_osd(self, name: HostName, why: str) -> bool:
+        """Return whether `why` is the reason that excludes the host, and it has a disk to use."""
         host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
         if not host.reachable or selector is None or self.excluded.get(name) != why:
             return False

@@ -65,11 +65,11 @@ def check_metadata_devices(
     """
     missing = next(_missing_devices(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
-    for decision, wanted in drafts:
-        names = wanted.other_devices.items()
+    for decision, settings in drafts:
+        names = settings.other_devices.items()
         devices = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
         problems = (
-            conflicts.get(disk.name) or next(device_problems(key, disk, wanted, tree, fsid), None)
+            conflicts.get(disk.name) or next(device_problems(key, disk, settings, tree, fsid), None)
             for key, disk in devices.items()
         )
         if missing:
@@ -78,13 +78,15 @@ def check_metadata_devices(
         elif problem := next(filter(None, problems), None):
             yield _mark_skipped(decision, problem)
         else:
-            paths = (devices[key].stable_path if key in devices else "" for key in KEYS)
-            yield replace(decision, wanted=wanted.wanted(decision.disk, *paths))
+            metadata_path, wal_path = (
+                devices[key].stable_path if key in devices else "" for key in KEYS
+            )
+            yield replace(decision, wanted=settings.wanted(decision.disk, metadata_path, wal_path))
 
 
 def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
-    for _, wanted in drafts:
-        for key, name in wanted.other_devices.items():
+    for _, settings in drafts:
+        for key, name in settings.other_devices.items():
             if metadata.disks.get(name) is None:
                 yield f"{key} {name}"
 
@@ -102,22 +104,24 @@ def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding
     As in Rook, all disks that share a metadata device must have the same number of OSDs and the
     same database size. It is also a conflict if a metadata device is used as a `walDevice`.
     """
-    requested: dict[str, tuple[str, set[tuple[int, int]]]] = {}
-    for _, wanted in drafts:
-        disk = metadata.disks.get(wanted.metadata_device)
-        if disk:
-            _, shapes = requested.setdefault(disk.name, (disk.stable_path, set()))
-            shapes.add((wanted.osds_per_device, wanted.database_size_mb))
-    wal_disks = {log.name for _, wanted in drafts if (log := metadata.disks.get(wanted.wal_device))}
+    paths: dict[str, str] = {}
+    shapes_by_disk: dict[str, set[tuple[int, int]]] = {}  # (osdsPerDevice, databaseSizeMB)
+    wal_disks = set()
+    for _, settings in drafts:
+        if disk := metadata.disks.get(settings.metadata_device):
+            paths.setdefault(disk.name, disk.stable_path)
+            shape = (settings.osds_per_device, settings.database_size_mb)
+            shapes_by_disk.setdefault(disk.name, set()).add(shape)
+        if wal_disk := metadata.disks.get(settings.wal_device):
+            wal_disks.add(wal_disk.name)
     both = "is both metadataDevice and walDevice; a log on the database's device needs no walDevice"
-    return {
-        name: (
-            "MetadataConflict",
-            f"{path} {both}" if name in wal_disks else _conflict_message(path, shapes),
-        )
-        for name, (path, shapes) in requested.items()
-        if len(shapes) > 1 or name in wal_disks
-    }
+    conflicts = {}
+    for name, shapes in shapes_by_disk.items():
+        if name in wal_disks:
+            conflicts[name] = "MetadataConflict", f"{paths[name]} {both}"
+        elif len(shapes) > 1:
+            conflicts[name] = "MetadataConflict", _conflict_message(paths[name], shapes)
+    return conflicts
 
 
 def _conflict_message(path: str, shapes: set[tuple[int, int]]) -> str:
@@ -130,11 +134,12 @@ def _conflict_message(path: str, shapes: set[tuple[int, int]]) -> str:
 
 
 def device_problems(
-    key: str, disk: Disk, wanted: OsdSettings, tree: Tree, fsid: Fsid | None
+    key: str, disk: Disk, settings: OsdSettings, tree: Tree, fsid: Fsid | None
 ) -> Iterator[Finding]:
     """Yield why `disk` cannot be the `metadataDevice` or `walDevice` (`key`) of a new OSD."""
-    named = f"{key} {wanted.other_devices[key]}"
-    if disk.type in PARTS and (wanted.shared_wal if key == "walDevice" else wanted.shared_metadata):
+    named = f"{key} {settings.other_devices[key]}"
+    is_shared = settings.shared_wal if key == "walDevice" else settings.shared_metadata
+    if disk.type in PARTS and is_shared:
         kind = "a partition" if disk.type == "part" else "a logical volume"
         yield "MetadataPartition", f"{named} is {kind}, which only one devices entry can name"
     reason = next(unusable_reasons(disk, tree, fsid), "")

@@ -32,6 +32,7 @@ class _SharedDisk:
     planned: int = 0
 
     def load(self, more: int) -> tuple[float, str]:
+        """Return the sort key that puts the disk with the fewest volumes per byte first."""
         return (len(self.volumes) + self.planned + more) / self.disk.size, self.disk.stable_path
 
     def has_room(self, more: int, megabytes: int) -> bool:
@@ -39,11 +40,10 @@ class _SharedDisk:
 
         If no size is given, the Ansible module divides the disk equally among all its volumes.
         """
-        new, free = (
-            self.planned + more,
-            self.disk.size - sum(volume.size for volume in self.volumes),
-        )
-        volume_size = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
+        new = self.planned + more
+        free = self.disk.size - sum(volume.size for volume in self.volumes)
+        equal_share = self.disk.size / (len(self.volumes) + new)
+        volume_size = megabytes * _MIB if megabytes else equal_share
         return free >= volume_size * (new - 1 + lvm_layout.MIN_SIZE_FRACTION)
 
 
@@ -55,26 +55,31 @@ def spread(
     settings: Mapping[str, OsdSettings],
 ) -> tuple[list[Decision], dict[str, OsdSettings]]:
     """Return the updated decisions, and the settings of each selected disk with its devices."""
-    decided, chosen = {decision.disk.name: decision for decision in decisions}, dict(settings)
+    decision_by_disk = {decision.disk.name: decision for decision in decisions}
+    settings_by_disk = dict(settings)
     for use, disk_filters in filters.items():
-        shares = _shared_disks(use, disk_filters, tree, fsid, list(decided.values()))
-        for name in sorted(chosen, key=lambda name: decided[name].disk.stable_path):
-            if f"{use}Device" not in chosen[name].other_devices:
-                decided[name], chosen[name] = _assign_shared_disk(
-                    use, decided[name], chosen[name], shares
+        shares = _shared_disks(use, disk_filters, tree, fsid, list(decision_by_disk.values()))
+        by_path = sorted(settings_by_disk, key=lambda name: decision_by_disk[name].disk.stable_path)
+        for name in by_path:
+            if f"{use}Device" not in settings_by_disk[name].other_devices:  # none is named
+                decision_by_disk[name], settings_by_disk[name] = _assign_shared_disk(
+                    use, decision_by_disk[name], settings_by_disk[name], shares
                 )
-        chosen = {
+        settings_by_disk = {  # drop the data disks for which no DB or WAL disk was found
             name: osd_settings
-            for name, osd_settings in chosen.items()
-            if decided[name].state is State.SELECTED
+            for name, osd_settings in settings_by_disk.items()
+            if decision_by_disk[name].state is State.SELECTED
         }
         for share in shares:
             users = f" of {join_limited(share.users)}" if share.users else ""
             reason = f"is chosen for the {_NOUNS[use]}s{users}"
-            decided[share.disk.name] = replace(
-                decided[share.disk.name], code="MetadataDevice", reason=reason, missed=False
+            decision_by_disk[share.disk.name] = replace(
+                decision_by_disk[share.disk.name],
+                code="MetadataDevice",
+                reason=reason,
+                missed=False,
             )
-    return list(decided.values()), chosen
+    return list(decision_by_disk.values()), settings_by_disk
 
 
 def _shared_disks(
@@ -133,12 +138,12 @@ def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Itera
 def _assign_shared_disk(
     use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_SharedDisk]
 ) -> tuple[Decision, OsdSettings]:
-    count, noun = settings.osds_per_device - len(decision.osds), _NOUNS[use]
-    size = (
-        (settings.wal_size_mb or lvm_layout.WAL_MEGABYTES)
-        if use == "wal"
-        else settings.database_size_mb
-    )
+    """Give a data disk the least loaded DB or WAL disk with room, or else skip the data disk."""
+    count = settings.osds_per_device - len(decision.osds)
+    noun = _NOUNS[use]
+    size = settings.database_size_mb
+    if use == "wal":
+        size = settings.wal_size_mb or lvm_layout.WAL_MEGABYTES
     with_space = [share for share in shares if share.has_room(count, size)]
     if not with_space:
         code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"

@@ -2,6 +2,9 @@
 
 The disk of a removed OSD stays unused. When an OSD is replaced, the OSD on the new disk
 gets the old id.
+
+A `Decision` says what happens to one device. Its field `wanted` is set if the device gets a new
+OSD.
 """
 
 from collections.abc import Sequence
@@ -47,6 +50,7 @@ def apply_requests(
     ]
     waiting = [request for request in requests if _awaits_disk(request, cluster, host)]
     paths = {decision.disk.stable_path for decision in adjusted if decision.wanted}
+    # Serve first the requests whose old disk can be used again.
     for request in sorted(waiting, key=lambda request: paths.isdisjoint(request.disks)):
         adjusted = _assign_new_disk(
             request, adjusted, ready=request.uuid in destroyed and not request.needs_wipe
@@ -133,6 +137,7 @@ def identities(devices: Sequence[Device]) -> dict[str, str]:
 
 
 def _path_after_wipe(disk: Device) -> str:
+    """Return the device's stable path, unless that is an LVM link that a wipe deletes."""
     return disk.path if disk.stable_path.startswith(logical_volumes.PV_LINK) else disk.stable_path
 
 
@@ -163,7 +168,9 @@ def _skip_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
     The manifest still selects this device. Without this rule, the blank device would get a
     new OSD at once.
     """
-    for request in requests if decision.wanted else ():
+    if not decision.wanted:
+        return decision
+    for request in requests:
         if request.goal is OsdGoal.REMOVE and _is_disk_of(request, decision):
             text = (
                 f"{request.name} was removed from it; "
@@ -180,9 +187,10 @@ def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
     The host and the path must match. If the serial number is known, it must match too. The
     serial number alone is not enough, because all partitions of a disk have the same one.
     """
-    known = request.disks.get(decision.disk.stable_path)
-    known = request.disks.get(_path_after_wipe(decision.disk), known)
-    return request.host == decision.host and known in {"", serial(decision.disk)}
+    # None means that the path is not listed, and "" that its serial number is unknown.
+    serial_at_stable_path = request.disks.get(decision.disk.stable_path)
+    stored_serial = request.disks.get(_path_after_wipe(decision.disk), serial_at_stable_path)
+    return request.host == decision.host and stored_serial in {"", serial(decision.disk)}
 
 
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
@@ -250,5 +258,6 @@ def _with_old_database_size(
 
 
 def _difference(request: OsdRequest, disk: Device) -> tuple[bool, float]:
+    """Return a sort key: the old disk itself first, and then the disks closest to its size."""
     size = request.size or request.weight * 1024**4
     return disk.stable_path not in request.disks, abs(disk.size - size)

@@ -78,10 +78,9 @@ def _is_whole_disk_with_wwn(disk: Disk) -> bool:
 
 
 def _skip_if_second_path(decision: Decision, first: str) -> Decision:
-    is_second_path = _is_whole_disk_with_wwn(decision.disk) and first not in {
-        "",
-        decision.disk.name,
-    }
+    """Skip the device if `first`, the first path to the same disk, is another device."""
+    is_other_device = bool(first) and first != decision.disk.name
+    is_second_path = _is_whole_disk_with_wwn(decision.disk) and is_other_device
     if decision.state is not State.SELECTED or not is_second_path:
         return decision
     return mark_skipped(
@@ -92,22 +91,20 @@ def _skip_if_second_path(decision: Decision, first: str) -> Decision:
 def _with_metadata(
     evaluator: DeviceEvaluator, selector: Selector, decisions: Sequence[Decision]
 ) -> list[Decision]:
-    tree, selected = (
-        evaluator.tree,
-        (decision.disk.name for decision in decisions if decision.state is State.SELECTED),
-    )
+    """Return the decisions after the DB and WAL devices of the selected disks are chosen.
+
+    A disk is skipped if its DB or WAL device is missing or unusable.
+    """
+    tree = evaluator.tree
+    selected = (decision.disk.name for decision in decisions if decision.state is State.SELECTED)
     requested_settings = {name: evaluator.requests[name].settings for name in selected}
     decisions, settings = metadata_spread.spread(
         selector.filters, tree, evaluator.fsid, decisions, requested_settings
     )
-    devices = metadata.resolve(
-        {
-            name
-            for osd_settings in settings.values()
-            for name in osd_settings.other_devices.values()
-        },
-        tree,
-    )
+    device_names = {
+        name for osd_settings in settings.values() for name in osd_settings.other_devices.values()
+    }
+    devices = metadata.resolve(device_names, tree)
     chosen = [
         (decision, settings[decision.disk.name])
         for decision in decisions
@@ -136,7 +133,8 @@ def _apply_host_limit(filters: DeviceFilters, decisions: Sequence[Decision]) -> 
         decision.disk.name
         for decision in sorted(new_disks, key=lambda decision: decision.disk.stable_path)
     ]
-    over_limit = set(names[max(0, filters.limit - len(present)) :]) if filters.limit else set()
+    free_slots = max(0, filters.limit - len(present))
+    over_limit = set(names[free_slots:]) if filters.limit else set()
     for decision in decisions:
         if decision.disk.name in over_limit:
             yield mark_skipped(

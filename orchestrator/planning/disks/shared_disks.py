@@ -25,21 +25,22 @@ Identity = tuple[str, str, str, int]
 
 
 def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
-    """Mark a disk as skipped if it is selected on several hosts. Return all disk decisions."""
-    refused = {
-        (decision.host, decision.disk.name): _skip_shared_disk(decision, same_disk)
-        for same_disk in _group_by_identity(facts, decisions_by_host).values()
-        if len({decision.host for decision in same_disk}) > 1
-        for decision in same_disk
-    }
+    """Return all disk decisions, after skipping each disk that is selected on several hosts.
+
+    A data disk is skipped too if its DB or WAL would be on such a disk.
+    """
+    refused = {}
+    for same_disk in _group_by_identity(facts, decisions_by_host).values():
+        if len({decision.host for decision in same_disk}) > 1:
+            for decision in same_disk:
+                refused[decision.host, decision.disk.name] = _skip_shared_disk(decision, same_disk)
     if not refused:
         return decisions_by_host
     shared_by_path = {
         (decision.host, decision.disk.stable_path): decision for decision in refused.values()
     }
-    for decision in (
-        decision for decisions in decisions_by_host.values() for decision in decisions
-    ):
+    all_decisions = [decision for decisions in decisions_by_host.values() for decision in decisions]
+    for decision in all_decisions:
         for path in _other_devices(decision):
             if shared := shared_by_path.get((decision.host, path)):
                 skipped = mark_skipped(
@@ -55,6 +56,7 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
 def _group_by_identity(
     facts: Facts, decisions_by_host: Decided
 ) -> Mapping[Identity, Sequence[Decision]]:
+    """Group the devices that new OSDs would write to by their physical disk, over all hosts."""
     by_identity: dict[Identity, list[Decision]] = {}
     for host, decisions in decisions_by_host.items():
         tree = Tree(host=facts.hosts[host])
@@ -68,6 +70,7 @@ def _group_by_identity(
 
 
 def _other_devices(decision: Decision) -> tuple[str, ...]:
+    """Return the paths of the DB and WAL devices that the new OSD would use."""
     wanted = decision.wanted
     return tuple(filter(None, (wanted.metadata_device, wanted.wal_device))) if wanted else ()
 

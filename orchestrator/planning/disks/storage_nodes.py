@@ -75,7 +75,8 @@ def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tupl
         if wanted in full:
             yield (full[wanted],)
         elif "." in wanted:
-            yield tuple(full[name] for name in [_short_name(wanted)] if name in full)
+            short_name = _short_name(wanted)
+            yield (full[short_name],) if short_name in full else ()
         else:
             yield tuple(short.get(wanted, ()))
 

@@ -81,9 +81,10 @@ class Tree:
         if self._lvm_devices:
             known = (self._lvm_devices.get(name, ()) for name in device_names(disk))
             by_uuid |= {label.uuid: label for labels in known for label in labels}
-        for child in self.children(disk) if levels else ():
-            if child.type in {"lvm", "crypt", "mpath"}:
-                by_uuid |= {label.uuid: label for label in self.labels(child, levels - 1)}
+        if levels:
+            for child in self.children(disk):
+                if child.type in {"lvm", "crypt", "mpath"}:
+                    by_uuid |= {label.uuid: label for label in self.labels(child, levels - 1)}
         return tuple(by_uuid.values())
 
     def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
@@ -93,9 +94,10 @@ class Tree:
         of logical volumes.
         """
         parent_device = self.parent(disk) if disk.type == "crypt" else None
-        known = {*device_names(disk), *(device_names(parent_device) if parent_device else ())} - {
-            ""
-        }
+        known = set(device_names(disk))
+        if parent_device:
+            known.update(device_names(parent_device))
+        known.discard("")
         return tuple(
             osd
             for osd in self.host.osds_lvm
@@ -122,6 +124,10 @@ def unusable_findings(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fin
 
 
 def _osd_data_problems(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
+    """Yield why the device cannot be used because of BlueStore data on it or on its parent.
+
+    A label with a negative id belongs to a DB, a WAL or an unfinished OSD.
+    """
     parent = tree.parent(disk)
     served = tree.served(disk)
     if served:

@@ -22,13 +22,13 @@ Foreign = Mapping[HostName, Sequence[FsidSighting]]
 
 def exclude(view: View) -> tuple[View, tuple[Reason, ...]]:
     """Return the view in which hosts of other clusters are unreachable, and a reason for each."""
-    ours = _our_fsid(view)
-    foreign = _foreign_fsids_by_host(view, ours) if ours else {}
+    our_fsid = _our_fsid(view)
+    foreign = _foreign_fsids_by_host(view, our_fsid) if our_fsid else {}
     if view.cluster is None and _has_running_daemon(foreign):
         return view, ()
-    reasons = {name: _reason(name, ours, sources) for name, sources in foreign.items()}
+    reasons = {name: _reason(name, our_fsid, sources) for name, sources in foreign.items()}
     if view.cluster is not None:
-        reasons |= _hosts_of_other_tools(view, ours)
+        reasons |= _hosts_of_other_tools(view, our_fsid)
     if not reasons:
         return view, ()
     hosts = {
@@ -54,7 +54,9 @@ def _our_fsid(facts: Facts) -> Fsid:
     """Return the fsid of our cluster if it is certain, else empty."""
     reported = facts.cluster.fsid if facts.cluster else Fsid("")
     stored = facts.identity.fsid if facts.identity else Fsid("")
-    return Fsid("") if reported and stored and reported != stored else reported or stored
+    if reported and stored and reported != stored:
+        return Fsid("")
+    return reported or stored
 
 
 def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
@@ -76,12 +78,12 @@ def _mark_unreachable(host: Host) -> Host:
 
 
 def _reason(name: HostName, our_fsid: Fsid, sources: Sequence[FsidSighting]) -> Reason:
-    theirs = ", ".join(dict.fromkeys(source.fsid for source in sources))
+    other_fsids = ", ".join(dict.fromkeys(source.fsid for source in sources))
     places = format_locations([source.where for source in sources])
     return Reason(
         code="FsidMismatch",
         host=name,
-        message=f"holds the Ceph cluster {theirs} ({places}) "
+        message=f"holds the Ceph cluster {other_fsids} ({places}) "
         f"and this cluster is {our_fsid}; nothing "
         "was changed on this host. Remove those remains if nobody needs them, or leave the host "
         "out of the inventory",

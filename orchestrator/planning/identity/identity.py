@@ -164,18 +164,23 @@ def format_locations(locations: Sequence[str]) -> str:
 
 
 def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report mons that have data, but whose fsid cannot be read."""
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.data and not mon.fsid:
             if MON_SECRET in mon.lost_secrets:
                 yield _IDENTITY_LOST
                 return
+            if mon.problem:
+                text = f"{mon.name} does not tell its cluster: {mon.problem}"
+            else:
+                text = (
+                    f"{mon.name} has data whose fsid cannot be read; "
+                    f"look at {supervisor.folder(mon)}"
+                )
             yield Reason(
                 code="ClusterStateUnknown",
                 host=host.name,
-                message=f"{mon.name} does not tell its cluster: {mon.problem}"
-                if mon.problem
-                else f"{mon.name} has data whose fsid cannot be read; "
-                f"look at {supervisor.folder(mon)}",
+                message=text,
                 transient=bool(mon.problem) and not mon.store,
             )
 
@@ -192,6 +197,12 @@ def _identify_new_cluster(
     sources: Sequence[FsidSighting],
     tolerated_fsids: Collection[Fsid],
 ) -> Identity:
+    """Decide whether a cluster may be created, given that no mon shows an earlier quorum.
+
+    It may not if there is another cluster or an unreachable mon host. Nor may it if something
+    proves that this cluster once existed: its OSDs, a leftover fsid, or the stored identity's flag
+    `established`, which is set at the first quorum.
+    """
     stored = facts.identity
     if stored and stored.established and stored.fsid in tolerated_fsids:
         stored = None  # the user has abandoned that cluster, with an annotation in the manifest

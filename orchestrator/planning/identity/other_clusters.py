@@ -52,8 +52,8 @@ def blocking_reasons(
     signs_by_fsid: dict[Fsid, list[Sign]] = {}
     for host in facts.hosts.values():
         for sign in _signs(host):
-            ours = sign.fsid in claimed
-            is_reported = bool(sign.keeper) if ours else sign.running or not begun
+            may_be_ours = sign.fsid in claimed
+            is_reported = bool(sign.keeper) if may_be_ours else sign.running or not begun
             if is_reported and sign.fsid not in tolerated_fsids:
                 signs_by_fsid.setdefault(sign.fsid, []).append(sign)
     enabled_mons = tuple(_enabled_unformed_mons(facts)) if begun else ()
@@ -103,6 +103,7 @@ def _has_port_conflict(mon: PlacedMon, listener: Listener) -> bool:
 
 
 def _signs(host: Host) -> Iterator[Sign]:
+    """Yield the host's evidence of clusters: other tools' daemons, listening mons, OSD disks."""
     for other in host.other_clusters:
         yield Sign(
             fsid=other.fsid,
@@ -111,7 +112,8 @@ def _signs(host: Host) -> Iterator[Sign]:
             keeper=other.keeper,
             running=other.running,
         )
-    for port in host.mon_ports if not host.other_clusters else ():
+    listeners = () if host.other_clusters else host.mon_ports  # else their mons explain the ports
+    for port in listeners:
         if port.program == "ceph-mon":
             what = f"ceph-mon on port {port.port}"
             yield Sign(fsid=Fsid(""), host=host.name, what=what, running=True)

@@ -58,6 +58,7 @@ class Member:
 
 
 def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
+    """Return all members whose Ceph user exists, in the order of `GROUPS`; the active mgr last."""
     users = {"mon.", *(user.entity for user in cluster.auth)}
     daemons = list(_daemons(view, cluster))
     candidates = (*_shared_keys(view, cluster), *daemons, *_members_without_host(cluster, daemons))
@@ -68,6 +69,7 @@ def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
 
 
 def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
+    """Yield the admin, `mon.`, and the users of the crash collector and the exporter."""
     cluster_hosts = [
         host for host in facts.hosts.values() if host.reachable and host.conf.fsid == cluster.fsid
     ]
@@ -89,19 +91,26 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
 
 
 def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
+    """Yield a member for each daemon that we manage on a reachable host."""
     uuids = {f"osd.{osd.id}": osd.uuid for osd in cluster.osds}
     down = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up}
     for host in view.hosts.values():
-        for daemon in host.daemons if host.reachable else ():
-            if parts.is_managed(host, daemon) and daemon.osd_uuid == uuids.get(daemon.name, ""):
-                endangered = daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon)
-                blocker = "its PVC was deleted" if endangered else ""
-                blocker = "it is down" if daemon.name in down else blocker
-                yield _daemon(host, daemon, view.directive(host, daemon).rest, blocker)
+        if not host.reachable:
+            continue
+        for daemon in host.daemons:
+            if not parts.is_managed(host, daemon) or daemon.osd_uuid != uuids.get(daemon.name, ""):
+                continue
+            blocker = ""
+            if daemon.name in down:
+                blocker = "it is down"
+            elif daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon):
+                blocker = "its PVC was deleted"
+            yield _daemon(host, daemon, view.directive(host, daemon).rest, blocker)
 
 
 def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
+    is_osd_in_pod = daemon.type is DaemonType.OSD and supervisor.restarts_osd_for_key(host)
     if suspension:
         blocker = suspension
     elif not daemon.record:
@@ -116,8 +125,7 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: 
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
         live=live,
-        restarts=not live
-        or (supervisor.restarts_osd_for_key(host) and daemon.type is DaemonType.OSD),
+        restarts=not live or is_osd_in_pod,
         listed=daemon.type is not DaemonType.NFS,
         daemon=daemon.name,
         obstacle=blocker,

@@ -8,6 +8,10 @@ the new key. It is completed even if the manifest has changed.
 
 The manifest requests a rotation by raising the key generation. For each Ceph user (`Member`), the
 generation of its present key is stored in the cluster.
+
+Members are in groups by their kind, such as `mgr` or `osd`. A member's `obstacle` says why it
+cannot get a new key now. A mon is a member without a key of its own: it restarts to read the key
+`mon.`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -64,6 +68,7 @@ class Rotation:
     cluster: Cluster
 
     def resumed_steps(self) -> Iterator[KeyStep]:
+        """Yield the steps that complete an interrupted rotation."""
         for member in self._unfinished:
             stored = key_generations.record(self.context.view, member.record_name)
             have_all_hosts_the_key = set(member.hosts) <= set(stored.hosts)
@@ -88,6 +93,7 @@ class Rotation:
                 yield self._step([member], key.generation)
 
     def new_steps(self) -> Iterator[KeyStep]:
+        """Yield the steps of a new rotation, or the last step, which records its completion."""
         if not self._pending_groups or self._blocker:
             return
         delayed_groups = {
@@ -183,20 +189,26 @@ class Rotation:
 
     @cached_property
     def _unfinished(self) -> list[Member]:
-        facts, known = self.context.view, self._members if self.cluster.requests.cephx_keys else ()
+        """The members whose rotation was begun and interrupted."""
+        if not self.cluster.requests.cephx_keys:
+            return []
+        facts = self.context.view
         return [
-            member for member in known if key_generations.is_unfinished(facts, member.record_name)
+            member
+            for member in self._members
+            if key_generations.is_unfinished(facts, member.record_name)
         ]
 
     @cached_property
     def _pending(self) -> list[Member]:
-        return [
-            member
-            for member in self._members
-            if member.group in self._pending_groups and member not in self._unfinished
-            for stored in [key_generations.record(self.context.view, member.record_name)]
-            if stored.generation < self._generation
-        ]
+        """The members whose key has an old generation, and whose rotation has not begun."""
+        pending = []
+        for member in self._members:
+            if member.group in self._pending_groups and member not in self._unfinished:
+                stored = key_generations.record(self.context.view, member.record_name)
+                if stored.generation < self._generation:
+                    pending.append(member)
+        return pending
 
     @cached_property
     def _unreachable_hosts(self) -> list[str]:
@@ -263,12 +275,9 @@ class Rotation:
         If `batch` is empty, the step only records that all keys now have the generation number
         `generation`.
         """
-        keys_are_in_secrets = self.context.view.platform.has_secrets
-        hosts = (
-            []
-            if keys_are_in_secrets
-            else list(dict.fromkeys(host for member in batch for host in member.hosts))
-        )
+        hosts = []
+        if not self.context.view.platform.has_secrets:  # else the keys are in Secrets
+            hosts = list(dict.fromkeys(host for member in batch for host in member.hosts))
         skips_some_hosts = self._unreachable_hosts and any(member.shared for member in batch)
         is_regular_rotation = generation == self._generation and not self._blocker
         variables = {

@@ -77,13 +77,12 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
         option.name == "mgr/dashboard/crt_file" for option in cluster.config
     )
     subject = Subject(Noun.PART, "dashboard certificate")
-    if given := _secret_certificate_digest(context):
-        if given != current.certificate_digest:
+    if secret_digest := _secret_certificate_digest(context):
+        if secret_digest != current.certificate_digest:
             name = certificates.of_dashboard(context.spec)
             about = certificates.describe(name, context.view)
-            reason = (
-                f"that of {name}{about and f', a {about}'}; mgrs with another one restart in turns"
-            )
+            details = f", a {about}" if about else ""
+            reason = f"that of {name}{details}; mgrs with another one restart in turns"
             yield Change(action=Action.SET, subject=subject, reason=reason)
     elif _needs_certificate(context) and not current.certificate and not has_certificate_file:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
@@ -100,6 +99,7 @@ def _needs_certificate(context: Context) -> bool:
 
 
 def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
+    """Return where the certificate chain and the private key are in the dashboard's Secret."""
     return certificates.parts(certificates.of_dashboard(context.spec), context.view)
 
 
@@ -117,6 +117,10 @@ def blockers(context: Context) -> Iterator[Reason]:
 
 
 def certificate_blockers(context: Context) -> Iterator[Reason]:
+    """Report why the certificate in the Secret cannot be used.
+
+    It may be invalid or missing, or lack host names that the present certificate has.
+    """
     dashboard, facts = context.spec.dashboard, context.view
     if not (dashboard.enabled and dashboard.ssl):
         return

@@ -55,15 +55,17 @@ def steps(context: Context) -> Iterator[MgrStep]:
     If no mgr is active yet, the first step also turns on the mgr modules. Turning them on
     later would restart the new mgr.
     """
-    work = [*_new_mgrs(context), *_repairs(context)]
-    without_restart = [item for item in work if not item.needs_own_step]
+    changes = [*_new_mgrs(context), *_repairs(context)]
+    without_restart = [item for item in changes if not item.needs_own_step]
     module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if without_restart or module_changes:
         yield _step(context, without_restart, module_changes)
+    if _failed_restarts(context):
+        return
     if context.view.upgrade and context.view.cluster:  # so that the mgr fails over only once
         active = context.view.cluster.mgr.active
-        work.sort(key=lambda item: item.target.id == active)
-    for item in work if not _failed_restarts(context) else ():
+        changes.sort(key=lambda item: item.target.id == active)
+    for item in changes:
         if item.needs_own_step:
             yield _step(context, [item], ())
 
@@ -114,18 +116,18 @@ def _has_active_mgr(context: Context) -> bool:
 
 
 def _step(
-    context: Context, work: Sequence[MgrChange], module_settings: tuple[ModuleSetting, ...]
+    context: Context, mgr_changes: Sequence[MgrChange], module_settings: tuple[ModuleSetting, ...]
 ) -> MgrStep:
     return MgrStep(
         phase=Phase.MGRS,
         changes=(
-            *merge_ceph_conf_changes([item.change for item in work]),
+            *merge_ceph_conf_changes([item.change for item in mgr_changes]),
             *(modules.change(context, module) for module in module_settings),
         ),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        targets=tuple(item.target for item in work),
+        targets=tuple(item.target for item in mgr_changes),
         modules=module_settings,
     )
 
@@ -286,7 +288,8 @@ def _ids_in_use(facts: Facts) -> set[str]:
         return _existing_ids(facts)  # a mgr whose Deployment was deleted will not run again
     on_hosts = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
     leftover_ids = set() if _has_unreachable_host(facts) else on_hosts - _existing_ids(facts)
-    return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - leftover_ids
+    ids_in_ceph = _ids_with_key(facts) or _ids_in_mgr_map(facts)
+    return _existing_ids(facts) | (ids_in_ceph - leftover_ids)
 
 
 def _max_per_host(context: Context) -> int | None:
@@ -351,9 +354,10 @@ def _mgrs_down_for_maintenance(context: Context) -> int:
     """Return how many missing mgrs are expected to return when their hosts' maintenance ends."""
     facts = context.view
     hosts = (facts.hosts.get(request.host) for request in decommissioning.maintenances(facts))
-    off = sum(host is not None and not host.reachable for host in hosts)
+    hosts_off = sum(host is not None and not host.reachable for host in hosts)
     missing = len(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(facts))
-    return min(missing, off * (_max_per_host(context) or missing))
+    mgrs_per_host = _max_per_host(context) or missing
+    return min(missing, hosts_off * mgrs_per_host)
 
 
 def _excluded_host_reasons(context: Context, new_hosts: Sequence[HostName]) -> Iterator[Reason]:

@@ -67,15 +67,24 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
 
 
 def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSetting]:
-    """Yield the modules that we turned on or off, and that the manifest no longer names."""
+    """Yield the modules that we turned on or off, and that the manifest no longer names.
+
+    Each is `released`, that is, we stop managing it. Those in `dropped.back` also return to the
+    state that they had before we changed it, where that is possible.
+    """
     record = earlier_values.record("mgr-modules", context.view.cluster)
     states = dict.fromkeys(known.enabled, 1)
     dropped = earlier_values.dropped(record, desired_states(context.spec), states)
     for name in dropped.names:
         on = name in known.enabled
         unusable = name in known.failed or _is_not_installed(context.view, name)
-        keeps_state = name not in dropped.back or (name in OF_RESOURCES if on else unusable)
-        yield ModuleSetting(name=name, enabled=on if keeps_state else not on, released=True)
+        if name not in dropped.back:
+            enabled = on
+        elif on:
+            enabled = name in OF_RESOURCES
+        else:
+            enabled = not unusable
+        yield ModuleSetting(name=name, enabled=enabled, released=True)
 
 
 def _restart_if_url_differs(
@@ -153,11 +162,8 @@ def change(context: Context, module: ModuleSetting) -> Change:
         url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"
         return Change(action=Action.RESTART, subject=subject, reason=reason)
-    if (
-        module.released
-        and cluster
-        and module.enabled == (module.name in cluster.mgr_modules.enabled)
-    ):
+    is_state_unchanged = cluster and module.enabled == (module.name in cluster.mgr_modules.enabled)
+    if module.released and is_state_unchanged:  # we only stop managing it
         return earlier_values.release(subject)
     manifest_text = f"{field} has it {'on' if module.enabled else 'off'}"
     restarting = RESTARTING if cluster and cluster.mgr.available else ""
@@ -184,8 +190,10 @@ def notices(context: Context) -> Iterator[Reason]:
         yield ROOKS_MODULE
     always_on = cluster.mgr_modules.always_on if cluster else ()
     states = desired_states(context.spec)
-    running = dict.fromkeys(cluster.mgr_modules.enabled if cluster else (), True) | states
-    yield from failed_modules.notices(context.view, {*always_on, *filter(running.get, running)})
+    enabled_now = cluster.mgr_modules.enabled if cluster else ()
+    future_states = dict.fromkeys(enabled_now, True) | states
+    will_run = {name for name, on in future_states.items() if on}
+    yield from failed_modules.notices(context.view, {*always_on, *will_run})
     yield from _port_clashes(context.spec)
     for name, on in sorted(states.items()):
         if name in always_on:

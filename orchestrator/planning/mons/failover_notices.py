@@ -75,12 +75,14 @@ def pause_before_next_run(
       earlier run could not replace the mon anyway.
     - Three or more mons: limit `usual` to half of the failover timeout, to report a failure early.
     """
-    if seconds_left_by_mon := _seconds_left(spec, facts) if facts else {}:
-        return _pause_in_outage(
-            usual, min(seconds_left_by_mon.values()), min(run_seconds, LONGEST_GATHERING_SECONDS)
-        )
-    limit = failover_rules.timeout(spec)
-    return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
+    seconds_left_by_mon = _seconds_left(spec, facts) if facts else {}
+    if seconds_left_by_mon:
+        gather_seconds = min(run_seconds, LONGEST_GATHERING_SECONDS)
+        return _pause_in_outage(usual, min(seconds_left_by_mon.values()), gather_seconds)
+    timeout = failover_rules.timeout(spec)
+    if timeout and spec.mon.count > PAIR:
+        return min(usual, max(SHORTEST_PAUSE, timeout / 2))
+    return usual
 
 
 def _pause_in_outage(usual: float, seconds_left: float, gather_seconds: float) -> float:

@@ -100,10 +100,8 @@ class FailoverEvaluator:
         Otherwise return "". Also return "" if it is enough to start the mon. As in Rook, a
         failover timeout of 0 turns this check off.
         """
-        limit, outage = (
-            timeout(self.spec),
-            decommissioning.unexpected_outages(self.view).get(mon.name),
-        )
+        limit = timeout(self.spec)
+        outage = decommissioning.unexpected_outages(self.view).get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
         if mon_members.can_be_repaired(self.view, mon) and not _start_failed(self.view, mon):
@@ -118,9 +116,9 @@ class FailoverEvaluator:
         The quorum may depend on that mon. So the failover timeout is ignored for all mons
         meanwhile.
         """
-        return any(
-            self.view.directive(*placed).rest for placed in self.view.daemons(DaemonType.MON)
-        )
+        mons = self.view.daemons(DaemonType.MON)
+        suspensions = (self.view.directive(host, mon).rest for host, mon in mons)
+        return any(suspensions)
 
     def _mons_sharing_a_host(
         self, mons: Sequence[PlacedMon], faults: Mapping[str, str]

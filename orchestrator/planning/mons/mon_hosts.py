@@ -44,6 +44,7 @@ class Places:
         return mon_zones.from_spec(self.spec)
 
     def _rules_for(self, host: Host, rules: Rules) -> Rules:
+        """Return the rules for this host: the arbiter's zone may have its own placement."""
         spec = mon_spreading.spec_for_host(self.spec, host)
         return rules if spec is self.spec else replace(rules, spec=spec)
 
@@ -138,19 +139,19 @@ class Places:
     def networks(self) -> MonNetworks:
         """The network of the mons. It is chosen so that it suits all hosts that may get a mon."""
         rules = self.rules()
-        installed_hosts = filter(
-            _has_programs, () if self.facts.platform.assigns_addresses else self.candidates
-        )
-        hosts = [host for host in installed_hosts if not self._rules_for(host, rules).unfit(host)]
-        cluster = self.facts.cluster
+        hosts = []
+        if not self.facts.platform.assigns_addresses:
+            installed_hosts = filter(_has_programs, self.candidates)
+            hosts = [
+                host for host in installed_hosts if not self._rules_for(host, rules).unfit(host)
+            ]
+        members = self.facts.cluster.mons if self.facts.cluster else ()
         return MonNetworks(
             hosts=hosts,
             needed=min(self.spec.mon.count, len(hosts)),
             ranges=self.spec.public_ranges,
             family=self.spec.network.ip_family,
-            mons=[endpoints.parse_ip_and_ports(mon.addrs)[0] for mon in cluster.mons]
-            if cluster
-            else (),
+            mons=[endpoints.parse_ip_and_ports(mon.addrs)[0] for mon in members],
             begun=tuple(self.begun.values()),
             shared=addresses.shared_ips(self.facts.hosts.values()),
         )
@@ -176,6 +177,7 @@ class Places:
             ready = [host for host in ready if host.name == only.name]
         hosts, rules = [mon.host for mon in placed_mons], self.rules(placed_mons, existing)
         staying = [mon for mon in placed_mons if mon.name not in leaving]
+        # Try zone after zone. In each, try first the hosts that have a free volume for the PVC.
         choices = (
             host_choice.choose(
                 1,
@@ -189,18 +191,21 @@ class Places:
             if group
         )
         chosen = next(filter(None, choices), ())
-        address = self.address(chosen[0]) if chosen else None
-        if not chosen or address is None:
+        if not chosen:
             return None
-        has_service_ip = chosen[0].mon_services
+        host = chosen[0]
+        address = self.address(host)
+        if address is None:
+            return None
+        has_service_ip = host.mon_services
         ports_in_use = (
             [] if has_service_ip else [mon.ports for mon in placed_mons if mon.address == address]
         )
-        supports_pvcs = chosen[0].platform.has_volume_claims
-        template = claim_templates.for_mon(self.spec, chosen[0].labels) if supports_pvcs else None
+        supports_pvcs = host.platform.has_volume_claims
+        template = claim_templates.for_mon(self.spec, host.labels) if supports_pvcs else None
         mon = PlacedMon(
             name=name,
-            host=chosen[0].name,
+            host=host.name,
             address=address,
             ports=self.ports(ports_in_use),
             served=has_service_ip,
@@ -234,10 +239,9 @@ class Places:
         Ports of other mons at the same address are avoided. The first mon at an address gets
         Ceph's usual ports.
         """
-        v2 = {ports.v2 for ports in used} | {ports.v1 - MSGR1_PORT + MSGR2_PORT for ports in used}
-        offset = next(
-            offset for offset in range(2 * MOST_MONS + 1) if MSGR2_PORT + offset not in v2
-        )
+        used_offsets = {ports.v2 - MSGR2_PORT for ports in used}
+        used_offsets |= {ports.v1 - MSGR1_PORT for ports in used}
+        offset = next(offset for offset in range(2 * MOST_MONS + 1) if offset not in used_offsets)
         v1 = 0 if self.spec.network.connections.only_msgr2 else MSGR1_PORT + offset
         return Ports(v2=MSGR2_PORT + offset, v1=v1)
 
@@ -246,9 +250,8 @@ class Places:
             return None  # unreachable hosts are reported elsewhere in the plan
         if not _has_programs(host):
             text = "ceph-mon is not installed; install the package ceph-mon"
-            if host.packages.manager and not (
-                host.package_policy or host.runtime is Runtime.PODMAN
-            ):
+            are_packages_ours = host.package_policy or host.runtime is Runtime.PODMAN
+            if host.packages.manager and not are_packages_ours:
                 text += ", or set ceph_packages: managed in the inventory"
             return Reason(code="MissingPackage", host=host.name, message=text)
         if self.address(host) is None and not self.networks.is_ambiguous:

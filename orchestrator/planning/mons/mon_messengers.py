@@ -39,7 +39,9 @@ def deferred_ceph_conf_changes(mons: Sequence[PlacedMon]) -> list[tuple[Change, 
     There is one change for each mon host. The result is empty if all mons use v2 already.
     """
     names = ", ".join(f"mon.{mon.name}" for mon in mons if mon.heard)
-    first_mon_by_host = {mon.host: mon for mon in reversed(mons) if names and mon.host}
+    if not names:
+        return []
+    first_mon_by_host = {mon.host: mon for mon in reversed(mons) if mon.host}
     return [
         (Change(action=Action.REPAIR, subject=CONF, host=host, reason=f"v2 of {names}"), mon)
         for host, mon in reversed(first_mon_by_host.items())

@@ -62,7 +62,10 @@ class MonNetworks:
         A host outside that network is the last choice for a new mon. Only addresses that are
         usable for a mon count here.
         """
-        if not self.common or len(self.mons) != self._count_mons_in(self.mons, self.common[0]):
+        if not self.common:
+            return False
+        are_all_mons_inside = self._count_mons_in(self.mons, self.common[0]) == len(self.mons)
+        if not are_all_mons_inside:
             return False
         return not any(
             _is_in_networks(address, self.common) for address in self._usable_addresses(host)
@@ -85,11 +88,14 @@ class MonNetworks:
 
         The result is empty if the hosts have no common network. If the result has several networks,
         the user must choose one of them.
+
+        The network with the most existing mons wins. Otherwise a network needs enough hosts. Ties
+        are broken by the mons of an interrupted creation, then by the hosts that Ansible reaches
+        there, and then by the number of hosts.
         """
         networks = tuple(sorted(self._networks, key=_order))
-        if best := _highest_rated(
-            networks, lambda network: self._count_mons_in(self.mons, network)
-        ):
+        best = _highest_rated(networks, lambda network: self._count_mons_in(self.mons, network))
+        if best:
             return best[:1]
         min_hosts = max(self.needed, min(2, len(self.hosts)))
         best = tuple(network for network in networks if len(self._networks[network]) >= min_hosts)
@@ -160,6 +166,7 @@ class MonNetworks:
                     )
                     if network in hosts_by_network:
                         hosts_by_network[network].setdefault(host, address)
+        # Networks with the same members get the same key, so only one of them remains.
         distinct = {
             tuple(addresses_by_host.items()): network
             for network, addresses_by_host in hosts_by_network.items()
@@ -198,16 +205,11 @@ class MonNetworks:
                 tuple(address for address in host_addresses if address.version == IPV4)
                 or host_addresses
             )
-        reached = [
-            address
-            for address in host_addresses
-            if str(address.ip) in {host.address, host.reached_at}
-        ]
-        return (
-            host_addresses[0]
-            if reached or len(host_addresses) == 1 or (host_addresses and self.ranges)
-            else None
+        is_reached = any(
+            str(address.ip) in {host.address, host.reached_at} for address in host_addresses
         )
+        is_choice_clear = is_reached or len(host_addresses) == 1 or bool(self.ranges)
+        return host_addresses[0] if host_addresses and is_choice_clear else None
 
     @cached_property
     def _is_ipv6_considered(self) -> bool:

@@ -79,22 +79,23 @@ def find_rejected_mon(
     if monmap_age is None:
         return None
     started_before_change = (mon for mon, daemon in voters if daemon.running_seconds > monmap_age)
-    mons = (
+    excluded_mons = (
         mon
         for mon in members
         if mon.name not in faulty and _is_out_since_map_change(facts, mon, monmap_age)
     )
-    mon = next(mons, None)
-    unreached = {
-        name for daemon in (_daemon(facts, mon) if mon else ()) for name in daemon.unreached
-    }
-    reachable = [peer for peer in started_before_change if peer.name not in unreached]
-    peers = tuple(sorted(reachable, key=lambda mon: mon.name == quorum[0]))
-    if mon is None or not peers:
+    rejected = next(excluded_mons, None)
+    if rejected is None:
         return None
-    running = [daemon for _, daemon in voters] + list(_daemon(facts, mon))
+    unreached = {name for daemon in _daemon(facts, rejected) for name in daemon.unreached}
+    reachable = [peer for peer in started_before_change if peer.name not in unreached]
+    leader = quorum[0]
+    peers = tuple(sorted(reachable, key=lambda peer: peer.name == leader))
+    if not peers:
+        return None
+    running = [daemon for _, daemon in voters] + list(_daemon(facts, rejected))
     certain = monmap_age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
-    return RejectedMon(mon=mon, peers=peers, certain=certain)
+    return RejectedMon(mon=rejected, peers=peers, certain=certain)
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
@@ -150,6 +151,7 @@ def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[Pl
 
 
 def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[Daemon]:
+    """Yield the facts of the mon's daemon, or nothing if its host is unknown or unreachable."""
     host = facts.hosts.get(mon.host) if mon.host else None
     if host is not None and host.reachable:
         yield from (daemon for daemon in host.daemons_of(DaemonType.MON) if daemon.id == mon.name)

@@ -89,6 +89,7 @@ def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
 
 
 def of_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
+    """Return the mons in the monmap, and with a quorum also the changes that the manifest needs."""
     places, members = Places(spec=spec, facts=view), mon_members.members(view)
     with_zones = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
     return _mark_mons_without_data(
@@ -128,7 +129,8 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         mon = places.place(name, planned)
         if mon is None:
             why = places.excluded(planned, ())
-            if len(planned) + sum(reason.code == "MissingPackage" for reason in why) < count:
+            hosts_lacking_package = sum(reason.code == "MissingPackage" for reason in why)
+            if len(planned) + hosts_lacking_package < count:
                 why = (_too_few_hosts_reason(places.spec, len(planned)), *why)
             zones = mon_spreading.missing_host_reasons(places.zones, planned)
             return Mons(blocked=(*zones, *(places.unlabelled() or why)))
@@ -157,6 +159,7 @@ def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
 
 
 def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Iterator[Reason]:
+    """Report the mons of an interrupted creation whose host or address is no longer planned."""
     expected = {(mon.name, mon.host): mon.address for mon in planned_mons}
     for host, mon in places.facts.daemons(DaemonType.MON):
         address = expected.get((mon.id, host.name))
@@ -220,12 +223,12 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     added = tuple(move.mon for move in moves if isinstance(move, Add))
     lacks_hosts = len(members) + len(added) < spec.mon.count and not reasons
     stuck = lacks_hosts or any(reason.code == "MonNotReplaced" for reason in reasons)
-    why = places.unlabelled() if stuck else ()
-    blocked = (
-        (_too_few_hosts_reason(spec, len(members) + len(added)),) if lacks_hosts and not why else ()
-    )
-    if stuck and not why:
-        why = (
+    too_few_hosts: tuple[Reason, ...] = ()
+    host_reasons = places.unlabelled() if stuck else ()  # a missing label explains everything
+    if stuck and not host_reasons:
+        if lacks_hosts:
+            too_few_hosts = (_too_few_hosts_reason(spec, len(members) + len(added)),)
+        host_reasons = (
             *mon_spreading.missing_host_reasons(places.zones, (*monmap.good, *added)),
             *places.excluded((*members, *added), places.members),
         )
@@ -237,10 +240,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         moves=moves,
         rejected_mon=rejected_mon,
         blocked=(
-            *blocked,
+            *too_few_hosts,
             *(reason for reason in reasons if reason.code != "MonSurplus"),
             *_quorum_wait_reasons(spec, monmap, staying, rejected_mon),
-            *why,
+            *host_reasons,
         ),
         notices=(
             *mon_peers.network_problem_reasons(facts, staying),
@@ -268,7 +271,9 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     stay the same.
     """
     offset = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
-    v1 = 0 if spec.network.connections.only_msgr2 else mon.ports.v1 or MSGR1_PORT + offset
+    v1 = mon.ports.v1 or MSGR1_PORT + offset
+    if spec.network.connections.only_msgr2:
+        v1 = 0
     return replace(mon, ports=Ports(v2=MSGR2_PORT + offset, v1=v1))
 
 
@@ -307,11 +312,11 @@ def _place_next_mon(
 
     If the new mon replaces a mon with a wrong address, it may use the host of that old mon.
     """
-    kept = [mon for mon in monmap.members if not _frees_its_host(places, monmap, mon)]
+    occupying_mons = [mon for mon in monmap.members if not _frees_its_host(places, monmap, mon)]
     for name, host in unjoined_mons:
-        if placed := places.place(name, kept, places.members, host, monmap.faults):
+        if placed := places.place(name, occupying_mons, places.members, host, monmap.faults):
             return placed
-    placed = places.place("", kept, places.members, leaving=monmap.faults)
+    placed = places.place("", occupying_mons, places.members, leaving=monmap.faults)
     return replace(placed, name=next(names)) if placed else None
 
 
@@ -325,6 +330,7 @@ def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple
 
 
 def _frees_its_host(places: Places, monmap: Monmap, mon: PlacedMon) -> bool:
+    """Return whether the mon's replacement may use the same host, at another address."""
     host = places.facts.hosts.get(mon.host) if mon.host else None
     if mon.served:
         return False
@@ -340,7 +346,7 @@ def _expected_quorum(
     """
     present = set(facts.cluster.quorum_names if facts.cluster else ())
     repairable = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
-    return frozenset(present | repairable - set(faults))
+    return frozenset(present | (repairable - set(faults)))
 
 
 def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:

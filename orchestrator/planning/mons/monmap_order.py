@@ -29,6 +29,7 @@ class Monmap:
 
     @property
     def good(self) -> tuple[PlacedMon, ...]:
+        """The members that need no replacement."""
         return tuple(mon for mon in self.members if mon.name not in self.faults)
 
     @property
@@ -52,7 +53,7 @@ class Monmap:
 class Add:
     """A monmap change that adds a mon.
 
-    The field `seats` describes the monmap and its quorum, as they are before this change.
+    `seats` is the monmap before this change.
     """
 
     mon: PlacedMon
@@ -76,10 +77,11 @@ Place = Callable[[Monmap], PlacedMon | None]
 def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition | Reason]:
     """Yield the monmap changes, in order, that lead to the desired number of healthy mons.
 
-    If that is impossible, the last item is the reason.
+    `seats` is the present monmap. If that is impossible, the last item is the reason.
     """
+    monmap = seats
     while True:
-        transition = _next_transition(seats, count, place)
+        transition = _next_transition(monmap, count, place)
         if transition is None:
             return
         yield transition
@@ -87,9 +89,9 @@ def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition 
             case Reason():
                 return
             case Add():
-                seats = seats.with_(transition.mon)
+                monmap = monmap.with_(transition.mon)
             case Remove():
-                seats = seats.without(transition.mon)
+                monmap = monmap.without(transition.mon)
 
 
 def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:

@@ -62,6 +62,7 @@ def steps(
     mons: Mons,
     initial_settings: InitialSettings,
 ) -> Iterator[MonStep | AbsentStep]:
+    """Yield the steps that create, repair, add and remove mons, in their order."""
     if mons.is_new_cluster:
         yield from _new_cluster_steps(view, fsid, mons, initial_settings)
         return
@@ -69,19 +70,24 @@ def steps(
     deferred = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
     batches = _repairs(view, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
-        *(_repair_step(view, fsid, mons, batch) for batch in batches.first),
-        *(
-            _steps_needing_quorum(view, fsid, mons)
-            if view.cluster
-            else _restarts_of_deadlocked(view, fsid, mons)
-        ),
+        _repair_step(view, fsid, mons, batch) for batch in batches.first
     ]
-    yield from (replace(step, mons=with_current_ports) for step in earlier) if deferred else earlier
-    written = {target.host for step in earlier for target in _targets(step) if not deferred}
-    for batch in [deferred] if deferred and mons.readdressed else batches.last:
+    if view.cluster:
+        earlier += _steps_needing_quorum(view, fsid, mons)
+    else:
+        earlier += _restarts_of_deadlocked(view, fsid, mons)
+    hosts_with_new_conf: set[str] = set()
+    if deferred:  # a mon does not listen on msgr2 yet, so these steps write its old ports
+        yield from (replace(step, mons=with_current_ports) for step in earlier)
+    else:
+        yield from earlier
+        hosts_with_new_conf = {target.host for step in earlier for target in _targets(step)}
+    conf_batches = [deferred] if deferred and mons.readdressed else batches.last
+    for batch in conf_batches:
         if mons.rejected_mon is not None:
             return  # first all mons must be in quorum
-        if unwritten := [(change, mon) for change, mon in batch if mon.host not in written]:
+        unwritten = [(change, mon) for change, mon in batch if mon.host not in hosts_with_new_conf]
+        if unwritten:
             yield _repair_step(view, fsid, mons, unwritten)
 
 
@@ -96,12 +102,14 @@ def _steps_needing_quorum(
     admin = admin_host(facts, mons.admin_candidates)
     leftovers = tuple(mon_removal_steps.leftover_removal_steps(facts, fsid, mons, admin))
     must_go_first = mon_removal_steps.is_leftover_in_the_way(facts, fsid, mons)
-    yield from leftovers if must_go_first else ()
+    if must_go_first:
+        yield from leftovers
     yield from _restart_of_peer(facts, fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.recreated)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
-    yield from () if must_go_first else leftovers
+    if not must_go_first:
+        yield from leftovers
 
 
 Batch = list[tuple[Change, PlacedMon]]
@@ -187,10 +195,12 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
                 one_by_one.append([(repair.change, mon)])
             elif repair.restarts:
                 waiting.append(mon.name)
+            elif repair.conf_only:
+                conf_only.append((repair.change, mon))
             else:
-                (conf_only if repair.conf_only else together).append((repair.change, mon))
+                together.append((repair.change, mon))
     return Batches(
-        first=[*([together] if together else []), *one_by_one],
+        first=[together, *one_by_one] if together else one_by_one,
         last=[conf_only] if conf_only else [],
         waiting=tuple(waiting),
     )

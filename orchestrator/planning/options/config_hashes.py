@@ -37,6 +37,7 @@ def config_hash(**description: object) -> str:
 
 
 def describe(**settings: object) -> Description:
+    """Return the hash of the settings, as a string that also carries them for later messages."""
     return Description(config_hash(**settings), as_texts(settings))
 
 
@@ -69,13 +70,18 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     If `was` is empty, the old settings are unknown, so every wanted setting is listed.
     """
     wanted, was = _collapse_added_probes(wanted, was), _collapse_added_probes(was, wanted)
-    return tuple(
-        Delta(name, redact.UNSHOWN, None)
-        if redact.is_secret(name)
-        else Delta(name, wanted.get(name, ""), was.get(name, "") if was else None)
-        for name in {**wanted, **was}
-        if wanted.get(name) != was.get(name) and (was or name not in _IDENTITY)
-    )
+    differences = []
+    for name in {**wanted, **was}:
+        if wanted.get(name) == was.get(name):
+            continue
+        if not was and name in _IDENTITY:
+            continue  # the daemon's own name is no news
+        if redact.is_secret(name):
+            differences.append(Delta(name, redact.UNSHOWN, None))
+        else:
+            old_value = was.get(name, "") if was else None
+            differences.append(Delta(name, wanted.get(name, ""), old_value))
+    return tuple(differences)
 
 
 def _collapse_added_probes(settings: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
@@ -83,14 +89,19 @@ def _collapse_added_probes(settings: Mapping[str, str], other: Mapping[str, str]
 
     Otherwise the diff would show all of the probe's fields, which include a whole script.
     """
-    shared = set(map(_probe_of, other))
-    return dict(
-        (probe, "on") if (probe := _probe_of(name)) and probe not in shared else (name, text)
-        for name, text in settings.items()
-    )
+    probes_of_other = set(map(_probe_of, other))
+    collapsed = {}
+    for name, text in settings.items():
+        probe = _probe_of(name)
+        if probe and probe not in probes_of_other:
+            collapsed[probe] = "on"
+        else:
+            collapsed[name] = text
+    return collapsed
 
 
 def _probe_of(name: str) -> str:
+    """Return the container probe that a setting belongs to (`X` in `probes.X.…`), or ""."""
     return name.partition("probes.")[2].partition(".")[0]
 
 

@@ -40,6 +40,7 @@ def release(subject: Subject) -> Change:
 
 
 def record(scope: str, cluster: Cluster | None) -> EarlierValues:
+    """Return the stored earlier values of one kind of setting, such as `full-ratios`."""
     stored = cluster.requests.earlier_values.get(scope) if cluster else None
     return stored or EarlierValues()
 
@@ -47,6 +48,7 @@ def record(scope: str, cluster: Cluster | None) -> EarlierValues:
 def dropped(
     stored: EarlierValues, in_manifest: Collection[str], current: Mapping[str, object]
 ) -> Dropped:
+    """Return the settings that the manifest no longer has, and which of them are restored."""
     values = stored.values
     names = tuple(name for name in sorted(values) if name not in in_manifest)
     back = {
@@ -58,5 +60,6 @@ def dropped(
 
 
 def _should_restore(entry: EarlierValue, present: str) -> bool:
+    """Return whether the setting still has a value that we set, and had another one before."""
     is_ours = any(option_values.are_equivalent(present, ours) for ours in entry.ours)
     return is_ours and not option_values.are_equivalent(present, entry.before)

@@ -30,6 +30,7 @@ def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
 
 
 def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
+    """Return the ratios that the manifest no longer sets; `back` has the values to restore."""
     if cluster is None or not cluster.full_ratios:
         return earlier_values.NOTHING
     record = earlier_values.record("full-ratios", cluster)
@@ -67,10 +68,15 @@ def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, f
 def changes(
     ratios: Ratios, cluster: Cluster | None, left: Dropped = earlier_values.NOTHING
 ) -> Iterator[Change]:
+    """Yield the plan's lines for the ratios that are set, and for those we stop managing.
+
+    `left` has the ratios that were removed from the manifest.
+    """
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
-        reason = f"{value:g}" + (", new cluster" if before is None else f" instead of {before:g}")
-        reason += f": {earlier_values.WHY}" if kind in left.back else ""
+        reason = f"{value:g}, new cluster" if before is None else f"{value:g} instead of {before:g}"
+        if kind in left.back:
+            reason += f": {earlier_values.WHY}"
         yield Change(action=Action.SET, subject=Subject(Noun.RATIO, kind), reason=reason)
     yield from left.releases(lambda kind: Subject(Noun.RATIO, kind))
 

@@ -115,7 +115,8 @@ def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
     if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
         return ""
     _, module, *rest = option_name.split("/")
-    return "" if len(rest) > 1 and rest[0] not in mgrs else module
+    is_for_single_mgr = len(rest) > 1
+    return "" if is_for_single_mgr and rest[0] not in mgrs else module
 
 
 def web_endpoint(

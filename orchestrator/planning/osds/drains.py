@@ -64,9 +64,14 @@ class EvictionRules:
 
     @property
     def settings(self) -> dict[str, object]:
-        fields = {**asdict(self), "domains": list(self.domains), "released": list(self.released)}
-        del fields["mons_away"]  # omitted if empty, to keep the hash that older releases stored
-        return fields | ({"mons_away": list(self.mons_away)} if self.mons_away else {})
+        settings = asdict(self)
+        settings["domains"] = list(self.domains)
+        settings["released"] = list(self.released)
+        if self.mons_away:
+            settings["mons_away"] = list(self.mons_away)
+        else:
+            del settings["mons_away"]  # to keep the hash that older releases stored
+        return settings
 
     @property
     def reason(self) -> str:
@@ -85,7 +90,7 @@ class _Drain:
     """The cluster state that decides which OSDs may be evicted.
 
     - `level`: the type of failure domain, such as `host`
-    - `noted`: the failure domain that was being drained in the previous pass
+    - `previous_domain`: the failure domain that was being drained in the previous pass
     - `seconds`: the duration of that drain so far
     """
 
@@ -93,11 +98,11 @@ class _Drain:
     facts: Facts
     cluster: Cluster
     level: str
-    noted: str
+    previous_domain: str
     seconds: float
 
     @property
-    def clean(self) -> bool:
+    def are_pgs_healthy(self) -> bool:
         pattern = self.spec.disruption_management.pg_healthy_regex
         return ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(self.cluster), pattern)
 
@@ -142,25 +147,28 @@ class _Drain:
         """
         if self.level == OSD:
             return ""
-        return self._domain_that_is_down() or min(map(self.domain, self.in_maintenance), default="")
+        if domain := self._domain_that_is_down():
+            return domain
+        return min(map(self.domain, self.in_maintenance), default="")
 
     def _domain_that_is_down(self) -> str:
-        domains = {self.domain(osd) for osd in self.down} - {""}
-        if not domains:
-            return (
-                self.noted
-                if self.noted and not self.clean and not self._has_pg_wait_timed_out
-                else ""
-            )
-        candidates = sorted(self.cordoned - {""}) or sorted(domains)
-        domain = self.noted if self.noted in domains else candidates[0]
-        settled = domain == self.noted and self.seconds >= SETTLING
-        if self.clean and not self.missed and (settled or domain not in self.cordoned):
+        """Return the failure domain whose OSDs are down or whose PGs still recover, or ""."""
+        down_domains = {self.domain(osd) for osd in self.down} - {""}
+        if not down_domains:
+            # The OSDs are up again, but the drain lasts until their PGs are healthy.
+            if not self.previous_domain or self.are_pgs_healthy or self._has_pg_wait_timed_out:
+                return ""
+            return self.previous_domain
+        candidates = sorted(self.cordoned - {""}) or sorted(down_domains)
+        domain = self.previous_domain if self.previous_domain in down_domains else candidates[0]
+        has_ceph_noticed = domain == self.previous_domain and self.seconds >= SETTLING
+        is_fresh_drain = domain in self.cordoned and not has_ceph_noticed
+        if self.are_pgs_healthy and not self.down_with_pgs and not is_fresh_drain:
             return ""
         return domain
 
     @property
-    def missed(self) -> list[Osd]:
+    def down_with_pgs(self) -> list[Osd]:
         """The down OSDs that still have PGs. Those PGs look clean until the mgr updates them."""
         has_pgs = ok_to_stop.pgmap(self.cluster).get("num_pgs")
         weights = self.cluster.crush_weights
@@ -173,8 +181,9 @@ class _Drain:
         return minutes > 0 and self.seconds >= 60 * minutes
 
     def noout(self, draining: str) -> bool:
+        """Return whether the domain `draining` gets `noout`: it is cordoned, within the timeout."""
         minutes = self.spec.disruption_management.osd_maintenance_timeout
-        seconds = self.seconds if draining == self.noted else 0.0
+        seconds = self.seconds if draining == self.previous_domain else 0.0
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
 
     def most(self, draining: str) -> int:
@@ -183,7 +192,7 @@ class _Drain:
             return 0
         if self.down:
             return 1 if self.level == OSD else len(self.down) + 1
-        return 1 if self.clean or ok_to_stop.is_whole(self.cluster) else 0
+        return 1 if self.are_pgs_healthy or ok_to_stop.is_whole(self.cluster) else 0
 
 
 def eviction_rules(
@@ -206,21 +215,20 @@ def eviction_rules(
         facts=facts,
         cluster=cluster,
         level=smallest_failure_domain(cluster.failure_domains),
-        noted=previous_domain,
+        previous_domain=previous_domain,
         seconds=float(notes.get("seconds") or 0.0),
     )
     draining = drain.draining()
     noout = drain.noout(draining)
-    domain_with_noout = previous_domain if notes.get("noout") == "true" else ""
+    had_noout = bool(previous_domain) and notes.get("noout") == "true"
+    keeps_noout = noout and previous_domain == draining
     return EvictionRules(
         level=drain.level,
         draining=draining,
         noout=noout,
         most=drain.most(draining),
         domains=tuple(_protected_domains(drain, draining)),
-        released=(domain_with_noout,)
-        if domain_with_noout and not (noout and domain_with_noout == draining)
-        else (),
+        released=(previous_domain,) if had_noout and not keeps_noout else (),
         mons_away=tuple(
             sorted(mon for request in decommissioning.maintenances(facts) for mon in request.mons)
         ),
@@ -252,5 +260,5 @@ def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
     """
     if draining:
         names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}
-        failed = {drain.domain(osd) for osd in drain.missed} - {"", draining}
+        failed = {drain.domain(osd) for osd in drain.down_with_pgs} - {"", draining}
         yield from sorted(names if failed else names - {draining})

@@ -33,12 +33,15 @@ def startup_options_hash(record: str) -> str:
 
 
 def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
-    """Return whether the running OSD must restart, for new start options or for an upgrade."""
-    known, wanted = map(startup_options_hash, (daemon.record, expected))
-    changed = bool(directive.upgrade_to or directive.renewal) or (
-        bool(daemon.record) and known != wanted
-    )
-    return daemon.running and changed
+    """Return whether the running OSD must restart.
+
+    It must for an upgrade, for a redeployment (`directive.renewal`), or if the startup options in
+    its stored configuration hash (`daemon.record`) differ from those in the hash `expected`.
+    """
+    current, wanted = startup_options_hash(daemon.record), startup_options_hash(expected)
+    has_old_options = bool(daemon.record) and current != wanted
+    has_old_version = bool(directive.upgrade_to or directive.renewal)
+    return daemon.running and (has_old_version or has_old_options)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,11 +75,9 @@ class CanaryResults:
         if not self.lost:
             return None
         osd, host = self.lost[0]
-        more = (
-            f", and {pluralize(len(self.lost) - 1, 'more is', 'more are')} not either"
-            if len(self.lost) > 1
-            else ""
-        )
+        more = ""
+        if len(self.lost) > 1:
+            more = f", and {pluralize(len(self.lost) - 1, 'more is', 'more are')} not either"
         log = supervisor.log_command(host, DaemonType.OSD, str(osd), namespace)
         where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
         text = (
@@ -99,12 +100,13 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     for host, daemon in context.view.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
         directive = context.view.directive(host, daemon)
-        if osd is None or osd.uuid != daemon.osd_uuid or directive.rest:
+        is_suspended = bool(directive.rest)
+        if osd is None or osd.uuid != daemon.osd_uuid or is_suspended:
             continue
-        if parts.died_before_upgrade(osd, context.view) or drained_nodes.awaits_uncordon(
-            host, daemon
-        ):
-            continue  # this OSD is down for a reason other than its settings
+        if parts.died_before_upgrade(osd, context.view):
+            continue  # it is down, but not because of its options
+        if drained_nodes.awaits_uncordon(host, daemon):
+            continue  # likewise
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)
         has_new_options = (

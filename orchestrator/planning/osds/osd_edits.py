@@ -15,41 +15,63 @@ from orchestrator.planning.crush import topology
 _TIB = 1 << 40
 
 
-def location(work: OsdHost, host: Host) -> dict[str, str]:
-    line = work.crush_location or host.conf.crush_location or work.first_place
+def location(osd_host: OsdHost, host: Host) -> dict[str, str]:
+    """Return the CRUSH location of the host's new OSDs, as `{bucket type: bucket name}`.
+
+    `osd_host` is the OSD step's input for this host. Without any configured location, the result is
+    Ceph's default.
+    """
+    line = osd_host.crush_location or host.conf.crush_location or osd_host.first_place
     default = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
     return topology.parse_location(line) or default
 
 
-def of_activation(change: Change, place: Mapping[str, str]) -> Iterator[Edit]:
-    """Yield the edit of an OSD whose disk was moved here from another host."""
+def of_activation(change: Change, crush_location: Mapping[str, str]) -> Iterator[Edit]:
+    """Yield the edit of an OSD whose disk was moved here from another host.
+
+    The activation of such an OSD has one entry in `differs`: its old and its new CRUSH host.
+    """
     if change.action is Action.ACTIVATE and change.differs:
-        new_place = {**place, "host": change.differs[0].wanted}
-        yield {**edits.FORCED, "osd": int(change.subject.name), "location": new_place}
+        new_location = {**crush_location, "host": change.differs[0].wanted}
+        yield {**edits.FORCED, "osd": int(change.subject.name), "location": new_location}
 
 
 def of_device(
-    device: WantedDevice, host: Host, place: Mapping[str, str], cluster: Cluster
+    device: WantedDevice, host: Host, crush_location: Mapping[str, str], cluster: Cluster
 ) -> Iterator[Edit]:
+    """Yield one edit for each OSD that will be created on the device.
+
+    An OSD that reuses the id of a destroyed OSD (`device.osd_ids`) keeps that OSD's weight, class
+    and location.
+    """
     disk = next(
         (disk for disk in host.devices if device.path in {disk.path, disk.by_id, *disk.links}), None
     )
-    device_class = device.device_class or ("hdd" if disk and disk.rotational else "ssd")
-    size = (disk.size if disk else device.size) // device.osds_per_device + (
-        device.database_size_mb << 20
-    )
+    default_class = "hdd" if disk and disk.rotational else "ssd"
+    device_class = device.device_class or default_class
+    device_bytes = disk.size if disk else device.size
+    database_bytes = device.database_size_mb << 20
+    size = device_bytes // device.osds_per_device + database_bytes
     configured_weights = (device.initial_weight, *_initial_weights(cluster))
-    weight = next(
-        (float(text) for text in configured_weights if text and float(text) >= 0),
-        round(size / _TIB, 4),
-    )
-    new = {"key": edits.NEW, "size": size}
-    yield from ({**new, "osd": osd} for osd in device.osd_ids)
+    valid_weights = (float(text) for text in configured_weights if text and float(text) >= 0)
+    weight = next(valid_weights, round(size / _TIB, 4))
+    new_osd = {"key": edits.NEW, "size": size}
+    for reused_id in device.osd_ids:
+        yield {**new_osd, "osd": reused_id}
     for _ in range(device.osds_per_device - len(device.osd_ids)):
-        yield {**new, "weight": weight, "device_class": device_class, "location": place}
+        yield {
+            **new_osd,
+            "weight": weight,
+            "device_class": device_class,
+            "location": crush_location,
+        }
 
 
 def _initial_weights(cluster: Cluster) -> list[str]:
+    """Return the values of `osd_crush_initial_weight` in the mon config database.
+
+    Return nothing if we have set that option ourselves, to fill new OSDs slowly.
+    """
     if "osd/osd_crush_initial_weight" in pace.record(cluster).options:
         return []
     return [

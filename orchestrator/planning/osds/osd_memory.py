@@ -22,6 +22,8 @@ _SLACK = 0.9  # the kernel reserves some of the installed memory
 
 
 class MemoryDemand(NamedTuple):
+    """A host, and the `osd_memory_target` of each of its OSDs in bytes."""
+
     host: Host
     targets: Sequence[int]
 
@@ -31,15 +33,18 @@ class MemoryDemand(NamedTuple):
 
     @property
     def is_tight(self) -> bool:
+        """Whether the OSDs leave too little memory for the OS, a mon and a mgr."""
+        if self.exceeds_host_memory:
+            return True
         needed = _SLACK * (sum(self.targets) + DEFAULT_TARGET)
-        return self.exceeds_host_memory or bool(
-            self.targets and 0 < self.host.memory_bytes < needed
-        )
+        return bool(self.targets) and 0 < self.host.memory_bytes < needed
 
     @property
     def largest_safe_target(self) -> int:
         """The largest target per OSD that leaves memory for the OS; at least Ceph's 896 MiB."""
-        return max(896, (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets) >> 20) << 20
+        bytes_per_osd = (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets)
+        mebibytes = max(896, bytes_per_osd >> 20)
+        return mebibytes << 20
 
     def __str__(self) -> str:
         installed, promised = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
@@ -48,6 +53,7 @@ class MemoryDemand(NamedTuple):
 
 
 def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
+    """Return the target of each OSD on the host: the configured one, or its memory request."""
     classes = _classes(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
@@ -63,27 +69,24 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
     A target that was tuned for fewer OSDs also applies to the new ones.
     """
     new_osds_by_host: Counter[str] = Counter()
-    for device in (
-        decision for decision in devices if decision.state is State.SELECTED and decision.wanted
-    ):
-        new_osds_by_host[device.host] += device.wanted.osds_per_device if device.wanted else 0
+    for decision in devices:
+        if decision.state is State.SELECTED and decision.wanted:
+            new_osds_by_host[decision.host] += decision.wanted.osds_per_device
     from_spec = {
         who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
     }
     requested = resources.for_osd(spec, None, "").memory_request or DEFAULT_TARGET
-    for host in (host for host in facts.hosts.values() if new_osds_by_host[host.name]):
-        target = (
-            _target(host, _masks(host, ""), {**_stored_targets(facts.cluster), **from_spec})
-            or requested
-        )
-        old = [target for _ in host.daemons_of(DaemonType.OSD)] if from_spec else None
-        after = MemoryDemand(
-            host,
-            [
-                *(old or memory_targets(host, facts.cluster).targets),
-                *[target] * new_osds_by_host[host.name],
-            ],
-        )
+    for host in facts.hosts.values():
+        if not new_osds_by_host[host.name]:
+            continue
+        configured = {**_stored_targets(facts.cluster), **from_spec}
+        target = _target(host, _masks(host, ""), configured) or requested
+        if from_spec:  # the manifest's target will apply to the existing OSDs too
+            existing_targets = [target for _ in host.daemons_of(DaemonType.OSD)]
+        else:
+            existing_targets = list(memory_targets(host, facts.cluster).targets)
+        new_targets = [target] * new_osds_by_host[host.name]
+        after = MemoryDemand(host, existing_targets + new_targets)
         if after.is_tight:
             text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"
             yield Reason(code="MemoryTight", message=text)
@@ -99,8 +102,13 @@ def _masks(host: Host, device_class: str) -> tuple[str, ...]:
 
 
 def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
-    in_file = (host.conf.sections.get(who, {}).get(OPTION) for who in masks)
-    text = next(filter(None, (*in_file, *map(stored.get, masks))), "0").replace("_", "")
+    """Return the configured target in bytes, or 0 if there is none or it cannot be parsed.
+
+    The host's ceph.conf takes precedence over `stored`, the values of the config database by mask.
+    """
+    in_file = [host.conf.sections.get(mask, {}).get(OPTION) for mask in masks]
+    in_database = [stored.get(mask) for mask in masks]
+    text = next((value for value in in_file + in_database if value), "0").replace("_", "")
     with suppress(ArithmeticError, LookupError, ValueError):  # for Ceph, 4G means 4Gi
         text = text.removesuffix("B").removesuffix("i")
         return quantities.whole(text if text[-1].isdecimal() else f"{text}i")

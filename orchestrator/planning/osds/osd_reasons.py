@@ -1,4 +1,8 @@
-"""Messages about OSDs and disks: problems that block work, and notices."""
+"""Messages about OSDs and disks: problems that block work, and notices.
+
+`context.disk_inventory` has the decisions about all disks. Its `selector(host)` is the part of the
+manifest that selects the host's disks, or None if the host gets no new OSDs.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -45,6 +49,7 @@ def bucket_taken(host: HostName, why: str) -> Reason:
 
 
 def _conflicts(context: Context) -> Iterator[Reason]:
+    """Report the hosts that get no OSD because of their labels, CRUSH bucket or addresses."""
     for name, why in context.disk_inventory.conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
@@ -55,6 +60,7 @@ def _conflicts(context: Context) -> Iterator[Reason]:
 
 
 def _moved_osds_keeping_old_unit(context: Context) -> list[osd_places.Moved]:
+    """Return the OSDs whose disk is in another host now, and whose old unit cannot be removed."""
     return [
         moved for moved in context.disk_inventory.moved if not osd_moves.is_obsolete(context, moved)
     ]
@@ -74,11 +80,10 @@ def running_elsewhere_reason(
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
     buckets = context.disk_inventory.buckets
-    if (
-        osd_map_entry is None
-        or not osd_map_entry.up
-        or osd_map_entry.host in {"", buckets.of(host), *buckets.places(host)}
-    ):
+    if osd_map_entry is None or not osd_map_entry.up:
+        return None
+    buckets_of_this_host = {buckets.of(host), *buckets.places(host)}
+    if not osd_map_entry.host or osd_map_entry.host in buckets_of_this_host:
         return None
     text = (
         f"the disk of osd.{osd} is here, and Ceph says that it still runs on {osd_map_entry.host}"
@@ -169,6 +174,7 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
 
 
 def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
+    """Report the disks that have an OSD of this cluster that is missing from the OSD map."""
     removed = {request.uuid for request in context.disk_inventory.requests}
     for disk in host.devices:
         if disk.osd and disk.osd.uuid in removed:
@@ -187,6 +193,7 @@ def _orphan(host: Host, disk: Device, osd_map: Mapping[OsdId, Osd]) -> Iterator[
 
 
 def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
+    """Report the stopped OSDs whose disk is gone. `moved` has the uuids found on other hosts."""
     if host.volumes_error:
         yield volumes_unknown_reason(host)
         return

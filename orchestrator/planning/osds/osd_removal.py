@@ -48,7 +48,7 @@ def _is_down_and_out(osd: Osd) -> bool:
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
     """Return the OSDs on the host that should run.
 
-    An OSD is left out in three cases:
+    `present` has the uuid of each OSD whose disk is on the host. An OSD is left out in three cases:
 
     - It is down, out and safe to destroy. Its Deployment is old or already gone.
     - It has no Deployment, and Ceph could not tell us whether it is safe to destroy.
@@ -57,12 +57,14 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     unneeded = unneeded_osds(context)
     not_to_start = _osds_of_unknown_safety(context, present) | set(unneeded)
     daemons = host.daemons_of(DaemonType.OSD)
-    kept = {daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)}
+    daemon_ids_that_stay = {
+        daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)
+    }
     leaving = _leaving_and_down(context) - {daemon.osd_uuid for daemon in host.daemons}
     return {
         osd: uuid
         for osd, uuid in present.items()
-        if (osd not in not_to_start or str(osd) in kept) and uuid not in leaving
+        if (osd not in not_to_start or str(osd) in daemon_ids_that_stay) and uuid not in leaving
     }
 
 
@@ -72,15 +74,17 @@ def _leaving_and_down(context: Context) -> set[str]:
     These OSDs get no new systemd unit or Deployment.
     """
     known = context.known_osds or {}
-    return {
-        request.uuid
-        for request in context.disk_inventory.requests
-        for osd in [known.get(request.id)]
-        if request.goal is not OsdGoal.KEEP and not (osd and osd.up)
-    }
+    uuids = set()
+    for request in context.disk_inventory.requests:
+        osd = known.get(request.id)
+        is_up = osd is not None and osd.up
+        if request.goal is not OsdGoal.KEEP and not is_up:
+            uuids.add(request.uuid)
+    return uuids
 
 
 def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
+    """Return the OSDs that may be safe to destroy, if Ceph did not answer whether they are."""
     cluster = context.view.cluster
     if cluster is None or not _is_removal_enabled(context):
         return set()
@@ -121,6 +125,11 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
+    """Yield each removable OSD with its host and the reason.
+
+    `host.stranded` has the Deployments of unreachable nodes, which this host reports in their
+    place.
+    """
     unneeded = unneeded_osds(context)
     for host in context.view.hosts.values():
         for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
@@ -139,9 +148,7 @@ def _is_removable(
     new OSD.
     """
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
-    same = known is not None and known.uuid == daemon.osd_uuid
-    return (
-        same
-        and daemon.made_seconds >= GRACE_SECONDS
-        and not context.view.directive(host, daemon).rest
-    )
+    if known is None or known.uuid != daemon.osd_uuid:
+        return False
+    is_suspended = bool(context.view.directive(host, daemon).rest)
+    return daemon.made_seconds >= GRACE_SECONDS and not is_suspended

@@ -69,14 +69,16 @@ def plan_round(
         return Round(restarts=restarts, blocked=(blocker,))
     batch = ok_to_stop.next_batch(order, answers, policy, restarts.refused_seconds)
     batch = replace(batch, osds=canaries.first(batch.osds))
-    refused = bool(batch.refused) and not (batch.consented or batch.unanswered)
-    restarts = replace(restarts, refused=refused)
+    # `consented`: Ceph allows the batch to stop. `refused`: Ceph's objection for each OSD.
+    are_all_refused = bool(batch.refused) and not batch.consented and not batch.unanswered
+    restarts = replace(restarts, refused=are_all_refused)
     remaining = [osd for osd in order if osd not in batch.osds]
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
     reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down))
     return Round(
         batch=batch,
         restarts=restarts,
+        # `policy.asked` is false if the manifest turns the ok-to-stop check off.
         next=replace(restarts, waiting=tuple(remaining)) if policy.asked else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
         notices=(reason,) if batch.osds and remaining else (),
@@ -90,7 +92,8 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
     """
     unreachable = {name for name, host in context.view.hosts.items() if not host.reachable}
     unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in unreachable}
-    begun = sorted({*context.view.restarts.begun} - unseen | {*order})
+    earlier = set(context.view.restarts.begun) - unseen
+    begun = sorted(earlier | set(order))
     seconds = context.view.restarts.refused_seconds
     return Restarts(
         waiting=tuple(order), begun=tuple(begun), at_once=max_parallel, refused_seconds=seconds
@@ -104,7 +107,7 @@ def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """
     names = [f"osd.{osd}" for osd in waiting]
     blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)
-    return blocker and gate.delay(names, blocker)
+    return gate.delay(names, blocker) if blocker else None
 
 
 def _progress_reason(
@@ -121,11 +124,16 @@ def _progress_reason(
     if batch.unanswered:
         text = f"{text} ({batch.unanswered}); check the active mgr with `ceph status`"
         return Reason(code="StopCheckUnanswered", message=text, transient=True)
-    text += f"; {remedy}" if batch.refused else ""
+    if batch.refused:
+        text += f"; {remedy}"
     return Reason(code="NotOkToStop", message=text, transient=True)
 
 
 def _remedy(restarts: Restarts, policy: ok_to_stop.RestartPolicy, down: Sequence[OsdId]) -> str:
+    """Return the advice for a refused restart.
+
+    `policy.patience` is the number of seconds after which an OSD restarts anyway; None means never.
+    """
     if policy.patience is None:
         return f"first bring back {format_osd_names(down)}" if down else OVERRIDE_ADVICE
     minutes = math.ceil((policy.patience - restarts.refused_seconds) / 60)

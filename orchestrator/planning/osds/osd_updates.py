@@ -93,7 +93,9 @@ class Updates:
 
     @property
     def _class_changes(self) -> Iterator[Change]:
-        for change in self._differing_classes if self.classes else ():
+        if not self.classes:
+            return
+        for change in self._differing_classes:
             was = f"instead of {change.current}" if change.current else "and it has none"
             reason = f"{change.wanted} {was}, as storage.allowDeviceClassUpdate allows"
             yield Change(
@@ -110,8 +112,10 @@ class Updates:
 
         OSDs that need the same change, such as `hdd` to `ssd`, share one message.
         """
+        if self.classes:
+            return
         osds_by_change: dict[tuple[str, str], list[str]] = {}
-        for change in () if self.classes else self._differing_classes:
+        for change in self._differing_classes:
             osds_by_change.setdefault((change.wanted, change.current), []).append(
                 f"osd.{change.osd}"
             )
@@ -152,12 +156,10 @@ def _classes_on_host(
     decisions: Iterable[Decision], osds_by_id: dict[OsdId, Osd], uuids: set[str]
 ) -> Iterator[Class]:
     for decision in decisions:
-        osds = (
-            osds_by_id.get(osd)
-            for osd in decision.osds
-            if decision.code in CERTAIN and decision.device_class
-        )
-        for osd in osds:
+        if decision.code not in CERTAIN or not decision.device_class:
+            continue
+        for osd_id in decision.osds:
+            osd = osds_by_id.get(osd_id)
             if osd and osd.uuid in uuids:
                 yield Class(
                     host=decision.host,
@@ -168,6 +170,7 @@ def _classes_on_host(
 
 
 def _class_on_claim(group: pvc_groups.Group, osds_by_id: dict[OsdId, Osd]) -> Iterator[Class]:
+    """Yield the classes of the OSD on these PVCs, if its device set (`group.wanted`) has one."""
     if group.osd and group.wanted and (osd := osds_by_id.get(group.osd.id)):
         wanted = claim_templates.annotation(group.wanted, claim_templates.DEVICE_CLASS)
         if wanted and osd.uuid == group.osd.uuid:
@@ -179,6 +182,5 @@ def _uuids(host: Host) -> set[str]:
 
     OSDs are compared by uuid, because Ceph may give the id of a removed OSD to a new one.
     """
-    return {disk.osd.uuid for disk in host.devices if disk.osd} | {
-        osd.uuid for osd in host.osds_lvm
-    }
+    on_disks = {disk.osd.uuid for disk in host.devices if disk.osd}
+    return on_disks | {osd.uuid for osd in host.osds_lvm}

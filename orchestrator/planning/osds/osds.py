@@ -3,6 +3,10 @@
 We identify an OSD by the label on its device, because device paths may change. The label
 has the OSD's uuid and the cluster's fsid. An OSD keeps running even if its device is
 removed from the manifest.
+
+A `record` is the hash of an OSD's configuration. The host stores the one that we applied last. An
+OSD's `directive` says what an upgrade or a maintenance requires: `held` pins the OSD to its
+version, `rest` suspends it, and `upgrade_to` and `renewal` demand a restart.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -139,25 +143,22 @@ def plan_osds(context: Context) -> OsdPlan:
     New OSDs are created without waiting for restarts.
     """
     known = context.known_osds
-    hosts, expected = (
-        osd_reasons.hosts_ready_for_osds(context.disk_inventory.hosts),
-        _Hashes(context),
-    )
-    works = [_work(context, host, expected) for host in hosts]
+    hosts = osd_reasons.hosts_ready_for_osds(context.disk_inventory.hosts)
+    hashes = _Hashes(context)
+    works = [_work(context, host, hashes) for host in hosts]
     groups = pvc_groups.find(context)
     osds_on_pvcs = pvc_osds.wanted_osds(context, groups, startup_network_options(context.spec))
     needs = list(pvc_osds.needs(context, osds_on_pvcs))
     pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
     pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
     waiting = sorted(pending_restarts)
-    canaries = osd_canaries.evaluate_canaries(
-        context,
-        lambda host, daemon: (
-            osds_on_pvcs[daemon.osd_uuid].record
-            if daemon.osd_uuid in osds_on_pvcs
-            else expected.of(host, daemon)
-        ),
-    )
+
+    def expected_hash(host: Host, daemon: Daemon) -> str:
+        if daemon.osd_uuid in osds_on_pvcs:
+            return osds_on_pvcs[daemon.osd_uuid].record
+        return hashes.of(host, daemon)
+
+    canaries = osd_canaries.evaluate_canaries(context, expected_hash)
     restart_round = osd_restarts.plan_round(
         context, waiting, None if known is None else len(known), canaries
     )
@@ -260,24 +261,32 @@ def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) ->
 
 
 def _host(context: Context, work: OsdChanges) -> OsdHost:
+    """Return the input that the Ansible role `osd` needs to make these changes on one host."""
     spec, buckets = context.spec, context.disk_inventory.buckets
     location = crush_line.desired_location(spec, buckets, work.host)
-    weighted = any(device.initial_weight for _, device in work.devices)
-    rekeyed = osd_keys.find_outdated_keys(context, work.host)
-    key_needs_restart = supervisor.restarts_osd_for_key(work.host)
-    changed = [osd for _, osd in work.osds if osd in rekeyed]
+    first_location = ""  # an OSD with an initial weight is added to the CRUSH map before it starts
+    if not location and any(device.initial_weight for _, device in work.devices):
+        first_location = topology.location(spec, buckets, work.host)
+    outdated_keys = osd_keys.find_outdated_keys(context, work.host)
+    with_outdated_key = [osd for _, osd in work.osds if osd in outdated_keys]
+    if supervisor.restarts_osd_for_key(work.host):  # a pod fetches its key when it starts
+        keys_to_write = {}
+        forced_restarts = tuple(with_outdated_key)
+    else:
+        keys_to_write = {osd: outdated_keys[osd] for osd in with_outdated_key}
+        forced_restarts = osd_growth.among(work.host, work.restarts)
     return OsdHost(
         host=work.host.name,
         crush_location=location,
-        first_place="" if location or not weighted else topology.location(spec, buckets, work.host),
+        first_place=first_location,
         record=osd_config_hash(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
         ignored=work.ignored,
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
-        rekeyed={} if key_needs_restart else {osd: rekeyed[osd] for osd in changed},
-        renewed=tuple(changed) if key_needs_restart else osd_growth.among(work.host, work.restarts),
+        rekeyed=keys_to_write,
+        renewed=forced_restarts,
         classes=_classes(context, work.host),
         device_classes=context.classes_with_own_resources,
     )
@@ -310,14 +319,13 @@ def osd_config_hash(spec: CephClusterSpec, host: Host, limits: DaemonResources =
     )
     network, environment = startup_network_options(spec), resources.environment(limits)
     extra = {"environment": environment} if environment else {}
-    record = (
-        f"{description}.{config_hash(restart_on=network, **extra)}"
-        if network or extra
-        else description
-    )
-    return Description(
-        record, {**description.settings, **({"network": network} if network else {})}
-    )
+    record: str = description
+    if network or extra:
+        record = f"{description}.{config_hash(restart_on=network, **extra)}"
+    settings = dict(description.settings)  # stored with the hash, to show later what has changed
+    if network:
+        settings["network"] = network
+    return Description(record, settings)
 
 
 def startup_network_options(spec: CephClusterSpec) -> str:
@@ -335,6 +343,7 @@ def startup_network_options(spec: CephClusterSpec) -> str:
 
 
 def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
+    """Return which OSDs to create, repair, restart and leave alone on one host."""
     upgrade = context.view.upgrade
     is_ahead_of_mons = (
         upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
@@ -349,9 +358,8 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     blocked |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
     blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
     blocked |= context.disk_inventory.claimed  # a node also sees the volumes of its pods
-    must_not_run = {label.uuid for label in _our_osd_labels(context, host)} - set(
-        present.values()
-    ) | blocked
+    on_disks = {label.uuid for label in _our_osd_labels(context, host)}
+    must_not_run = (on_disks - set(present.values())) | blocked
     return HostWork(
         without_restart=OsdChanges(
             host=host,
@@ -418,6 +426,10 @@ class Need:
 def _needs(
     context: Context, host: Host, present: Mapping[OsdId, str], hashes: _Hashes
 ) -> Iterator[Need]:
+    """Yield what each OSD in `present` needs: activation, a new key, a restart or a repair.
+
+    A repair that concerns only ceph.conf is listed for one OSD, because all share that file.
+    """
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
     location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
@@ -444,21 +456,17 @@ def _needs(
             mons=context.mons,
             location=location,
         )
-        restarts = osd_canaries.needs_restart(
-            daemon, directive, expected
-        ) or osd_growth.needs_restart(daemon)
-        if (
-            restarts
-            and not (directive.upgrade_to or directive.renewal)
-            and context.disk_inventory.selector(host) is None
-        ):
+        has_grown = osd_growth.needs_restart(daemon)
+        restarts = osd_canaries.needs_restart(daemon, directive, expected) or has_grown
+        is_demanded = directive.upgrade_to or directive.renewal
+        if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
             continue  # if the manifest omits the host, restart only for an upgrade or redeployment
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(
                 osd=osd, change=osd_keys.change(host, daemon, restarts=stops), restarts=stops
             )
-        elif osd_growth.needs_restart(daemon) and not directive.upgrade_to:
+        elif has_grown and not directive.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif repair and not (repair.conf_only and is_conf_repair_listed):
             is_conf_repair_listed = is_conf_repair_listed or repair.conf_only

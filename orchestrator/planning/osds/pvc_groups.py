@@ -70,6 +70,7 @@ class Group:
 
 
 def find(context: Context) -> list[Group]:
+    """Return one group for each OSD, existing or not, that has PVCs of a device set."""
     claims_by_osd: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
     for claim in context.view.claims or ():
         if claim.device_set:
@@ -93,14 +94,14 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
 
 def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
     sets = context.spec.storage.storage_class_device_sets
-    wanted, data = (
-        next((device_set for device_set in sets if device_set.name == name), None),
-        claims.get(DATA),
-    )
+    wanted = next((device_set for device_set in sets if device_set.name == name), None)
+    data_claim = claims.get(DATA)
     foreign = next(
         (claim.fsid for claim in claims.values() if claim.fsid not in {"", context.fsid}), ""
     )
-    osd = (data.osd or _new_osd(context, data, wanted)) if data and not foreign else None
+    osd = None
+    if data_claim and not foreign:
+        osd = data_claim.osd or _new_osd(context, data_claim, wanted)
     return Group(
         device_set=name, index=index, claims=claims, wanted=wanted, osd=osd, foreign=foreign
     )

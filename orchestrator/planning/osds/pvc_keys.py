@@ -1,4 +1,8 @@
-"""Decides which encrypted OSDs on PersistentVolumeClaims get a CronJob for key rotation."""
+"""Decides which encrypted OSDs on PersistentVolumeClaims get a CronJob for key rotation.
+
+A `Group` is the set of PVCs of one OSD. The `record` of a CronJob is the hash of the settings that
+it was created with.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -23,7 +27,7 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
     work = (
         changes
         for group, osd in _encrypted(groups)
-        for changes in _work(context, group, osd, deployed=osd.uuid in deployed)
+        for changes in _cron_job_changes(context, group, osd, deployed=osd.uuid in deployed)
     )
     yield from pvc_tasks.step(Phase.OSDS, work, context.fsid, context.admin_host)
 
@@ -32,9 +36,10 @@ def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
     return ((group, group.osd) for group in groups if group.osd and group.osd.key_store)
 
 
-def _work(
+def _cron_job_changes(
     context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
 ) -> Iterator[pvc_tasks.ClaimChanges]:
+    """Yield the change that creates, updates or removes the OSD's CronJob, if one is needed."""
     cron_job = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
         if cron_job:
@@ -58,6 +63,7 @@ def _why_not_rotated(context: Context, group: Group, osd: ClaimedOsd) -> str:
 
 
 def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
+    """Return the input from which the role `volume_claims` builds the OSD's CronJob."""
     spec = context.spec
     settings = pvc_settings.for_existing_osd(spec, group.wanted, osd)
     request = {
@@ -76,6 +82,7 @@ def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[s
 
 
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    """Report failed rotations, and keys that are not in the key store that the manifest names."""
     for group, osd in _encrypted(groups):
         rotation = group.claims[DATA].rotation
         if rotation and rotation.failed_job:

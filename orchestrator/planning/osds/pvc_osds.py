@@ -40,17 +40,20 @@ class Wanted:
 
     @property
     def record(self) -> str:
+        """The OSD's configuration hash. The part after the dot covers what needs a restart."""
         keys = {"key_store": self.key_store} if self.key_store else {}
-        at_start = config_hash(restart_on=self.restart_on, **keys, **self.settings)
+        startup_hash = config_hash(restart_on=self.restart_on, **keys, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
-        record = describe(type="osd", primary_affinity=affinity)
+        live_hash = describe(type="osd", primary_affinity=affinity)
+        # The settings are stored with the hash, so that a later plan can say what has changed.
         # Messages never show the settings of a key store.
         shown = {"start": self.restart_on, "secret store": str(keys or ""), **self.settings}
         return Description(
-            f"{record}.{at_start}", {**record.settings, **config_hashes.as_texts(shown)}
+            f"{live_hash}.{startup_hash}", {**live_hash.settings, **config_hashes.as_texts(shown)}
         )
 
     def annotation(self, name: str) -> str:
+        """Return this annotation of the device set's PVC template; "" if the set was removed."""
         return claim_templates.annotation(self.group.wanted, name) if self.group.wanted else ""
 
 
@@ -91,6 +94,8 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
     """Yield the changes that OSDs on PersistentVolumeClaims need, such as a repair.
 
     An OSD is skipped if one of its claims was deleted, because a new pod could not start.
+
+    So is an OSD that was purged, or that Rook created with encryption or LVM (`plain` is false).
     """
     hosts = context.view.hosts.values()
     deployed_ids = {
@@ -116,6 +121,7 @@ def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
 
 
 def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
+    """Yield the change that creates the missing Deployment of an OSD."""
     osd = wanted.osd
     host = context.view.hosts.get(context.admin_host if osd.portable else osd.node)
     if host and _should_run(context, host, osd):
@@ -129,6 +135,10 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 
 
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
+    """Yield the change that a deployed OSD needs: a new key, a repair or a restart.
+
+    An OSD that an upgrade pins to its version (`held`), or that is suspended (`rest`), needs none.
+    """
     directive = context.view.directive(host, daemon)
     if directive.held or directive.rest or not _should_run(context, host, wanted.osd):
         return
@@ -147,31 +157,34 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
         yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
 
 
-def step(context: Context, work: Sequence[Need]) -> OsdStep:
-    names = dict.fromkeys(need.host.name for need in work)
+def step(context: Context, osd_needs: Sequence[Need]) -> OsdStep:
+    names = dict.fromkeys(need.host.name for need in osd_needs)
     return OsdStep(
         phase=Phase.OSDS,
-        changes=tuple(need.change for need in work),
+        changes=tuple(need.change for need in osd_needs),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        hosts=tuple(_host([need for need in work if need.host.name == name]) for name in names),
+        hosts=tuple(
+            _host([need for need in osd_needs if need.host.name == name]) for name in names
+        ),
     )
 
 
-def _host(work: Sequence[Need]) -> OsdHost:
+def _host(host_needs: Sequence[Need]) -> OsdHost:
     return OsdHost(
-        host=work[0].host.name,
+        host=host_needs[0].host.name,
         crush_location="",
         record="",
-        osds=tuple(need.wanted.osd.id for need in work),
-        restarts=tuple(need.wanted.osd.id for need in work if need.restarts),
-        renewed=tuple(need.wanted.osd.id for need in work if need.renewed),
-        claimed=tuple(map(_variables, work)),
+        osds=tuple(need.wanted.osd.id for need in host_needs),
+        restarts=tuple(need.wanted.osd.id for need in host_needs if need.restarts),
+        renewed=tuple(need.wanted.osd.id for need in host_needs if need.renewed),
+        claimed=tuple(map(_variables, host_needs)),
     )
 
 
 def _variables(need: Need) -> dict[str, Any]:
+    """Return the OSD as input for the Ansible role `osd`, in the form of an OSD on a disk."""
     wanted, osd = need.wanted, need.wanted.osd
     return {
         "id": osd.id,

@@ -2,6 +2,10 @@
 
 Some messages explain why an OSD cannot be created. Others report a difference from the
 manifest that we do not correct.
+
+A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
+removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
+its set has enough OSDs without it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -26,7 +30,9 @@ A Job waits, for example, if no volume is free.
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     needed = [group for group in groups if not group.surplus]
     yield from _volume_reasons(context.view.namespace, list(filter(_lacks_volume, needed)))
-    for group in (group for group in needed if not _lacks_volume(group)):
+    for group in needed:
+        if _lacks_volume(group):
+            continue
         if group.foreign and group.wanted:
             text = (
                 f"the PVC {group.names} holds data of the cluster {group.foreign}, and is not "
@@ -73,7 +79,8 @@ def _job_reason(group: Group, job: PrepareJob) -> Reason:
         text = f"{start}: the Job {job.name} failed: {job.message}. Delete it to try again now"
         return Reason(code="ClaimJobFailed", message=text)
     waits = job.state is not JobState.RUNNING
-    text = f"the Job {job.name} {f'waits: {job.message}' if job.message else 'makes an OSD'}"
+    activity = f"waits: {job.message}" if job.message else "makes an OSD"
+    text = f"the Job {job.name} {activity}"
     is_overdue = waits and job.seconds > JOB_START_TIMEOUT_SECONDS
     return Reason(code="ClaimPreparing", message=text, transient=not is_overdue)
 
@@ -88,9 +95,8 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
     others = (
         daemon for _, daemon in context.view.daemons(DaemonType.OSD) if daemon.osd_uuid != osd.uuid
     )
-    if any(daemon.id == str(osd.id) for daemon in others) and not pvc_groups.is_purged(
-        context, osd
-    ):
+    is_id_in_use = any(daemon.id == str(osd.id) for daemon in others)
+    if is_id_in_use and not pvc_groups.is_purged(context, osd):
         text = (
             f"osd.{osd.id} on {group.names} cannot start: the Deployment rook-ceph-osd-{osd.id} "
             "belongs to an OSD that Ceph no longer has; delete that Deployment"
@@ -136,10 +142,12 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     yield from _surplus(context, groups)
     for group in groups:
         osd, wanted = group.osd, group.wanted
-        roles = set(claim_templates.by_role(wanted)) if wanted else set()
-        if osd and wanted and (osd.portable, set(osd.volumes)) != (wanted.portable, roles):
+        if osd is None or wanted is None:
+            continue
+        wanted_roles = set(claim_templates.by_role(wanted))  # data, metadata, wal
+        if osd.portable != wanted.portable or set(osd.volumes) != wanted_roles:
             yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other PVCs"
-        if osd and wanted and osd.plain and bool(osd.key_store) != wanted.encrypted:
+        if osd.plain and bool(osd.key_store) != wanted.encrypted:
             state = "encrypted" if osd.key_store else "without encryption"
             yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
     for claim, template in pvc_steps.claims_with_templates(context, groups):

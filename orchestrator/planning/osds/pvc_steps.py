@@ -2,6 +2,11 @@
 
 The Job creates the OSD on the PVCs. A bound PVC is never deleted here. If `count` is lowered, or a
 device set is removed from the manifest, we only delete its Jobs that are not running.
+
+A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
+removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
+its set has enough OSDs without it. `ClaimChanges` is a pair: lines of the plan, and the input with
+which Ansible carries them out.
 """
 
 from collections.abc import Iterator, Sequence
@@ -33,16 +38,12 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
     """
     if context.view.claims is None:
         return
-    work = (
-        *_mon_pvc_annotations(context),
-        *(changes for group in groups for changes in _group_work(context, group)),
-        *(
-            changes
-            for device_set in _device_sets(context)
-            for changes in _new_groups(context, device_set, groups)
-        ),
-    )
-    yield from pvc_tasks.step(Phase.OSDS, work, context.fsid, context.admin_host)
+    changes = list(_mon_pvc_annotations(context))
+    for group in groups:
+        changes += _group_changes(context, group)
+    for device_set in _device_sets(context):
+        changes += _new_groups(context, device_set, groups)
+    yield from pvc_tasks.step(Phase.OSDS, changes, context.fsid, context.admin_host)
     yield from pvc_tasks.step(
         Phase.OSDS, _growth(context, groups), context.fsid, context.admin_host
     )
@@ -69,7 +70,8 @@ def _new_groups(
         yield _preparation(context, device_set, group)
 
 
-def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
+def _group_changes(context: Context, group: Group) -> Iterator[ClaimChanges]:
+    """Yield the changes for existing PVCs: annotate them, delete what is outdated, start a Job."""
     if group.osd and not group.deleting:
         yield from _osd_pvc_annotations(group)
     if group.job and (why := _job_removal_reason(context, group, group.job)):
@@ -82,6 +84,7 @@ def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
 
 
 def outdated_claims(group: Group) -> list[VolumeClaim]:
+    """Return the PVCs that have no volume yet, and whose template has changed since."""
     if group.wanted is None or group.taken or group.surplus:
         return []
     templates = claim_templates.by_role(group.wanted)
@@ -99,6 +102,7 @@ def _job_config_hash(context: Context, device_set: StorageClassDeviceSet) -> str
 
 
 def _job_removal_reason(context: Context, group: Group, job: PrepareJob) -> str:
+    """Return why the Job that prepares the OSD is deleted, or "" if it stays."""
     if job.state is JobState.RUNNING:
         return ""
     if group.deleting:
@@ -124,6 +128,7 @@ def rotation_removal(rotation: Rotation, why: str) -> ClaimChanges:
 
 
 def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> ClaimChanges:
+    """Return the changes that create the missing PVCs, and the Job that prepares their OSD."""
     templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
     changes = [
         Change(
@@ -138,12 +143,9 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
     if device_set.encrypted:
         store = key_stores.describe(key_stores.from_spec(context.spec))
         why += f"; encrypted, with the key in {store}"
-    return (
-        *changes,
-        Change(
-            action=Action.PREPARE, subject=Subject(Noun.DEVICE, name).part("osd", "on"), reason=why
-        ),
-    ), {
+    osd_subject = Subject(Noun.DEVICE, name).part("osd", "on")
+    changes.append(Change(action=Action.PREPARE, subject=osd_subject, reason=why))
+    role_input = {
         "action": "prepare",
         "index": group.index,
         "templates": {
@@ -154,9 +156,11 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
             "record": _job_config_hash(context, device_set),
         },
     }
+    return tuple(changes), role_input
 
 
 def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
+    """Yield the changes that record on a new OSD's PVCs which cluster and OSD they belong to."""
     for claim in group.used:
         if group.osd and not claim.fsid:
             osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
@@ -164,6 +168,7 @@ def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
 
 
 def _mon_pvc_annotations(context: Context) -> Iterator[ClaimChanges]:
+    """Yield the changes that record on a mon's PVC which cluster it belongs to, once in quorum."""
     cluster = context.view.cluster
     members = cluster.quorum_names if cluster else ()
     used = {mon.claim for _, mon in context.view.daemons(DaemonType.MON) if mon.id in members}

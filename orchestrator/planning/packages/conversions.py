@@ -2,6 +2,8 @@
 
 Such a daemon gets a directive whose `renewal` says why it is redeployed. Each planner then restarts
 it by its usual rules, so no planner has to handle containers itself.
+
+`daemon.record` is empty if another tool set the daemon up, and we have not adopted it yet.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -44,6 +46,10 @@ def _daemons_on_container_hosts(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
 
 
 def _runtime_change(host: Host, daemon: Daemon) -> str:
+    """Return how the daemon must restart to match its host's runtime, or "" if it matches.
+
+    `daemon.unit` is set only for a daemon that runs in a container.
+    """
     if host.containers.in_use == bool(daemon.unit):
         return ""
     if daemon.unit and host.runtime is not Runtime.PACKAGES:
@@ -52,11 +58,16 @@ def _runtime_change(host: Host, daemon: Daemon) -> str:
 
 
 def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
-    why = _runtime_change(host, daemon) or ("" if view.upgrade else daemon.outdated)
-    keeps_version = releases.parse_version(daemon.version) in {
-        None,
-        releases.parse_version(host.ceph_version),
-    }
+    """Return why the daemon is redeployed now, or "" if it need not or may not be.
+
+    A running daemon is redeployed only during its upgrade, or if its Ceph version stays the same
+    and Ceph has listed its OSDs.
+    """
+    why = _runtime_change(host, daemon)
+    if not why and not view.upgrade:
+        why = daemon.outdated
+    version = releases.parse_version(daemon.version)
+    keeps_version = version is None or version == releases.parse_version(host.ceph_version)
     is_known = view.cluster is not None and "osds" not in view.cluster.unanswered
     may_stop = (is_known and keeps_version) or not daemon.running
     return why if may_stop or view.directive(host, daemon).upgrade_to else ""
@@ -89,24 +100,29 @@ def mark_redeployments(steps: Sequence[Step], view: View) -> Sequence[Step]:
     """Return the steps, each with the names of its daemons that get another runtime or image."""
     if not any(directive.renewal for directive in view.directives.values()):
         return steps
-    marked = {
+    redeployed = {
         (host.name, str(daemon.name)): daemon
         for host in view.hosts.values()
         for daemon in host.daemons
         if view.directive(host, daemon).renewal
     }
-    return [replace(step, renewed=tuple(_redeployed_names(step, marked))) for step in steps]
+    return [replace(step, renewed=tuple(_redeployed_names(step, redeployed))) for step in steps]
 
 
-def _redeployed_names(step: Step, marked: Mapping[tuple[HostName, str], Daemon]) -> Iterator[str]:
-    allowed = (
+def _redeployed_names(
+    step: Step, redeployed: Mapping[tuple[HostName, str], Daemon]
+) -> Iterator[str]:
+    """Yield the step's daemons that are in `redeployed`; running OSDs only if it restarts them."""
+    restarting_osds = (
         {f"osd.{osd}" for host in step.hosts for osd in host.restarts}
         if isinstance(step, OsdStep)
         else ()
     )
     for change in step.changes:
-        daemon = marked.get((change.host, change.subject)) if change.host else None
+        daemon = redeployed.get((change.host, change.subject)) if change.host else None
         if daemon and (
-            daemon.type is not DaemonType.OSD or daemon.name in allowed or not daemon.running
+            daemon.type is not DaemonType.OSD
+            or daemon.name in restarting_osds
+            or not daemon.running
         ):
             yield str(daemon.name)

@@ -1,4 +1,7 @@
-"""Decides which hosts need packages, at which version, and whether to install now."""
+"""Decides which hosts need packages, at which version, and whether to install now.
+
+A `Tag` is a Ceph version that may be incomplete, such as `(20,)` for any version of Ceph 20.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -34,6 +37,7 @@ class Demand:
 
 
 def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
+    """Yield what each host on which we manage packages must install."""
     hosts = _managed_hosts(view)
     if not hosts:
         return
@@ -65,6 +69,14 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     paused_hosts = in_maintenance(facts)
     new = is_new(facts)
     installs_on_empty_hosts = new or any(host.packages.ours for host in hosts)
+
+    def may_install(host: Host) -> bool:
+        if host_target.is_managed(host):
+            return True
+        if not installs_on_empty_hosts or host.package_policy is not Policy.UNSET:
+            return False
+        return supervisor.has_no_programs(host) or (new and supervisor.has_only_client(host))
+
     return [
         host
         for host in hosts
@@ -72,14 +84,7 @@ def _managed_hosts(facts: Facts) -> list[Host]:
         and host.name not in paused_hosts
         and host.packages.manager
         and not host.runtime.has_containers
-        and (
-            host_target.is_managed(host)
-            or (
-                installs_on_empty_hosts
-                and host.package_policy is Policy.UNSET
-                and (supervisor.has_no_programs(host) or (new and supervisor.has_only_client(host)))
-            )
-        )
+        and may_install(host)
     ]
 
 
@@ -116,26 +121,20 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
     """
     host, cluster_tag, upgrade = fresh_install.host, fresh_install.tag, view.upgrade
     installed = releases.parse_version(host.ceph_version)
-    if unfinished := releases.parse_version(host.packages.unfinished):
-        return replace(
-            fresh_install,
-            tag=requested_tag if _is_other_patch(requested_tag, unfinished) else unfinished,
-        )
-    if installed is None or (
-        (supervisor.has_only_client(host) or not matching(cluster_tag, [installed]))
-        and is_new(view)
-    ):
+    if unfinished := releases.parse_version(host.packages.unfinished):  # it was interrupted
+        tag = requested_tag if _is_other_patch(requested_tag, unfinished) else unfinished
+        return replace(fresh_install, tag=tag)
+    has_cluster_version = installed is not None and bool(matching(cluster_tag, [installed]))
+    is_suitable = has_cluster_version and not supervisor.has_only_client(host)
+    if installed is None or (is_new(view) and not is_suitable):
         return fresh_install
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
         install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(
             fresh_install, upgrade, view
         )
         return replace(fresh_install, tag=target, upgrades=True, due=install_now)
-    if (
-        not upgrade
-        and installed < cluster_tag
-        and not any(daemon.running and not daemon.image for daemon in host.daemons)
-    ):
+    runs_from_packages = any(daemon.running and not daemon.image for daemon in host.daemons)
+    if not upgrade and installed < cluster_tag and not runs_from_packages:
         return fresh_install  # the host has missed an upgrade
     if not upgrade and view.cluster and _may_be_fixed_by_patch(host, requested_tag):
         return replace(fresh_install, tag=requested_tag)
@@ -193,4 +192,5 @@ def _may_be_fixed_by_patch(host: Host, wanted: Tag) -> bool:
 
 
 def _is_other_patch(tag: Tag, version: releases.Version) -> bool:
+    """Return whether `tag` asks for another version of the same major release."""
     return tag[:1] == version[:1] and not matching(tag, [version])

@@ -33,7 +33,11 @@ _UPSTREAM = "quay.io/ceph/ceph"
 
 @dataclass(frozen=True, slots=True)
 class ImageTask:
-    """A task for the role `image` on one host."""
+    """A task for the role `image` on one host.
+
+    `state` is the role's goal: the image `name` is `pulled`, `used` or `pruned`, or the host
+    returns to `packages`. `action` and `reason` are for the line in the plan.
+    """
 
     host: Host
     state: str
@@ -55,8 +59,10 @@ class ImagePlan:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps that pull and use images, if the cluster may be changed at all."""
     layout = inputs.layout_for_prerequisites
-    admin_host, work = layout.admin_host, inputs.images.steps
-    steps = tuple(_step(tasks, layout, admin_host) for tasks in work if tasks and admin_host)
+    admin_host, tasks_by_step = layout.admin_host, inputs.images.steps
+    steps = tuple(
+        _step(tasks, layout, admin_host) for tasks in tasks_by_step if tasks and admin_host
+    )
     return Proposal(steps=steps, blocked=inputs.images.blocked, report_first=True)
 
 
@@ -107,10 +113,10 @@ def with_default_image(wanted: Objects, facts: Facts) -> Objects:
         return wanted
     mons = facts.daemons(DaemonType.MON)
     running = host_target.versions(mon.version or host.ceph_version for host, mon in mons)
-    upstream_image = (
-        f"{_UPSTREAM}:v{releases.format_version(min(running, default=(known_versions.DEFAULT,)))}"
-    )
-    present = filter(None, map(_image_name, (*(host for host, _ in mons), *hosts)))
+    oldest = min(running, default=(known_versions.DEFAULT,))
+    upstream_image = f"{_UPSTREAM}:v{releases.format_version(oldest)}"
+    mon_hosts = [host for host, _ in mons]
+    present = (_image_name(host) for host in (*mon_hosts, *hosts) if _image_name(host))
     version = spec.ceph_version.model_copy(update={"image": next(present, upstream_image)})
     spec = spec.model_copy(update={"ceph_version": version})
     return replace(wanted, cluster=replace(wanted.cluster, spec=spec))
@@ -166,16 +172,18 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     hosts = [host for host in container_hosts(facts) if needed[host.name]]
     name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
     reused = list(_reuse_tasks(hosts))
-    lacking = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
-    ready = [host for host in lacking if not paused and _may_use(host, pinned, facts)]
+    on_other_image = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
+    ready = [host for host in on_other_image if not paused and _may_use(host, pinned, facts)]
     digest = pinned.digest if pinned else ""
     # If no running daemon is at risk, one step both pulls and activates the image.
-    pull_first = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
+    pull_first = any(host.daemons for host in on_other_image) or not (
+        pinned or demands.is_new(facts)
+    )
     pulls = [
         ImageTask(
             host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest
         )
-        for host in lacking
+        for host in on_other_image
         if pull_first and not _is_pinned_image(host.containers.pulled, pinned)
     ]
     uses = [
@@ -189,13 +197,13 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
         for host in _usable(facts)
         if host.runtime is Runtime.PACKAGES and host.containers.in_use
     ]
-    stuck = [
+    lacking_packages = [
         host for host in switching_to_packages if not _has_packages(host, needed[host.name], facts)
     ]
     package_switches = [
         ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
         for host in switching_to_packages
-        if host not in stuck
+        if host not in lacking_packages
     ]
     version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
     afterwards = (
@@ -204,16 +212,17 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
             for task in (*reused, *uses)
         ),
         *(_using(task.host, image=False) for task in package_switches),
-        *(needs.with_programs(host, needed[host.name], "") for host in stuck),
+        *(needs.with_programs(host, needed[host.name], "") for host in lacking_packages),
     )
-    work = (reused, pulls, uses, package_switches)
+    tasks_by_step = (reused, pulls, uses, package_switches)
+    is_idle = not any(tasks_by_step) and not facts.upgrade
     return ImagePlan(
-        steps=work if any(work) or facts.upgrade else (list(_prunes(facts)),),
+        steps=(list(_prunes(facts)),) if is_idle else tasks_by_step,
         afterwards={
             **without_packages(facts).afterwards,
             **{host.name: host for host in afterwards},
         },
-        blocked=tuple(map(_lacks_packages, stuck)),
+        blocked=tuple(map(_lacks_packages, lacking_packages)),
     )
 
 
@@ -252,6 +261,7 @@ def _using(host: Host, *, image: bool) -> Host:
 
 
 def _reuse_tasks(hosts: Sequence[Host]) -> Iterator[ImageTask]:
+    """Yield a task for each host that has an image, but is not yet fully set up to use it."""
     for host in hosts:
         containers = host.containers
         if containers.image and not (containers.in_use and containers.has_commands):
@@ -262,10 +272,11 @@ def _reuse_tasks(hosts: Sequence[Host]) -> Iterator[ImageTask]:
 
 
 def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
+    """Return whether the host may switch to the pinned image now."""
     if view.upgrade:
-        is_patch = {source.partition(".")[0] for source in view.upgrade.sources} == {
-            view.upgrade.target.partition(".")[0]
-        }
+        source_majors = {source.partition(".")[0] for source in view.upgrade.sources}
+        target_major = view.upgrade.target.partition(".")[0]
+        is_patch = source_majors == {target_major}
         may_fix_daemon = is_patch and not all(daemon.running for daemon in host.daemons)
         paused = not all(blocker.transient for blocker in view.upgrade.obstacles)
         return demands.is_reached_by_upgrade(host, view.upgrade) or (may_fix_daemon and not paused)
@@ -279,6 +290,7 @@ def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
 
 
 def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
+    """Return whether the host has all `programs` as packages, in the version of its containers."""
     acceptable_versions = (
         [view.upgrade.target] if view.upgrade else [daemon.version for daemon in host.daemons]
     )

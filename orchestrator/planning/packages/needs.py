@@ -67,6 +67,7 @@ def _programs_of(kinds: Collection[DaemonType], *, dashboard: bool) -> Iterator[
 
 
 def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
+    """Return the programs and mgr modules in `needed` that the host does not have."""
     modules = {f"ceph-mgr-{module}" for module in host.mgr_modules}
     return tuple(
         name for name in needed if name not in modules and not supervisor.can_run(host, name)
@@ -74,6 +75,7 @@ def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
 
 
 def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ...]:
+    """Return the Ceph packages that provide the `needed` programs in this major release."""
     names = {
         "ceph": "ceph-common",
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",

@@ -1,4 +1,9 @@
-"""Plans the step that installs the needed packages, if the repositories have them."""
+"""Plans the step that installs the needed packages, if the repositories have them.
+
+A `Demand` says which programs one host needs, and at which version (`tag`). It is `due` if they may
+be installed now. A host's `offers` are the answers of its repositories, or None if they have not
+been queried yet.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -51,14 +56,14 @@ class PackagePlan:
         So the planners can place daemons on hosts that lack Ceph now. If `stops_upgrade` is true,
         all daemons keep their version.
         """
-        upgrading = (
-            name
-            for name, directive in view.directives.items()
-            if directive.upgrade_to and self.stops_upgrade
-        )
-        return view.with_directives(dict.fromkeys(upgrading, Directive(held=True))).expecting(
-            self.afterwards
-        )
+        pins = {}
+        if self.stops_upgrade:
+            pins = {
+                name: Directive(held=True)
+                for name, directive in view.directives.items()
+                if directive.upgrade_to
+            }
+        return view.with_directives(pins).expecting(self.afterwards)
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -92,13 +97,12 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     """
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
-    requested_tag, notices = (
-        host_target.image_tag(spec),
-        tuple(version_notices.notices(spec, facts)),
-    )
+    requested_tag = host_target.image_tag(spec)
+    notices = tuple(version_notices.notices(spec, facts))
     if any(version_checks.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
+    # Before an upgrade begins, also check the hosts whose turn comes later.
     pending = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
     mon_host_blockers = () if begun else tuple(_mon_host_blockers(facts, pending))
     allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
@@ -121,6 +125,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
 
 
 def _others_not_offered(demand: Demand) -> list[str]:
+    """Return the non-Ceph packages (NFS-Ganesha) that the host needs and no repository has."""
     if _offers(demand.host).named_failed:
         return []  # the repository query failed, and that failure is reported instead
     names = needs.other_packages(demand.host, demand.programs)
@@ -191,6 +196,11 @@ def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
 
 
 def _from_offers(installs: Sequence[Demand], requested_tag: Tag, *, begun: bool) -> PackagePlan:
+    """Plan these installations, each at the newest version that the hosts' repositories offer.
+
+    If one host cannot get the packages of an upgrade that has not `begun`, no host is upgraded. A
+    host without daemons that cannot get the right version counts as having no Ceph programs.
+    """
     hosts = [demand.host for demand in installs]
     best = {
         tag: host_target.newest_offered(tag, hosts) for tag in {demand.tag for demand in installs}
@@ -208,16 +218,17 @@ def _from_offers(installs: Sequence[Demand], requested_tag: Tag, *, begun: bool)
     unfit = (
         demand.host for demand, _ in refused if not demand.host.daemons and _changes_version(demand)
     )
+    with_programs = {
+        demand.host.name: needs.with_programs(demand.host, demand.programs, task.version)
+        for demand, task in install_now
+    }
+    without_programs = {host.name: supervisor.without_any_program(host) for host in unfit}
     return PackagePlan(
         orders={demand.host.name: task for demand, task in install_now},
         changes=tuple(
             change for demand, task in install_now for change in _changes(demand.host, task)
         ),
-        afterwards={
-            demand.host.name: needs.with_programs(demand.host, demand.programs, task.version)
-            for demand, task in install_now
-        }
-        | {host.name: supervisor.without_any_program(host) for host in unfit},
+        afterwards=with_programs | without_programs,
         blocked=tuple(_unavailable(demand, task, requested_tag) for demand, task in refused),
         notices=tuple(
             _unread_repository(demand.host)
@@ -233,6 +244,7 @@ def _changes_version(demand: Demand) -> bool:
 
 
 def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -> PackageRequest:
+    """Return the request that installs `version`; without one, it only queries the repositories."""
     resumed = demand.host.packages.unfinished and requested_tag[:1] == demand.tag[:1]
     tag = requested_tag if demand.upgrades or resumed else demand.tag
     # Until a version is chosen, query the repositories for all packages that may be needed.
@@ -302,6 +314,7 @@ def _unread_repository(host: Host) -> Reason:
 
 
 def _unavailable(demand: Demand, task: PackageRequest, requested_tag: Tag) -> Reason:
+    """Report why the host cannot install these packages."""
     host, offers = demand.host, _offers(demand.host)
     if offers.named_failed:
         text = (

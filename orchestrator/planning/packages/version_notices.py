@@ -17,20 +17,19 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
 
 
 def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    image, asked = spec.ceph_version.image, host_target.image_tag(spec)
-    differing = [
-        f"{host.name} has {host.ceph_version}"
-        for host in facts.hosts.values()
-        if (installed := releases.parse_version(host.ceph_version))
-        and (host.daemons or facts.cluster is None)
-        and not host_target.matching(asked, [installed])
-        and not host_target.is_managed(host)
-    ]
-    if (
-        image
-        and not asked
-        and any(not host.runtime.has_containers for host in facts.hosts.values())
-    ):
+    image, image_version = spec.ceph_version.image, host_target.image_tag(spec)
+    differing = []
+    for host in facts.hosts.values():
+        installed = releases.parse_version(host.ceph_version)
+        is_relevant = host.daemons or facts.cluster is None
+        if not installed or not is_relevant:
+            continue
+        if not host_target.matching(image_version, [installed]) and not host_target.is_managed(
+            host
+        ):
+            differing.append(f"{host.name} has {host.ceph_version}")
+    uses_packages = any(not host.runtime.has_containers for host in facts.hosts.values())
+    if image and not image_version and uses_packages:
         text = f"the tag of {image} names no version of Ceph; write one such as v20 or v20.2.5"
         yield Reason(code="ImageNotFollowed", message=f"spec.cephVersion.image: {text}")
     elif differing:

@@ -40,6 +40,7 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
 
 
 def removal(phase: Phase, context: Context, changes: Sequence[Change]) -> ConfigStep:
+    """Return the step that removes the Ceph users that are the subjects of `changes`."""
     return ConfigStep(
         phase=phase,
         changes=tuple(changes),
@@ -52,6 +53,7 @@ def removal(phase: Phase, context: Context, changes: Sequence[Change]) -> Config
 
 
 def _change(user: str, owned: Owned) -> Change:
+    """Return the plan's line for one user. `owned.users` has the caps that we saved earlier."""
     if user in owned.users:
         caps = ", ".join(f"{service} {cap}" for service, cap in owned.users[user].items())
         reason = f"an interrupted preparation of OSDs has changed its caps; they become {caps}"

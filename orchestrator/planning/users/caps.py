@@ -67,9 +67,11 @@ def plan_repairs(view: View, *, crashes: bool = False) -> Iterator[tuple[Change,
     """
     if view.cluster is None:
         return
-    ours = {**_wanted_caps_by_user(view), **({CRASH: CAPS[CRASH]} if crashes else {})}
+    caps_by_user = _wanted_caps_by_user(view)
+    if crashes:
+        caps_by_user[CRASH] = CAPS[CRASH]
     for user in view.cluster.auth:
-        wanted = ours.get(user.entity)
+        wanted = caps_by_user.get(user.entity)
         if (
             wanted
             and not _has_acceptable_caps(user, wanted)
@@ -101,6 +103,7 @@ def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
 
 @derived
 def lost_users_of(service: str, cluster: Cluster | None) -> tuple[str, ...]:
+    """Return the Ceph users of a service, such as `crash`, that Ceph no longer has."""
     users = (
         csi_users.latest_generation(_entities(cluster), base)
         for base in COLLECTORS.get(service, ())
@@ -155,13 +158,16 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
 
     The result covers `client.admin`, the daemons on the hosts, and the services that we set up.
     """
-    daemons: dict[str, Mapping[str, str]] = {
-        kind.about.entity(daemon.id): kind.about.caps
-        for kind in DaemonType
-        if kind.about.caps
-        for _, daemon in facts.daemons(kind)
-        if daemon.record or (kind.about.kept and (daemon.data or daemon.running))
-    }
+    daemons: dict[str, Mapping[str, str]] = {}
+    for kind in DaemonType:
+        if not kind.about.caps:
+            continue
+        for _, daemon in facts.daemons(kind):
+            is_set_up_by_us = bool(daemon.record)
+            # The CephCluster takes over existing daemons of its own types (`kept`).
+            will_be_taken_over = kind.about.kept and (daemon.data or daemon.running)
+            if is_set_up_by_us or will_be_taken_over:
+                daemons[kind.about.entity(daemon.id)] = kind.about.caps
     known = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
     collectors = {
         csi_users.latest_generation(known, user): CAPS[user]
@@ -178,11 +184,12 @@ def _normalize_caps(caps: Mapping[str, str]) -> dict[str, str]:
 
     For example, Ceph treats `profile osd` and `allow profile osd` as equal.
     """
-    stripped = {service: cap.strip() for service, cap in caps.items() if cap.strip()}
-    return {
-        service: cap.removeprefix("allow ") if "," not in cap and " profile " in f" {cap}" else cap
-        for service, cap in stripped.items()
-    }
+    normalized = {}
+    for service, text in caps.items():
+        if cap := text.strip():
+            is_single_profile = "," not in cap and " profile " in f" {cap}"
+            normalized[service] = cap.removeprefix("allow ") if is_single_profile else cap
+    return normalized
 
 
 def _change(entity: str, caps: Mapping[str, str], wanted: Mapping[str, str]) -> Change:

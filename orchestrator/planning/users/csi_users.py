@@ -54,6 +54,7 @@ def rotation(spec: CephClusterSpec) -> dict[str, object]:
 
 
 def _generations(cluster: Cluster) -> list[dict[int, str]]:
+    """Return, for each of the four CSI users, its existing names by generation."""
     names = [user.entity for user in cluster.auth]
     return [key_generations.csi_users(names, base) for base in ENTITIES]
 
@@ -74,14 +75,14 @@ def _users_to_remove(spec: CephClusterSpec, cluster: Cluster | None) -> list[str
     policy = spec.security.cephx.csi
     if not (cluster and rotation(spec) and policy.keep_prior_key_count_max is not None):
         return []
-    return [
-        users[number]
-        for users in _generations(cluster)
-        for prior in [
-            [generation for generation in users if generation < max(policy.key_generation, *users)]
-        ]
-        for number in prior[::-1][policy.keep_prior_key_count_max :]
-    ]
+    to_remove = []
+    for users in _generations(cluster):
+        if not users:
+            continue
+        newest = max(policy.key_generation, *users)
+        prior = [generation for generation in reversed(users) if generation < newest]
+        to_remove += [users[number] for number in prior[policy.keep_prior_key_count_max :]]
+    return to_remove
 
 
 def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
@@ -109,12 +110,14 @@ def key_type(spec: CephClusterSpec) -> str:
 
 def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object]:
     """Return the Ansible role's settings for the keys of CSI users."""
-    return {
+    role_settings: dict[str, object] = {
         "key_type": key_type(spec),
         "keys_renewed": spec.security.cephx.csi.key_type is not None,
         "ciphers": _ciphers(spec, cluster),
-        **({"retired": retired} if (retired := _users_to_remove(spec, cluster)) else {}),
     }
+    if retired := _users_to_remove(spec, cluster):
+        role_settings["retired"] = retired
+    return role_settings
 
 
 def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
@@ -135,8 +138,10 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
 
 def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
     """Return whether we must create a cephx key for at least one CSI user."""
-    if cluster is None or not cluster.auth:
-        return cluster is None
+    if cluster is None:
+        return True
+    if not cluster.auth:
+        return False  # Ceph did not list its users
     missing = len(_users(cluster)) < len(ENTITIES) or _is_behind(spec, cluster)
     return missing or bool(_users_with_wrong_key(spec, cluster))
 
@@ -199,13 +204,13 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         return
     surplus = [cipher for cipher in cluster.ciphers if cipher not in {*listed, key_type(spec)}]
     if surplus:
-        kept = ",".join(cipher for cipher in TYPES if cipher in listed)
+        allowed_types = ",".join(cipher for cipher in TYPES if cipher in listed)
         users = [user.entity for user in cluster.auth if user.key_type in surplus]
         text = (
             f"{ALLOWED} leaves out {surplus[0]}, but the mons still accept such keys, because "
             f"{pluralize(len(users), 'user has', 'users have')} one"
             f"{': ' if users else ''}{', '.join(users[:3])}; give them "
-            f"other keys, then run: ceph mon set auth_allowed_ciphers {kept}"
+            f"other keys, then run: ceph mon set auth_allowed_ciphers {allowed_types}"
         )
         yield Reason(code="CipherStillAccepted", message=text)
 

@@ -19,12 +19,12 @@ def notices(facts: Facts) -> Iterator[Reason]:
         return
     kinds = (DaemonType.MGR, DaemonType.RGW)
     in_use = {kind.about.entity(daemon.id) for kind in kinds for _, daemon in facts.daemons(kind)}
-    families = {entity.rpartition(".")[0] for entity in in_use}
+    prefixes = {entity.rpartition(".")[0] for entity in in_use}  # such as `mgr` for `mgr.a`
     in_use |= {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
     for user in cluster.auth:
-        family, _, letters = user.entity.rpartition(".")
-        named_by_us = letters.isalpha() and len(letters) <= host_choice.LONGEST_ID
-        if family in families and named_by_us and user.entity not in in_use:
+        prefix, _, daemon_id = user.entity.rpartition(".")
+        named_by_us = daemon_id.isalpha() and len(daemon_id) <= host_choice.LONGEST_ID
+        if prefix in prefixes and named_by_us and user.entity not in in_use:
             text = (
                 f"the key {user.entity} is still valid, but no host of the inventory has its "
                 f"daemon. If that is gone for good, run `ceph auth rm {quote(user.entity)}`"

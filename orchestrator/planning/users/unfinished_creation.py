@@ -28,6 +28,7 @@ def has_only_run_mons(facts: Facts) -> bool:
     cluster = facts.cluster
     if cluster is None or cluster.unanswered or cluster.osds or cluster.mgr_modules.available:
         return False
+    # `conf.ours` is "all" if the host's whole ceph.conf comes from us.
     made_by_us = {host.conf.ours for host, _ in facts.daemons(DaemonType.MON)} == {"all"}
     return made_by_us and all(host.reachable for host in facts.hosts.values())
 
