@@ -29,12 +29,13 @@ def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
 
     A port range counts as blocked if any port in it is blocked.
     """
-    ranges = [_range(port) for port in host.closed_ports]
-    return tuple(
-        port
-        for (first, last), port in sorted({(_range(given), given) for given in ports})
-        if any(low <= last and first <= high for low, high in ranges)
-    )
+    closed_ranges = [_range(port) for port in host.closed_ports]
+    blocked = []
+    for port in sorted(set(ports), key=lambda port: (_range(port), port)):
+        first, last = _range(port)
+        if any(low <= last and first <= high for low, high in closed_ranges):
+            blocked.append(port)
+    return tuple(blocked)
 
 
 def _range(port: str) -> tuple[int, int]:
@@ -87,7 +88,9 @@ def creation_blockers(context: Context) -> Iterator[Reason]:
     Daemons take the lowest free ports of their range, so only the first port must be open.
     """
     hosts = context.view.hosts.values()
-    for host in hosts if len(hosts) > 1 else ():
+    if len(hosts) <= 1:
+        return
+    for host in hosts:
         if not host.closed_ports or host.firewall_managed or host.firewall_unmanaged:
             continue
         needed = set(_needed_ports(context, host))

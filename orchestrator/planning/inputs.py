@@ -91,9 +91,9 @@ class Inputs:
         """Return the inputs for the next planner."""
         if not (proposal.steps or proposal.later or proposal.devices):
             return self
-        expected = self.expected and facts_after_steps.predict_context(
-            self.expected, proposal.steps
-        )
+        expected = None
+        if self.expected:
+            expected = facts_after_steps.predict_context(self.expected, proposal.steps)
         return replace(self, expected=expected, outlook=self.outlook.after(proposal))
 
 

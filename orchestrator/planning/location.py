@@ -91,6 +91,7 @@ def propose(inputs: Inputs) -> Proposal:
 def _locate_mons(
     cluster: CephCluster, views: Views, excluded: Collection[HostName | None]
 ) -> Location:
+    """Identify the cluster, and find its mons and its admin host, or why that is impossible."""
     spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
@@ -98,11 +99,11 @@ def _locate_mons(
     identity = identify(view, mon_hosts_to_query, tolerated_fsids)
     if isinstance(identity, Unknown):
         is_state_unknown = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
-        are_all_reachable = is_state_unknown and all(host.reachable for host in mon_hosts_to_query)
-        unrecoverable = are_all_reachable and census.unrecoverable_quorum_reason(view)
-        return Location(
-            findings=Proposal(blocked=(unrecoverable,) if unrecoverable else identity.reasons)
-        )
+        unrecoverable = None
+        if is_state_unknown and all(host.reachable for host in mon_hosts_to_query):
+            unrecoverable = census.unrecoverable_quorum_reason(view)
+        reasons = (unrecoverable,) if unrecoverable else identity.reasons
+        return Location(findings=Proposal(blocked=reasons))
     healthy_view = mon_stores.without_damaged_mons(view)
     mon_locations = mon_places.locate(spec, healthy_view, identity)
     if blocked := _mon_blockers(view, mon_locations, tolerated_fsids):
@@ -133,8 +134,10 @@ def _mon_blockers(
         *mon_folders.leftover_data_reasons(facts, new_mons, tolerated_fsids),
         *other_clusters.port_conflict_reasons(facts, new_mons),
     )
-    if conflicts or (mon_locations.blocked and not mon_locations.admin_candidates):
-        return conflicts or mon_locations.blocked
+    if conflicts:
+        return conflicts
+    if mon_locations.blocked and not mon_locations.admin_candidates:
+        return mon_locations.blocked
     return () if mons.reachable_hosts(facts, mon_locations.admin_candidates) else (NO_MON_HOST,)
 
 

@@ -14,7 +14,7 @@ from orchestrator.planning.options import module_options
 
 def daemon_creations(changes: Iterable[Change]) -> Iterator[Change]:
     """Yield the changes that create a daemon on a host."""
-    return (change for change in changes if _type(change) and change.host)
+    return (change for change in changes if _created_daemon_type(change) and change.host)
 
 
 def with_own_ports(
@@ -24,7 +24,7 @@ def with_own_ports(
     return [replace(change, ports=tuple(_ports(change, spec, mons))) for change in changes]
 
 
-def _type(change: Change) -> DaemonType | None:
+def _created_daemon_type(change: Change) -> DaemonType | None:
     if change.action is Action.PREPARE:
         return DaemonType.OSD
     noun = change.subject.noun
@@ -32,10 +32,11 @@ def _type(change: Change) -> DaemonType | None:
 
 
 def _ports(change: Change, spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[HeldPort]:
+    """Yield the ports that the change lists, and those of the mon or mgr that it creates."""
     yield from change.ports
-    if _type(change) is DaemonType.MGR:
+    if _created_daemon_type(change) is DaemonType.MGR:
         yield from (HeldPort(port=port) for _, port in module_options.ports(spec).values())
-    if _type(change) is DaemonType.MON:
+    if _created_daemon_type(change) is DaemonType.MON:
         for mon in (mon for mon in mons if mon.name == change.subject.name):
             numbers = filter(None, (mon.ports.v2, mon.ports.v1))
             yield from (HeldPort(port=number, address=mon.address) for number in numbers)
@@ -61,7 +62,7 @@ def with_daemons(view: View, changes: Sequence[Change]) -> View:
     """Return the view in which the daemons that these changes create exist."""
     hosts = dict(with_ports(view, changes).hosts)
     for change in changes:
-        if change.host in hosts and (kind := _type(change)):
+        if change.host in hosts and (kind := _created_daemon_type(change)):
             host = hosts[change.host]
             daemon = supervisor.new_daemon(host, kind, change.subject.name)
             hosts[host.name] = replace(host, daemons=(*host.daemons, daemon))

@@ -1,4 +1,7 @@
-"""Inserts the preparatory steps into the plan, before the steps that need them."""
+"""Inserts the preparatory steps into the plan, before the steps that need them.
+
+A step lists them in `prepared_by`. For example, the autoscaler is paused before an OSD upgrade.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -14,6 +17,7 @@ def expand(steps: Iterable[Step]) -> tuple[Step, ...]:
         pending = [
             preparation for preparation in step.prepared_by if preparation.changes not in done
         ]
-        done += (preparation.changes for preparation in pending)
-        expanded += (*pending, replace(step, prepared_by=()) if step.prepared_by else step)
+        done += [preparation.changes for preparation in pending]
+        expanded += pending
+        expanded.append(replace(step, prepared_by=()) if step.prepared_by else step)
     return tuple(expanded)

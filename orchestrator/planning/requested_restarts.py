@@ -93,10 +93,11 @@ def why_blocked(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
     daemon: a mon that is out of quorum, because the first restart may bring that mon back.
     """
     for position, (host, daemon) in enumerate(queue):
+        is_first = position == 0
         blocker = gate.blocker(daemon.name)
-        if blocker and not (position and blocker.code == "MonOutOfQuorum"):
+        if blocker and (is_first or blocker.code != "MonOutOfQuorum"):
             return f"{daemon.name} does not restart while {blocker.message}"
-        if why := not position and next(_blockers(host, daemon, gate.view), ""):
+        if is_first and (why := next(_blockers(host, daemon, gate.view), "")):
             return f"{daemon.name} does not restart while {why}"
     return ""
 
@@ -109,8 +110,10 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
         yield "its disk is missing"
     directive = view.directive(host, daemon)
-    if directive.rest or not daemon.record:
-        yield directive.rest or "it is not taken over"
+    if suspension := directive.rest:
+        yield suspension
+    elif not daemon.record:  # we have never set it up
+        yield "it is not taken over"
     if directive.held or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(view)
@@ -124,6 +127,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
 
 
 def peers(own_row: Row, rows: Sequence[Row]) -> list[Row]:
+    """Return the other daemons that can stand in for this one, such as the other mgrs."""
     return [row for row in rows if row.set_name == own_row.set_name and row != own_row]
 
 

@@ -75,11 +75,10 @@ def _missing_conditions(
     if cluster is None or cluster.pools is None:
         yield "the mons and OSDs run"
         return
-    wanted_zones = sorted(zone for zone, count in zones.seats.items() for _ in range(count))
-    names = {mon.name for mon in layout.mons}
-    if sorted(mon.zone for mon in layout.mons) != wanted_zones or names != set(
-        cluster.quorum_names
-    ):
+    wanted_zones = sorted(zone for zone, mon_count in zones.seats.items() for _ in range(mon_count))
+    are_mons_in_their_zones = sorted(mon.zone for mon in layout.mons) == wanted_zones
+    are_all_in_quorum = {mon.name for mon in layout.mons} == set(cluster.quorum_names)
+    if not are_mons_in_their_zones or not are_all_in_quorum:
         yield f"the mons in quorum are in these zones: {', '.join(wanted_zones)}"
     buckets = {above.get(zones.level, "") for above in cluster.crush_hosts.values()}
     if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
@@ -93,10 +92,10 @@ def _missing_conditions(
 
 
 def _unequal_weights(cluster: Cluster, zones: Zones) -> Iterator[str]:
+    """Yield the unmet condition, with a remedy, if the sites' CRUSH weights differ too much."""
     osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.with_data}
-    (lower_weight, lighter_zone), *_, (higher_weight, heavier_zone) = sorted(
-        (sum(osds[zone].values()), zone) for zone in osds
-    )
+    by_weight = sorted((sum(osds[zone].values()), zone) for zone in osds)
+    (lower_weight, lighter_zone), *_, (higher_weight, heavier_zone) = by_weight
     tolerance = _weight_tolerance(cluster)
     if higher_weight - lower_weight <= tolerance * lower_weight:
         return

@@ -26,14 +26,18 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
 
     `facts` must describe the cluster as it is now, before any step of the plan has run.
     """
+    if not facts.cluster:
+        return
     adopted = as_found.is_adopted(facts)
-    for host in facts.hosts.values() if facts.cluster else ():
+    for host in facts.hosts.values():
         adopts_all_types = adopted and as_found.is_untouched(host)
-        candidates = [
+        candidates = [  # `kept` types are those of the CephCluster itself: mons, mgrs and OSDs
             daemon for daemon in host.daemons if adopts_all_types or daemon.type.about.kept
         ]
+        # A daemon has a `record`, the hash of its configuration, once we have set it up.
         newly_adopted = [daemon for daemon in candidates if daemon.running and not daemon.record]
-        if newly_adopted and not host.platform.owns_all_daemons and host.conf.ours != "all":
+        is_conf_ours = host.conf.ours == "all"
+        if newly_adopted and not host.platform.owns_all_daemons and not is_conf_ours:
             written = "; ".join((*_files_to_write(context, host, newly_adopted), RECORDS))
             text = (
                 f"a run takes over {_format_daemons(newly_adopted)} without a restart. "

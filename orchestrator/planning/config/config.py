@@ -10,6 +10,9 @@ When an option is removed from the manifest, the first matching rule applies:
 1. If somebody else has changed the option, their value stays.
 2. If the option had a value before we set it, that value is restored.
 3. Otherwise the option is unset.
+
+`Owned` is what we have stored in the cluster about our options: the values that we set, and the
+values that they replaced. A setting with `owned=False` is set once, and not managed afterwards.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -160,7 +163,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     owned = cluster.owned if cluster else Owned()
     current = _current_values(cluster)
     differing = tuple(_differing_settings(context, current, owned))
-    files = overruled.find_overrides(context, differing)
+    conf_overrides = overruled.find_overrides(context, differing)
     dropped, released = _dropped_options(context, current, owned)
     restored = tuple(_settings_to_restore(dropped, owned))
     removed = tuple(
@@ -175,19 +178,19 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
     dropped_ratios = full_ratios.dropped(context.spec, cluster)
-    release = "" if context.view.upgrade else osd_release.release_to_require(cluster)
-    resumed = tuple(autoscaler.release_changes(context.view))
+    required_release = "" if context.view.upgrade else osd_release.release_to_require(cluster)
+    autoscaler_resumption = tuple(autoscaler.release_changes(context.view))
     updates = osd_updates.Updates(context=context)
     changes = (
-        *(_set(setting, current, files) for setting in differing),
+        *(_set(setting, current, conf_overrides) for setting in differing),
         *(_restore_change(setting, current) for setting in restored),
         *(_unset(option, current) for option in removed),
         *(_release_change(option, current) for option in released),
         *(_restart(name) for name in restarts),
         *muting.changes,
         *full_ratios.changes(ratios, cluster, dropped_ratios),
-        *osd_release.changes(release, cluster),
-        *resumed,
+        *osd_release.changes(required_release, cluster),
+        *autoscaler_resumption,
         *updates.changes,
         *(change for change, _ in repaired),
     )
@@ -206,8 +209,8 @@ def steps(context: Context) -> Iterator[ConfigStep]:
             unmutes=muting.off,
             full_ratios=ratios,
             released_ratios=full_ratios.released(dropped_ratios, ratios),
-            osd_release=release,
-            autoscaler="released" if resumed else "",
+            osd_release=required_release,
+            autoscaler="released" if autoscaler_resumption else "",
             device_classes=updates.classes,
             weights=updates.weights,
             users=tuple(user for _, user in repaired),
@@ -246,17 +249,23 @@ def notices(context: Context) -> Iterator[Reason]:
 def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
+    """Yield the required options whose value in the config database is missing or wrong.
+
+    Options that mClock would remove again are skipped. So are, in an adopted cluster, options that
+    only repeat Ceph's defaults or would needlessly change the clients.
+    """
     required = _required_settings(context)
     removed_by_mclock = mclock.settings_removed_by_osds(required, context.view, current)
     if as_found.is_adopted(context.view):
         required = tuple(
             setting for setting in required if not _would_change_clients(context, setting, current)
         )
-        current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
+        mgr_defaults = {("mgr", name): value for name, value in as_found.DEFAULTS.items()}
+        current = {**mgr_defaults, **current}
     for setting in required:
-        if setting not in removed_by_mclock and not _has_wanted_value(
-            current.get(_key(setting)), setting, owned
-        ):
+        if setting in removed_by_mclock:
+            continue
+        if not _has_wanted_value(current.get(_key(setting)), setting, owned):
             yield setting
 
 
@@ -321,12 +330,12 @@ def _current_values(cluster: Cluster | None) -> Current:
     if cluster is None:
         return {}
     throttle_options = pace.record(cluster).options
-    return {(entry.who, entry.name): entry.value for entry in cluster.config} | {
-        (who, name): value
-        for who, options in cluster.owned.settings.items()
-        for name, value in options.items()
-        if value and throttle_options.get(f"{who}/{name}") == value
-    }
+    values = {(entry.who, entry.name): entry.value for entry in cluster.config}
+    for who, options in cluster.owned.settings.items():
+        for name, value in options.items():
+            if value and throttle_options.get(f"{who}/{name}") == value:
+                values[who, name] = value
+    return values
 
 
 def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
@@ -382,11 +391,12 @@ def _settings_to_restore(
 
 
 def _recorded_values(owned: Owned) -> Iterator[tuple[Key, str]]:
+    """Yield each option that we have set, with its value, or with its digest if it is secret."""
     for section, options in owned.settings.items():
         for name, value in options.items():
             yield (section, name), value
-    for section, kept in owned.secrets.items():
-        for name, secret in kept.items():
+    for section, secret_options in owned.secrets.items():
+        for name, secret in secret_options.items():
             yield (section, name), secret.stored
 
 

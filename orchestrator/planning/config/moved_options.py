@@ -44,11 +44,12 @@ class Stale:
 
 
 def steps(context: Context) -> Iterator[AdoptionStep]:
+    """Yield the step that moves lines out of ceph.conf, and updates moved options in daemons."""
     cluster = context.view.cluster
     if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
         return
     settings = tuple(_settings_to_move(context))
-    all_hosts = (_host_work(context, host, settings) for host in context.view.hosts.values())
+    all_hosts = (_host_changes(context, host, settings) for host in context.view.hosts.values())
     hosts = tuple(host for host in all_hosts if host.options or host.running)
     if hosts:
         yield AdoptionStep(
@@ -120,6 +121,7 @@ def _wanted(context: Context) -> dict[str, dict[str, str]]:
 
 
 def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
+    """Yield the settings of each movable option whose lines all agree with `cephConfig`."""
     wanted = _wanted(context)
     for option in file_options.options_in_files(context.view) if wanted else ():
         given = wanted.get(option.name, {})
@@ -131,7 +133,8 @@ def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
                 yield ConfigSetting(section=section, name=option.name, value=given[section])
 
 
-def _host_work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
+def _host_changes(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
+    """Return the ceph.conf lines to remove (`options`), and the values to set live (`running`)."""
     options: dict[str, dict[str, str]] = {}
     running: dict[str, dict[str, str]] = {}
     if host.reachable and host.daemons and (host.adoption.recorded or as_found.is_untouched(host)):
@@ -149,9 +152,10 @@ def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
 
     Skip an option if ceph.conf still overrides it. overruled.py reports that case.
     """
-    wanted = _wanted(context) if host.running_options else {}
+    if not host.running_options or not (wanted := _wanted(context)):
+        return
     moved = {name for options in host.adoption.moved.values() for name in options}
-    for daemon in host.daemons if wanted else ():
+    for daemon in host.daemons:
         running = host.running_options.get(daemon.name, {})
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected_value(context, daemon, name, wanted[name])
@@ -180,19 +184,23 @@ def _expected_value(
     - Another entry of the config database overrides the value.
     """
     config = context.view.cluster.config if context.view.cluster else ()
-    values = {**{entry.who: entry.value for entry in config if entry.name == name}, **given}
+    stored = {entry.who: entry.value for entry in config if entry.name == name}
+    future_values = {**stored, **given}
     value = file_options.value_for(daemon, {}, given)
-    plain = "$" not in (value or "") and not any("/" in who for who in values)
-    return value if plain and value == file_options.value_for(daemon, {}, values) else None
+    has_metavariable = "$" in (value or "")
+    has_mask = any("/" in who for who in future_values)
+    if has_metavariable or has_mask:
+        return None
+    return value if value == file_options.value_for(daemon, {}, future_values) else None
 
 
-def _changes(work: AdoptedHost) -> Iterator[Change]:
-    if names := sorted({name for options in work.options.values() for name in options}):
+def _changes(adopted_host: AdoptedHost) -> Iterator[Change]:
+    if names := sorted({name for options in adopted_host.options.values() for name in options}):
         reason = f"{', '.join(names)}: the mons have the same values; nothing restarts"
         subject = Subject(Noun.FILE, "ceph.conf").part("lines")
-        yield Change(action=Action.REMOVE, subject=subject, host=work.host, reason=reason)
-    for daemon, options in work.running.items():
+        yield Change(action=Action.REMOVE, subject=subject, host=adopted_host.host, reason=reason)
+    for daemon, options in adopted_host.running.items():
         for name, value in options.items():
             reason = f"{value}; it was started with a line of ceph.conf that has moved since"
             subject = Subject(Noun.PART, f"{name} of {daemon}")
-            yield Change(action=Action.SET, subject=subject, host=work.host, reason=reason)
+            yield Change(action=Action.SET, subject=subject, host=adopted_host.host, reason=reason)

@@ -48,6 +48,7 @@ def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
 
 
 def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
+    """Yield, for each daemon or client and each wanted option, the line that it would use."""
     sections = host.conf.sections
     named = {name for options in sections.values() for name in options}
     relevant_settings = [
@@ -57,14 +58,8 @@ def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[
     ]
     for reader_sections in _sections_per_reader(host, relevant_settings):
         for name in {setting.name for setting in relevant_settings}:
-            section = next(
-                (
-                    section_name
-                    for section_name in reader_sections
-                    if name in sections.get(section_name, {})
-                ),
-                "",
-            )
+            sections_with_option = (who for who in reader_sections if name in sections.get(who, {}))
+            section = next(sections_with_option, "")
             candidates = [
                 setting
                 for setting in relevant_settings
@@ -114,12 +109,10 @@ def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterato
     """
     for daemon in host.daemons:
         yield file_options.sections_of(daemon)
-    for base in {
-        _section_without_mask(setting)
-        for setting in wanted
-        if _section_without_mask(setting).startswith("client")
-    }:
-        yield base, "client"
+    sections = (_section_without_mask(setting) for setting in wanted)
+    client_sections = {section for section in sections if section.startswith("client")}
+    for section in client_sections:
+        yield section, "client"
 
 
 def _section_without_mask(setting: ConfigSetting) -> str:

@@ -5,6 +5,9 @@ for them we write their current location.
 
 An admin may have set the location in the mons' config database, or with a location hook. Then we
 do not add `crush_location`, because it would override the admin's choice.
+
+`buckets.places(host)` has the CRUSH host buckets that contain the host's OSDs. It includes "" if an
+OSD is in no host bucket.
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,26 +34,21 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
     if _is_map_unknown(buckets.facts):
         return ""
     line, osd_buckets = host.conf.crush_location or "", buckets.places(host)
-    if (
-        not osd_buckets
-        and line
-        and not topology.location_from_labels(host)
-        and buckets.is_called(host, _host_in_location(line))
-    ):
-        return line
-    if (
-        len(osd_buckets) > 1
-        or not all(osd_buckets)
-        or (_has_admin_location(buckets, host) and not line)
-    ):
+    is_line_for_this_host = bool(line) and buckets.is_called(host, _host_in_location(line))
+    if not osd_buckets and is_line_for_this_host and not topology.location_from_labels(host):
+        return line  # the host has no OSD yet, and no label contradicts the line
+    if _are_scattered(osd_buckets) or (_has_admin_location(buckets, host) and not line):
         return ""
     bucket = next(iter(osd_buckets), "")
-    if bucket and (
-        bucket == (_host_in_location(line) or _default_bucket(host))
-        or _is_update_on_start_off(buckets, host)
-    ):
-        return line
+    bucket_at_next_start = _host_in_location(line) or _default_bucket(host)
+    if bucket and (bucket == bucket_at_next_start or _is_update_on_start_off(buckets, host)):
+        return line  # the OSDs stay where they are
     return topology.location(spec, buckets, host, bucket)
+
+
+def _are_scattered(osd_buckets: frozenset[str]) -> bool:
+    """Return whether the OSDs are in several host buckets, or one is in none."""
+    return len(osd_buckets) > 1 or "" in osd_buckets
 
 
 def _default_bucket(host: Host) -> str:
@@ -77,6 +75,7 @@ def _host_in_location(line: str) -> str:
 
 
 def _has_admin_location(buckets: Buckets, host: Host) -> bool:
+    """Return whether an admin has set a location or a hook, or turned off updates on start."""
     return any(
         name != UPDATE or value in option_values.FALSE
         for name, value in _admin_location_options(buckets, host)
@@ -122,10 +121,8 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
         if _is_map_unknown(buckets.facts) or _is_update_on_start_off(buckets, host):
             continue
         line = host.conf.crush_location or ""
-        osd_buckets = buckets.places(host)
-        if (len(osd_buckets) > 1 or not all(osd_buckets)) and (
-            line or not _has_admin_location(buckets, host)
-        ):
+        is_left_to_admin = not line and _has_admin_location(buckets, host)
+        if _are_scattered(buckets.places(host)) and not is_left_to_admin:
             yield from _osd_move_notices(
                 buckets, host, _host_in_location(line) or _default_bucket(host)
             )

@@ -60,12 +60,14 @@ class Buckets:
     @cached_property
     def _uses_short_names(self) -> bool:
         """Whether existing buckets use short names, such as `a` for the host `a.example.com`."""
-        names = [
-            (bucket == _short_name(host), bucket == crush_name(str(host.name)))
-            for host in self.facts.hosts.values()
-            if (bucket := self.known.get(host.name))
-        ]
-        return (True, False) in names and (False, True) not in names
+        has_short_name = has_full_name = False
+        for host in self.facts.hosts.values():
+            bucket = self.known.get(host.name)
+            short, full = _short_name(host), crush_name(str(host.name))
+            if bucket and short != full:
+                has_short_name |= bucket == short
+                has_full_name |= bucket == full
+        return has_short_name and not has_full_name
 
     def above(self, host: Host) -> Mapping[str, str] | None:
         """Return the CRUSH buckets above the host, such as `{"rack": "r1", "root": "default"}`.
@@ -132,6 +134,10 @@ class Buckets:
         return {name: bucket for bucket, name in owners.items()}
 
     def _match_by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+        """Return a (host, bucket) pair for each bucket that has a running OSD of a host in `free`.
+
+        Buckets that are named after their host come first, and then those with more of its OSDs.
+        """
         matches = [
             (bucket not in _possible_bucket_names(host), -count, name, bucket)
             for name, host in free.items()
@@ -146,16 +152,18 @@ class Buckets:
         Return a (host, bucket) pair if the bucket contains an OSD from that host's disks. Skip
         a bucket that is named after another host, because the disk may have come from there.
         """
-        return [
-            (name, bucket)
-            for name, host in free.items()
-            if host.platform.has_inventory
-            for bucket, _ in sorted(
+        matches = []
+        for name, host in free.items():
+            if not host.platform.has_inventory:
+                continue
+            named_and_largest_first = sorted(
                 self._disk_bucket_counts[name].items(),
                 key=lambda pair: (pair[0] not in self._host_by_bucket_name, -pair[1]),
             )
-            if bucket != NO_HOST and self._host_by_bucket_name.get(bucket, name) == name
-        ]
+            for bucket, _ in named_and_largest_first:
+                if bucket != NO_HOST and self._host_by_bucket_name.get(bucket, name) == name:
+                    matches.append((name, bucket))
+        return matches
 
     def _match_by_name(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
         return [
@@ -174,14 +182,14 @@ class Buckets:
         present = {name.lower(): name for name in listed if name}
         candidates: dict[str, list[tuple[int, HostName]]] = {}
         for host in self.facts.hosts.values():
-            for rank, name in enumerate(_possible_bucket_names(host)):
+            for position, name in enumerate(_possible_bucket_names(host)):
                 if name.lower() in present:
-                    candidates.setdefault(present[name.lower()], []).append(
-                        (min(rank, 1), host.name)
-                    )
+                    rank = 0 if position == 0 else 1  # the inventory name, or any other name
+                    candidates.setdefault(present[name.lower()], []).append((rank, host.name))
         host_by_bucket: dict[str, HostName] = {}
         for bucket, matches in candidates.items():
-            best = {name for rank, name in matches if rank == min(matches)[0]}
+            best_rank = min(rank for rank, _ in matches)
+            best = {name for rank, name in matches if rank == best_rank}
             if len(best) == 1:
                 host_by_bucket[bucket] = best.pop()
         return host_by_bucket
@@ -199,13 +207,15 @@ class Buckets:
 
     @cached_property
     def _running(self) -> Mapping[HostName, Counter[str]]:
+        """For each host, how many of its running OSDs are in each bucket."""
         return {
-            host.name: Counter(self._buckets(set(_running(host))))
+            host.name: Counter(self._buckets(set(_running_osd_uuids(host))))
             for host in self.facts.hosts.values()
         }
 
     @cached_property
     def _disk_bucket_counts(self) -> Mapping[HostName, Counter[str]]:
+        """For each host, how many of the OSDs on its disks are in each bucket."""
         return {
             host.name: Counter(self._buckets(set(_osd_uuids_on_disks(host))))
             for host in self.facts.hosts.values()
@@ -265,7 +275,7 @@ def _short_name(host: Host) -> str:
     return crush_name(name) if endpoints.is_address(name) else name.split(".", maxsplit=1)[0]
 
 
-def _running(host: Host) -> Iterator[str]:
+def _running_osd_uuids(host: Host) -> Iterator[str]:
     return (osd.osd_uuid for osd in host.daemons_of(DaemonType.OSD) if osd.running and osd.osd_uuid)
 
 

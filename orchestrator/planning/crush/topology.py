@@ -63,7 +63,8 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
             continue
         top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
         wanted = {"root": top, **location_from_labels(host)}
-        if wanted.items() - {"root": top, **present}.items():
+        actual = {"root": top, **present}
+        if any(actual.get(level) != bucket for level, bucket in wanted.items()):
             yield _wrong_location_notice(buckets, host, wanted)
 
 
@@ -73,10 +74,8 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     The host is not moved. The message has the command that moves the host, and the amount
     of data that would move.
     """
-    name, words = (
-        buckets.of(host),
-        " ".join(f"{level}={bucket}" for level, bucket in wanted.items()),
-    )
+    name = buckets.of(host)
+    words = " ".join(f"{level}={bucket}" for level, bucket in wanted.items())
     from_labels = " ".join(
         f"{level}={bucket}" for level, bucket in location_from_labels(host).items()
     )
@@ -105,8 +104,7 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     reasons: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
         levels = location_from_labels(host) if present is None else present
-        why = next(_conflicts(levels, types, above), "") if present is None else ""
-        if why:
+        if present is None and (why := next(_conflicts(levels, types, above), "")):
             reasons[host.name] = why
             continue
         for level, name in levels.items():
@@ -120,28 +118,29 @@ def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] |
 
     Hosts that are not in the map have None instead, and come last.
     """
-    placed = [(host, buckets.above(host)) for host in buckets.facts.hosts.values()]
-    levels = [
-        (
-            host,
-            None if place is None else {level: place[level] for level in LEVELS if level in place},
-        )
-        for host, place in placed
-    ]
-    return sorted(levels, key=lambda pair: pair[1] is None)
+    in_map: list[tuple[Host, dict[str, str] | None]] = []
+    not_in_map: list[tuple[Host, dict[str, str] | None]] = []
+    for host in buckets.facts.hosts.values():
+        above = buckets.above(host)
+        if above is None:
+            not_in_map.append((host, None))
+        else:
+            in_map.append((host, {level: above[level] for level in LEVELS if level in above}))
+    return in_map + not_in_map
 
 
 def _conflicts(
     buckets: Mapping[str, str], types: Mapping[str, str], above: Mapping[str, Mapping[str, str]]
 ) -> Iterator[str]:
+    """Yield how a new host's `buckets`, given as `{level: name}`, contradict the known ones.
+
+    `types` has the level of each known bucket, and `above` the buckets above it.
+    """
     for level, name in buckets.items():
-        levels_with_name = (
-            types.get(name, level),
-            *(other_level for other_level in buckets if buckets[other_level] == name),
-        )
-        if other := next(
-            (other_level for other_level in levels_with_name if other_level != level), ""
-        ):
+        levels_with_name = [types.get(name, level)]
+        levels_with_name += [other for other in buckets if buckets[other] == name]
+        other = next((used for used in levels_with_name if used != level), "")
+        if other:
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
         for wider, parent in _wider_levels(buckets, level).items():
             known = above.get(name, {}).get(wider, parent)

@@ -43,7 +43,7 @@ def work(
 def _annotation_changes(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[DecommissionChange]:
-    """Yield the changes that start and cancel replacements, and clear a stale progress label."""
+    """Yield the changes that start and cancel replacements, and clear outdated progress."""
     known = {osd.uuid: osd for osd in cluster.osds}
     stored = {retiring.request.uuid: retiring.request for retiring in osds}
     for new, blocker in _new_replacements(spec, facts, cluster, osds):

@@ -45,8 +45,8 @@ class ClusterParts:
 
     @property
     def holds_data(self) -> bool:
-        disks, rest = (*self.devices, *self.volumes), (self.keys, self.old_data, self.crashes)
-        return bool(self.with_data or disks or any(rest))
+        has_disks = self.devices or self.volumes
+        return bool(self.with_data or has_disks or self.keys or self.old_data or self.crashes)
 
 
 def fsid_of(facts: Facts) -> Fsid | None:
@@ -99,23 +99,24 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
     daemons = tuple(daemon for daemon in host.daemons if _is_ours(host, daemon, fsid))
     old_data = tuple(folder for folder in host.put_aside if folder.fsid == fsid)
     member = host.conf.fsid == fsid or bool(daemons or disks or old_data)
+    is_our_host = _is_host_of(host, fsid)
     # Kubernetes removes the budgets with the CephCluster.
-    services = (
+    services = [
         service.name for service in host.services if service.record and service.name != BUDGETS
-    )
+    ]
+    if host.addons:
+        services.append("addons")
     return ClusterParts(
         host=host,
         daemons=daemons,
         disks=disks,
         devices=tuple(raw),
         volumes=tuple(volumes),
-        services=(*services, *(["addons"] if host.addons else []))
-        if _is_host_of(host, fsid)
-        else (),
-        conf=host.conf.fsid == fsid and host.conf.ours != "nothing",
-        keys=host.admin_keyring and _is_host_of(host, fsid),
+        services=tuple(services) if is_our_host else (),
+        conf=host.conf.fsid == fsid and host.conf.ours != "nothing",  # we wrote some of it
+        keys=host.admin_keyring and is_our_host,
         old_data=old_data,
-        crashes=host.crash_dumps if member and _is_host_of(host, fsid) else 0,
+        crashes=host.crash_dumps if member and is_our_host else 0,
     )
 
 

@@ -119,6 +119,7 @@ def _foreign_daemons(facts: Facts) -> Iterator[str]:
 
 
 def _sanitize_settings(spec: CephClusterSpec) -> Sanitizing | None:
+    """Return how the disks are wiped, or None if the manifest does not confirm the destruction."""
     policy = spec.cleanup_policy
     if policy.confirmation != DESTROY:
         return None
@@ -162,20 +163,23 @@ def _stop_steps(
 def _cleanup_steps(
     parts: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
 ) -> Iterator[CleanupStep]:
-    work = [
+    """Yield the step that removes the configuration, and with `destroy` also the data."""
+    to_clean = [
         host_parts
         for host_parts in parts
         if host_parts.configured or (destroy and host_parts.holds_data)
     ]
-    if work:
+    if to_clean:
         yield CleanupStep(
             changes=tuple(
-                change for host_parts in work for change in _cleanup_changes(host_parts, destroy)
+                change
+                for host_parts in to_clean
+                for change in _cleanup_changes(host_parts, destroy)
             ),
             fsid=fsid,
             mons=(),
-            admin_host=work[0].host.name,
-            hosts=tuple(_clean_host(host_parts, destroy) for host_parts in work),
+            admin_host=to_clean[0].host.name,
+            hosts=tuple(_clean_host(host_parts, destroy) for host_parts in to_clean),
             destroy=destroy,
         )
 
@@ -201,9 +205,10 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=how)
         for subject in _destroyed_files(parts):
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED)
-    for addon in parts.host.addons if parts.services else ():
-        subject = Subject(Noun.SERVICE, addon.name)
-        yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED)
+    if parts.services:
+        for addon in parts.host.addons:
+            subject = Subject(Noun.SERVICE, addon.name)
+            yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED)
     for service in parts.host.services:
         if service.name in parts.services:
             why = f"{DELETED}{host_services.kept_items_note(service)}"

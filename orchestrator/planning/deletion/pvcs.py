@@ -18,15 +18,17 @@ _DELETED = "the cluster is deleted"
 
 
 def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[PvcStep]:
+    """Yield the step that removes the PVCs' Jobs and CronJobs, and with `destroy` the PVCs."""
     pvcs = facts.claims or ()
-    work = [pvc_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
-    work += [pvc_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
+    changes = [pvc_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
+    changes += [pvc_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
     for pvc in pvcs:
         if destroy and pvc.fsid == fsid and not pvc.deleting:
             why = "confirmed by cleanupPolicy"
             subject = Subject(Noun.VOLUME_CLAIM, pvc.name)
             change = Change(action=Action.DESTROY, subject=subject, reason=why)
-            work.append(((change,), {"action": "delete", "name": pvc.name}))
-    if work:
+            changes.append(((change,), {"action": "delete", "name": pvc.name}))
+    if changes:
+        # Only one node reports the namespace's PVCs. The step runs there.
         host = next(host for host in facts.hosts.values() if host.claims is not None)
-        yield from pvc_tasks.step(Phase.REMOVAL, work, fsid, host.name)
+        yield from pvc_tasks.step(Phase.REMOVAL, changes, fsid, host.name)

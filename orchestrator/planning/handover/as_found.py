@@ -30,7 +30,7 @@ _OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
 def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
     written = host.adoption.recorded or any(daemon.record for daemon in host.daemons)
-    foreign = host.conf.present and host.conf.ours == "nothing"
+    foreign = host.conf.present and host.conf.ours == "nothing"  # we wrote none of its ceph.conf
     return host.reachable and foreign and not written and not host.platform.owns_all_daemons
 
 
@@ -55,8 +55,10 @@ def build_record(cluster: Cluster) -> AdoptionRecord:
     """
     caps: dict[str, list[dict[str, str]]] = {}
     for user in cluster.auth:
-        if (kind := _kind_of(user)) and user.caps not in caps.setdefault(kind, []):
-            caps[kind].append(dict(user.caps))
+        if kind := _kind_of(user):
+            known_variants = caps.setdefault(kind, [])
+            if user.caps not in known_variants:
+                known_variants.append(dict(user.caps))
     return AdoptionRecord(
         mons=tuple(sorted(address for mon in cluster.mons for address in mon.addrs)),
         caps={kind: tuple(variants) for kind, variants in caps.items()},
@@ -66,8 +68,11 @@ def build_record(cluster: Cluster) -> AdoptionRecord:
 
 def had_only_v2(cluster: Cluster | None) -> bool:
     """Return whether the mons had no v1 address when the cluster was adopted."""
-    mons = (cluster.requests.adoption or build_record(cluster)).mons if cluster else ()
-    return bool(mons) and all(address.startswith("v2:") for address in mons or ())
+    if not cluster:
+        return False
+    record = cluster.requests.adoption or build_record(cluster)
+    mons = record.mons or ()
+    return bool(mons) and all(address.startswith("v2:") for address in mons)
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:

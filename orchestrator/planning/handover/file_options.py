@@ -55,7 +55,8 @@ def stored_sections_of(daemon: Daemon) -> tuple[str, ...]:
     Unlike in ceph.conf, a section such as `mds.files` also applies to `mds.files.a`.
     """
     words = sections_of(daemon)[0].split(".")
-    return *(".".join(words[:count]) for count in range(len(words), 0, -1)), "global"
+    prefixes = [".".join(words[:count]) for count in range(len(words), 0, -1)]
+    return (*prefixes, "global")
 
 
 def options_in_files(facts: Facts) -> list[FileOption]:
@@ -108,12 +109,12 @@ def _why_not_movable(
 def _keeps_value(
     daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
 ) -> bool:
-    before, after = value_for(daemon, in_file, stored), value_for(daemon, {}, {**stored, **moving})
-    return (
-        before == after
-        if before is None or after is None
-        else option_values.are_equivalent(before, after)
-    )
+    """Return whether the daemon gets the same value once `moving` is in the config database."""
+    before = value_for(daemon, in_file, stored)
+    after = value_for(daemon, {}, {**stored, **moving})
+    if before is None or after is None:
+        return before == after
+    return option_values.are_equivalent(before, after)
 
 
 def value_for(daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str]) -> str | None:

@@ -1,6 +1,9 @@
 """Plans the takeover of a cluster from cephadm.
 
 The takeover disables the mgr module `cephadm`. No other step runs while that module is enabled.
+
+A daemon has a `unit` only if it runs in a container. `host.containers.services` maps each of the
+host's containers to its cephadm service.
 """
 
 from collections.abc import Collection, Iterator
@@ -41,6 +44,7 @@ def is_in_charge(facts: Facts) -> bool:
 
 
 def find_host(name: str, facts: Facts) -> Host | None:
+    """Return the inventory's host that has the same short hostname as cephadm's host `name`."""
     short = name.partition(".")[0].lower()
     hosts = facts.hosts.values()
     return next(
@@ -54,6 +58,7 @@ def address_of(host: Host) -> str:
 
 
 def blocking_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report why the cluster cannot be taken over from cephadm."""
     for host in facts.hosts.values():
         yield from (_blocker(text, host) for text in host.containers.obstacles)
     if not (facts.cluster and is_in_charge(facts)):
@@ -89,10 +94,8 @@ def propose(inputs: Inputs) -> Proposal:
     if not hosts or facts.cluster is None:
         return NOTHING
     mgrs = _mgr_targets(facts, facts.cluster)
-    changes = [
-        *[_OFF] * is_in_charge(facts),
-        *(change for host in hosts for change in _changes(host, mgrs)),
-    ]
+    changes = [_OFF] if is_in_charge(facts) else []
+    changes += [change for host in hosts for change in _changes(host, mgrs)]
     notices = tuple(_unmanaged_service_notices(hosts))
     if not changes or layout.admin_host is None:
         return Proposal(notices=notices)
@@ -114,6 +117,7 @@ def propose(inputs: Inputs) -> Proposal:
 
 
 def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
+    """Return the `address:port` at which Prometheus scrapes each mgr."""
     port = next(
         (entry.value for entry in cluster.config if entry.name == "mgr/prometheus/server_port"),
         9283,
@@ -123,14 +127,14 @@ def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
 
 
 def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
+    """Yield the changes for what cephadm has maintained: ceph.conf copies and scrape targets."""
     containers = host.containers
     if containers.own_confs:
         why = "each becomes a link to /etc/ceph/ceph.conf, which gets its options"
         subject = Subject(Noun.PART, "ceph.conf of the containers")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
-    if "prometheus" in containers.services.values() and not {*mgrs} <= {
-        *(containers.scraped_mgrs or ())
-    }:
+    scrapes_all_mgrs = set(mgrs) <= set(containers.scraped_mgrs or ())
+    if "prometheus" in containers.services.values() and not scrapes_all_mgrs:
         why = "it reads them from files, which name all mgrs; no restart"
         subject = Subject(Noun.PART, "targets of Prometheus")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)

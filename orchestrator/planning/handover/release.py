@@ -1,4 +1,9 @@
-"""Plans `orchestrator release`, which undoes an adoption. No daemon stops."""
+"""Plans `orchestrator release`, which undoes an adoption. No daemon stops.
+
+An adoption is the takeover of a cluster that another tool built. It saves the original state, in
+the cluster and on each host, and the release restores that state. A cluster that runs in containers
+is handed to cephadm instead.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -43,7 +48,8 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
         return Proposal(blocked=(NO_ANSWER,))
     if refused := tuple(_blockers(facts, cluster, operations)):
         return Proposal(blocked=refused)
-    if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
+    has_containers = any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons)
+    if has_containers:
         return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_our_state(host)]
     at_adoption, now = cluster.requests.adoption, as_found.build_record(cluster)
@@ -92,11 +98,10 @@ def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 
 def _has_our_state(host: Host) -> bool:
-    daemons, services = (
-        (daemon.record for daemon in host.daemons),
-        (service.record for service in host.services),
-    )
-    return host.adoption.recorded or any(daemons) or any(services)
+    """Return whether we have saved the host's ceph.conf, or set up a daemon or service there."""
+    has_our_daemon = any(daemon.record for daemon in host.daemons)
+    has_our_service = any(service.record for service in host.services)
+    return host.adoption.recorded or has_our_daemon or has_our_service
 
 
 def _options_back_to_ceph_conf(host: Host, cluster: Cluster) -> Sections:
@@ -119,8 +124,12 @@ def _options_back_to_ceph_conf(host: Host, cluster: Cluster) -> Sections:
 
 
 def _change(host: Host, *, mons_changed: bool) -> Change:
-    conf = "is restored, with today's mons" if mons_changed else "is restored"
-    conf = conf if host.adoption.recorded else "stays"
+    if not host.adoption.recorded:
+        conf = "stays"
+    elif mons_changed:
+        conf = "is restored, with today's mons"
+    else:
+        conf = "is restored"
     reason = f"drop-ins and records are removed; ceph.conf {conf}; nothing restarts"
     subject = Subject(Noun.PART, "host")
     return Change(action=Action.RELEASE, subject=subject, host=host.name, reason=reason)

@@ -28,6 +28,10 @@ Daemons = Mapping[str, Mapping[str, str]]
 
 
 def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -> Proposal:
+    """Propose the step that hands the cluster to cephadm, or report why that must wait.
+
+    If we took the cluster from cephadm, `requests.cephadm` has its daemons of that time.
+    """
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
         return NOTHING
@@ -42,6 +46,7 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     runs_our_crash_collector = any(
         name.startswith("crash.") for host in hosts for name in host.containers.made_here
     )
+    keeps_crash_user = runs_our_crash_collector or adoption.had_crash_user
     variables = {
         "cephadm_task": "hand_back",
         "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
@@ -51,9 +56,7 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
         },
         "adoption_state": "released",
         "adoption_mons_changed": adoption.mons != as_found.build_record(cluster).mons,
-        "adoption_removed_users": []
-        if runs_our_crash_collector or adoption.had_crash_user
-        else [as_found.CRASH],
+        "adoption_removed_users": [] if keeps_crash_user else [as_found.CRASH],
     }
     step = CephadmStep(
         phase=Phase.REMOVAL,
@@ -93,32 +96,32 @@ def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 
 def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
+    """Yield the name of each container on the host, with the service that it will belong to.
+
+    OSDs without a service of their own get a common one. An MDS that we created joins the service
+    of its filesystem, or of the first filesystem if it serves none.
+    """
     filesystems = {
         f"mds.{mds}": filesystem.name
         for filesystem in cluster.filesystems or ()
         for mds in filesystem.mds_states or filesystem.active
     }
-    names = [f"mds.{filesystem.name}" for filesystem in cluster.filesystems or ()]
+    mds_services = [f"mds.{filesystem.name}" for filesystem in cluster.filesystems or ()]
     for name, service in host.containers.services.items():
+        is_our_mds = name.startswith("mds.") and name in host.containers.made_here
         if name.startswith("osd.") and service in {"", "osd"}:
             yield name, _OSD_SERVICE
-        elif (
-            name.startswith("mds.")
-            and name in host.containers.made_here
-            and names
-            and service not in names
-        ):
-            yield name, f"mds.{filesystems[name]}" if name in filesystems else names[0]
+        elif is_our_mds and mds_services and service not in mds_services:
+            yield name, f"mds.{filesystems[name]}" if name in filesystems else mds_services[0]
         else:
             yield name, service
 
 
 def _host(host: Host) -> dict[str, Any]:
     labels = [name for name, value in host.labels.items() if value == "true"]
-    return {
-        "address": from_cephadm.address_of(host),
-        "labels": [*labels, *["_admin"] * host.admin_keyring],
-    }
+    if host.admin_keyring:
+        labels.append("_admin")
+    return {"address": from_cephadm.address_of(host), "labels": labels}
 
 
 def _changed_services(before: Daemons, now: Daemons) -> list[str]:
@@ -127,21 +130,28 @@ def _changed_services(before: Daemons, now: Daemons) -> list[str]:
     If the set of hosts has changed, all of Ceph's services count: even an unchanged placement
     could then move daemons.
     """
-    old, new = (
-        {(host, *pair) for host, services in daemons.items() for pair in services.items()}
-        for daemons in (before, now)
-    )
+    old, new = _placements(before), _placements(now)
     changed = {service for _, _, service in old ^ new}
     if before.keys() != {host for host in now if now[host]}:
         changed |= {service for _, _, service in new if service.startswith(_CEPH_SERVICE_TYPES)}
     return sorted(name for name in changed if name and not name.startswith("osd"))
 
 
+def _placements(daemons: Daemons) -> set[tuple[str, str, str]]:
+    """Return (host, container, service) for each container."""
+    return {
+        (host, name, service)
+        for host, services in daemons.items()
+        for name, service in services.items()
+    }
+
+
 def _rgw_spec_settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
+    """Return the port and zone of the service's first RGW that has a port, or else {}."""
     for host in hosts:
-        for name in (
-            name for name, its_service in host.containers.services.items() if its_service == service
-        ):
+        for name, its_service in host.containers.services.items():
+            if its_service != service:
+                continue
             options = {
                 entry.name: entry.value for entry in cluster.config if entry.who == f"client.{name}"
             }
@@ -164,11 +174,14 @@ def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterato
     yield Change(action=Action.ENABLE, subject=from_cephadm.MODULE, reason=why)
     present = {service for services in daemons.values() for service in services.values()}
     for name in sorted({*changed, *(service for service in present if service.startswith("osd"))}):
-        why = (
-            f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "
-            "as they are"
-        )
-        action, why = (Action.SET, why) if name in present else (Action.REMOVE, "it has no daemon")
+        if name in present:
+            action = Action.SET
+            why = (
+                f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "
+                "as they are"
+            )
+        else:
+            action, why = Action.REMOVE, "it has no daemon"
         yield Change(action=action, subject=Subject(Noun.PART, f"spec {name}"), reason=why)
     for host in hosts:
         why = "cephadm's SSH key is authorized; drop-ins and records go; nothing restarts"

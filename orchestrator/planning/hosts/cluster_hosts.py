@@ -43,8 +43,10 @@ def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
 def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> View:
     inventory, view = _Inventory(facts=facts), View.of(facts)
     belongs = inventory.may_hold_remains if deleting else inventory.includes
-    kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if belongs(host)}
-    return view if not kept or kept == facts.hosts else view.with_hosts(kept)
+    members = {
+        name: inventory.identified(host) for name, host in facts.hosts.items() if belongs(host)
+    }
+    return view if not members or members == facts.hosts else view.with_hosts(members)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,9 +64,9 @@ class _Inventory:
             return True
         if host.reachable:
             return not is_localhost(host.name) or self._has_cluster_data(host)
-        return self._has_unseen_daemons or not (
-            is_localhost(host.name) or self._has_mon_and_osd_groups
-        )
+        if self._has_unseen_daemons:
+            return True  # they may be on this unreachable host
+        return not is_localhost(host.name) and not self._has_mon_and_osd_groups
 
     def may_hold_remains(self, host: Host) -> bool:
         """Return whether to search this host for leftovers when the cluster is deleted.
@@ -119,6 +121,7 @@ class _Inventory:
         }
 
     def _is_member(self, host: Host) -> bool:
+        """Return whether the host is in an inventory group for daemons, such as `mons`."""
         return any(groups & set(host.groups) for groups in self._groups_by_daemon_type.values())
 
     @property
@@ -180,9 +183,9 @@ class _Inventory:
 
 def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
     """Yield the hosts of the inventory that do not belong to the cluster, each with the reason."""
-    kept = _keep_cluster_hosts(facts).hosts
+    members = _keep_cluster_hosts(facts).hosts
     for name in facts.hosts:
-        if name not in kept:
+        if name not in members:
             yield name, WORKSTATION if is_localhost(name) else OUTSIDER
 
 

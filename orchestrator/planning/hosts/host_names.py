@@ -70,11 +70,12 @@ def _resolve_placement(
 
     required = affinity.required_during_scheduling_ignored_during_execution
     preferred = affinity.preferred_during_scheduling_ignored_during_execution
+    resolved_required = None
+    if required:
+        terms = tuple(map(resolve_term, required.node_selector_terms))
+        resolved_required = NodeSelector(node_selector_terms=terms)
     resolved = NodeAffinity(
-        required_during_scheduling_ignored_during_execution=required
-        and NodeSelector(
-            node_selector_terms=tuple(map(resolve_term, required.node_selector_terms))
-        ),
+        required_during_scheduling_ignored_during_execution=resolved_required,
         preferred_during_scheduling_ignored_during_execution=tuple(
             weighted.model_copy(update={"preference": resolve_term(weighted.preference)})
             for weighted in preferred

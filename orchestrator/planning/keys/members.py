@@ -58,7 +58,7 @@ class Member:
 
 
 def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
-    """Return all members whose Ceph user exists, in the order of `GROUPS`; the active mgr last."""
+    """Return all members in the order of `GROUPS`. The active mgr comes after the standbys."""
     users = {"mon.", *(user.entity for user in cluster.auth)}
     daemons = list(_daemons(view, cluster))
     candidates = (*_shared_keys(view, cluster), *daemons, *_members_without_host(cluster, daemons))

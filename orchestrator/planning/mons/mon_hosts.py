@@ -250,8 +250,8 @@ class Places:
             return None  # unreachable hosts are reported elsewhere in the plan
         if not _has_programs(host):
             text = "ceph-mon is not installed; install the package ceph-mon"
-            are_packages_ours = host.package_policy or host.runtime is Runtime.PODMAN
-            if host.packages.manager and not are_packages_ours:
+            has_inventory_decided = host.package_policy or host.runtime is Runtime.PODMAN
+            if host.packages.manager and not has_inventory_decided:
                 text += ", or set ceph_packages: managed in the inventory"
             return Reason(code="MissingPackage", host=host.name, message=text)
         if self.address(host) is None and not self.networks.is_ambiguous:

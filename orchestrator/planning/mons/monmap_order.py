@@ -77,7 +77,7 @@ Place = Callable[[Monmap], PlacedMon | None]
 def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition | Reason]:
     """Yield the monmap changes, in order, that lead to the desired number of healthy mons.
 
-    `seats` is the present monmap. If that is impossible, the last item is the reason.
+    If that is impossible, the last item is the reason. `seats` is the present monmap.
     """
     monmap = seats
     while True:

@@ -31,7 +31,9 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
     # A failed forecast does not block new disks, because the cluster may need them to recover.
-    checked_keys = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
+    checked_keys = [edits.OUT, edits.OF_OSDS]
+    if not forecast.error:
+        checked_keys.append(edits.NEW)
     blocked = {key: reason for key in checked_keys for reason in blocking_reasons(key, cluster)}
     return replace(
         plan,
@@ -90,5 +92,6 @@ def _notices(forecast: Forecast) -> Iterator[Reason]:
     if forecast.error:
         text = f"the plan moves data, but cannot say how much: {forecast.error}"
         yield Reason(code="ConsequencesUnknown", message=text)
-    for key in {edit["key"] for edit in forecast.asked if edit.get("forced")} & {*forecast.harms}:
+    forced_keys = {edit["key"] for edit in forecast.asked if edit.get("forced")}
+    for key in forced_keys & set(forecast.harms):
         yield Reason(code="DataHasNoRoom", message=f"{forecast.harms[key]}; add disks soon")

@@ -34,20 +34,16 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     evaluator = LossEvaluator(facts, cluster)
     rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
     without_loss = evaluator.by_rules([])
-    levels = {
-        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
-        or [without_loss]
-        for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains)))
-    }
+    levels = {}  # for each level, narrowest first, the result of losing each of its buckets
+    for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains))):
+        results = [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
+        levels[level] = results or [without_loss]
     survived, unknown = "", ""
     for level, results in levels.items():
         if not all(result.survives for result in results):
             is_known_to_fail = any(result.stops or result.damage.may_stop for result in results)
-            unknown = (
-                ""
-                if is_known_to_fail
-                else next(text for result in results for text in result.unknown)
-            )
+            if not is_known_to_fail:
+                unknown = next(text for result in results for text in result.unknown)
             break
         survived = level
     return {

@@ -30,22 +30,29 @@ _POLL_SECONDS = 30.0
 
 
 def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
-    """Return the plan in which new OSDs start empty, and the throttle moves the data."""
+    """Return the plan in which new OSDs start empty, and the throttle moves the data.
+
+    New OSDs and OSDs that come back in get a "hold" step first. A drain is taken out of its step,
+    because "advance" carries it out.
+    """
     wanted, facts = inputs.objects.cluster, inputs.views.in_service
     cluster, requested_pace = facts.cluster, pace.wanted(wanted.annotations)
-    if not (
-        cluster
-        and plan.admin_host
-        and (cluster.move or (requested_pace and step_edits.has_data(cluster)))
-    ):
+    if not cluster or not plan.admin_host:
+        return plan
+    needs_throttle = cluster.move or (requested_pace and step_edits.has_data(cluster))
+    if not needs_throttle:
         return plan
     planned = step_edits.of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
     new = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
     move, effective_pace = cluster.move or Move(), requested_pace or Pace()
-    if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
-        text = f"backfill cannot be throttled: {why}. Or remove the annotations that set a pace"
+    upmap_obstacle = plan.forecast.no_upmaps if plan.forecast else ""
+    if (drains or new) and upmap_obstacle:
+        text = (
+            f"backfill cannot be throttled: {upmap_obstacle}. "
+            "Or remove the annotations that set a pace"
+        )
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
         return _without(plan, [*drains, *new])
     edits_of_moving_osds = [
@@ -62,7 +69,7 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
         for edit in planned
         if edit.get("reweight") and "weight" not in edit and edit["osd"] in up
     ]
-    if requested_pace and returning and not (plan.forecast and plan.forecast.no_upmaps):
+    if requested_pace and returning and not upmap_obstacle:
         plan = _without(plan, returning)
         hold = _hold_step(plan.layout, effective_pace, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
@@ -71,11 +78,14 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
         plan = _with_hold_step(
             plan, cluster, effective_pace, [edit["osd"] for edit in new if "osd" in edit]
         )
-    is_new = any(edit["osd"] not in move.osds for edit in drains)
-    must_advance = move.due or (cluster.move and pace.stored(cluster) != effective_pace)
-    if not move.error and (is_new or (must_advance and (move.osds or not expects_osds))):
-        plan = _with_step(plan, _advance_step(plan.layout, move, effective_pace, is_new=is_new))
-    is_outdated = pace.stored(cluster) != effective_pace and move.osds and not move.error
+    has_new_drain = any(edit["osd"] not in move.osds for edit in drains)
+    has_pace_changed = pace.stored(cluster) != effective_pace
+    must_advance = move.due or (cluster.move and has_pace_changed)
+    waits_for_first_osd = expects_osds and not move.osds
+    if not move.error and (has_new_drain or (must_advance and not waits_for_first_osd)):
+        advance = _advance_step(plan.layout, move, effective_pace, is_new=has_new_drain)
+        plan = _with_step(plan, advance)
+    is_outdated = has_pace_changed and move.osds and not move.error
     return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
 
 
@@ -88,6 +98,7 @@ def _with_step(plan: Plan, new: MoveStep) -> Plan:
 
 
 def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
+    """Return whether the device sets ask for more OSDs than exist on PVCs."""
     existing_osds = {pvc.osd.uuid for pvc in facts.claims or () if pvc.osd}
     wanted = sum(group.count for group in spec.storage.storage_class_device_sets)
     return facts.claims is not None and len(existing_osds) < wanted
@@ -135,6 +146,7 @@ def _advance_step(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> M
 
 
 def step(layout: Layout, change: Change, **given: object) -> MoveStep:
+    """Return a step that runs the role `move`. Each keyword becomes a variable `move_NAME`."""
     return MoveStep(
         phase=Phase.BACKFILL,
         changes=(change,),

@@ -149,8 +149,10 @@ class _Server(NamedTuple):
 def _servers(facts: Facts) -> Iterator[_Server]:
     for row in (row for row in roster.rows(facts) if row.type is not DaemonType.OSD):
         yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
-    for addon in (row for row in roster.addons(facts) if row.type in _WITH_CLIENTS and row.host):
-        service = facts.hosts[HostName(addon.host or "")].containers.services.get(addon.name)
+    for addon in roster.addons(facts):
+        if addon.type not in _WITH_CLIENTS or not addon.host:
+            continue
+        service = facts.hosts[HostName(addon.host)].containers.services.get(addon.name)
         serves = addon.state == "running" and addon.serves is not False
         yield _Server(addon.type, addon.id, service or addon.service, addon.host, serves)
 
@@ -174,6 +176,7 @@ class LossEvaluator:
         self.parts = {str(part): part for part in self._parts()}
 
     def _parts(self) -> Iterator[Part]:
+        """Yield each OSD, and each CRUSH bucket with the OSDs and hosts that are lost with it."""
         for osd in self._leaves:
             yield Part(level="osd", name=f"osd.{osd}", item=f"osd.{osd}", osds=frozenset({osd}))
         cluster, hosts = self._cluster, self._facts.hosts
@@ -196,24 +199,22 @@ class LossEvaluator:
             if osd.up and osd.id not in located and osd.host not in buckets
         }
         crush_locations = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
-        for level, item in sorted(
-            {
-                pair
-                for location in (*crush_locations, *locations.values())
-                for pair in location.items()
-            }
-        ):
+        all_buckets = {
+            pair
+            for location in (*crush_locations, *locations.values())
+            for pair in location.items()
+        }
+        for level, item in sorted(all_buckets):
             bucket_hosts = frozenset(
                 name for name in locations if locations[name].get(level) == item
             )
             osds = {osd.id for _, osd in osds_by_bucket.get((level, item), ())}
+            osds_on_hosts = {osd for name in bucket_hosts for osd in running[name]}
             yield Part(
                 level=level,
                 name=min(bucket_hosts) if level == "host" and bucket_hosts else item,
                 item=item,
-                osds=frozenset(
-                    osds.union(*map(running.__getitem__, bucket_hosts)) & self._leaves.keys()
-                ),
+                osds=frozenset((osds | osds_on_hosts) & self._leaves.keys()),
                 hosts=bucket_hosts,
                 possible_hosts=frozenset(name for name in unplaced if level not in locations[name]),
                 unseen=tuple(
@@ -222,6 +223,7 @@ class LossEvaluator:
             )
 
     def _unplaced(self, locations: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
+        """Return the hosts that are not in the CRUSH map."""
         return [
             name for name in locations if locations[name]["host"] not in self._cluster.crush_hosts
         ]
@@ -321,6 +323,7 @@ class LossEvaluator:
         return self.verdict(parts, replace(damage, doubt=self.rules.damage_today))
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
+        """Return what clients notice, given the `damage` to PGs and the daemons that are lost."""
         survivors = list(self._surviving_servers(lost))
         stopped = self._stopped(survivors, damage.inactive_pgs.keys())
         certain_survivors = [server for server in survivors if not self._may_be_lost(server, lost)]
@@ -346,6 +349,7 @@ class LossEvaluator:
     def _blind_spots(
         self, lost: Sequence[Part], damage: Damage, stopped: _Stopped, at_worst: _Stopped
     ) -> Iterator[str]:
+        """Yield what we do not know. `at_worst` also loses the daemons whose place is unknown."""
         if names := join_limited([host for part in lost for host in part.unseen]):
             yield f"which daemons run on {names}, as the inventory lacks these hosts"
         if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
@@ -377,8 +381,11 @@ class LossEvaluator:
         return self._facts.platform.places_daemons and server.type != DaemonType.MON
 
     def _may_be_lost(self, server: _Server, lost: Sequence[Part]) -> bool:
-        wide = (part for part in lost if part.level != "osd" and not self._is_rescheduled(server))
-        return any(server.host is None or server.host in part.possible_hosts for part in wide)
+        """Return whether the daemon may be in a lost bucket, because its place is unknown."""
+        if self._is_rescheduled(server):
+            return False
+        buckets = (part for part in lost if part.level != "osd")
+        return any(server.host is None or server.host in part.possible_hosts for part in buckets)
 
     def _stopped(self, survivors: Sequence[_Server], pools: Collection[str]) -> _Stopped:
         mons = sum(server.type == DaemonType.MON for server in survivors)
@@ -388,30 +395,29 @@ class LossEvaluator:
         return _Stopped(mons, tuple(sorted(pools)), filesystems, gateways)
 
     def _filesystems(self, survivors: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
+        """Yield the filesystems that lose a pool, or have too few standbys for their lost MDS."""
         all_filesystems = self._cluster.filesystems or ()
         alive = {
             server.id: server.set_name for server in survivors if server.type == DaemonType.MDS
         }
         free = alive.keys() - {name for filesystem in all_filesystems for name in filesystem.active}
         for filesystem in all_filesystems:
-            states, vacant = (
-                filesystem.mds_states or {},
-                filesystem.ranks - len(alive.keys() & filesystem.active),
-            )
+            states = filesystem.mds_states or {}
+            vacant = filesystem.ranks - len(alive.keys() & filesystem.active)
             dedicated = sorted(name for name in free if alive[name] == f"mds.{filesystem.name}")
             others = sorted(
                 name for name in free - {*dedicated} if "replay" not in states.get(name, "")
             )
             standbys = [*dedicated, *others][: max(0, vacant)]
             free -= {*standbys}
-            if len(standbys) < vacant or {filesystem.metadata_pool, *filesystem.data_pools} & {
-                *pools
-            }:
+            own_pools = {filesystem.metadata_pool, *filesystem.data_pools}
+            if len(standbys) < vacant or not own_pools.isdisjoint(pools):
                 yield filesystem.name
 
     def _gateways(
         self, survivors: Sequence[_Server], pools: Collection[str], filesystems: Collection[str]
     ) -> Iterator[str]:
+        """Yield the RGW, NFS and other gateway services that lose all daemons, or their data."""
         servers = (
             server for server in self._servers if server.type in {DaemonType.RGW, *_WITH_CLIENTS}
         )
@@ -420,11 +426,12 @@ class LossEvaluator:
         for service in grouped(servers, lambda server: server.set_name):
             kind, _, name = service.partition(".")
             # Pools with other names may belong to any store, and an export to any filesystem.
-            store_pools = {
-                pool for pool in rgw_pools if pool.startswith(f"{name}.rgw.")
-            } or rgw_pools
-            lacks_data = {"rgw": store_pools & {*pools}, "nfs": filesystems or ".nfs" in pools}.get(
-                kind
-            )
+            lacks_data = False
+            if kind == "rgw":
+                named_pools = {pool for pool in rgw_pools if pool.startswith(f"{name}.rgw.")}
+                store_pools = named_pools or rgw_pools
+                lacks_data = not store_pools.isdisjoint(pools)
+            elif kind == "nfs":
+                lacks_data = bool(filesystems) or ".nfs" in pools
             if lacks_data or service not in staying:
                 yield service

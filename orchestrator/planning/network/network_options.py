@@ -20,14 +20,9 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
     If the manifest does not choose between IPv4 and IPv6, the addresses of the mons decide.
     """
     mons = tuple(mons)
-    return _mgr_family(spec, mons) | {
-        (GLOBAL, name): value
-        for name, value in {
-            **range_options(spec),
-            **bind_options(spec, mons),
-            **_connections(spec),
-        }.items()
-    }
+    global_options = {**range_options(spec), **bind_options(spec, mons), **_connections(spec)}
+    by_section = {(GLOBAL, name): value for name, value in global_options.items()}
+    return _mgr_family(spec, mons) | by_section
 
 
 def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[str, str], str]:
@@ -80,4 +75,6 @@ def _connections(spec: CephClusterSpec) -> dict[str, str]:
         options = dict.fromkeys(modes, "secure") | {MAP_OPTIONS: "ms_mode=secure"}
     elif spec.network.connections.only_msgr2:
         options = {MAP_OPTIONS: "ms_mode=prefer-crc"}
-    return options | ({"ms_osd_compress_mode": "force"} if connections.compression.enabled else {})
+    if connections.compression.enabled:
+        options["ms_osd_compress_mode"] = "force"
+    return options

@@ -50,10 +50,11 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
     for network in ("public", "cluster"):
         name, addr_option = f"{network}_network", f"{network}_addr"
         ranges = options.get(("osd", name), options.get((network_options.GLOBAL, name), ""))
-        if not ranges or any(
-            option == addr_option or (option == name and (who.startswith("osd.") or "/" in who))
-            for who, option in options
-        ):
+        has_fixed_address = any(option == addr_option for _, option in options)
+        differs_by_osd = any(
+            option == name and (who.startswith("osd.") or "/" in who) for who, option in options
+        )
+        if not ranges or has_fixed_address or differs_by_osd:
             continue
         for host in facts.hosts.values():
             in_conf = {

@@ -78,7 +78,7 @@ def plan_round(
     return Round(
         batch=batch,
         restarts=restarts,
-        # `policy.asked` is false if the manifest turns the ok-to-stop check off.
+        # `policy.asked` is false if the ok-to-stop check is skipped for this cluster.
         next=replace(restarts, waiting=tuple(remaining)) if policy.asked else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
         notices=(reason,) if batch.osds and remaining else (),

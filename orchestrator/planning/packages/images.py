@@ -176,9 +176,8 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     ready = [host for host in on_other_image if not paused and _may_use(host, pinned, facts)]
     digest = pinned.digest if pinned else ""
     # If no running daemon is at risk, one step both pulls and activates the image.
-    pull_first = any(host.daemons for host in on_other_image) or not (
-        pinned or demands.is_new(facts)
-    )
+    affects_daemons = any(host.daemons for host in on_other_image)
+    pull_first = affects_daemons or (not pinned and not demands.is_new(facts))
     pulls = [
         ImageTask(
             host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest

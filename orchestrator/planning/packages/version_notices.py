@@ -24,9 +24,8 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
         is_relevant = host.daemons or facts.cluster is None
         if not installed or not is_relevant:
             continue
-        if not host_target.matching(image_version, [installed]) and not host_target.is_managed(
-            host
-        ):
+        matches_image = host_target.matching(image_version, [installed])
+        if not matches_image and not host_target.is_managed(host):
             differing.append(f"{host.name} has {host.ceph_version}")
     uses_packages = any(not host.runtime.has_containers for host in facts.hosts.values())
     if image and not image_version and uses_packages:

@@ -55,11 +55,13 @@ class Rules:
 
     @cached_property
     def pod(self) -> Pod:
+        """The new daemon, described as the pod that Rook would create."""
         usual = pods.pod(self.spec, self.kind, "", self.namespace)
         return replace(usual, labels={**usual.labels, **self.labels})
 
     @cached_property
     def others(self) -> tuple[Placed, ...]:
+        """The existing daemons as pods. Without any placement rules, they do not matter."""
         if not self.spec.placement:
             return ()
         return tuple(pods.existing_pods(self.spec, self.facts, self.namespace, self.leaving))
@@ -103,10 +105,8 @@ class Rules:
         zones = mon_zones.of_stretch_cluster(self.spec)
         if zones is None or self.kind is DaemonType.MON:
             return 0
-        site, daemon_hosts = (
-            zones.of(host.labels),
-            (daemon_host for daemon_host, _ in self.facts.daemons(self.kind)),
-        )
+        site = zones.of(host.labels)
+        daemon_hosts = (daemon_host for daemon_host, _ in self.facts.daemons(self.kind))
         count = sum(zones.of(other.labels) == site for other in (*daemon_hosts, *added))
         return count if site in zones.with_data else math.inf
 
@@ -240,13 +240,13 @@ def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     always = spec.storage.schedule_always
     taints = [taint for taint in host.taints if not (always and taint in host.cordon)]
-    for name, placement in (
-        ("osd", placing.for_daemon_type(spec, DaemonType.OSD)),
-        ("prepareosd", placing.for_osd_preparation(spec)),
-    ):
-        why = node_affinity.refusal(host, placement.node_affinity) or _taint_reason(
-            tolerations.blocking_taints(taints, placement.tolerations)
-        )
+    placements = {
+        "osd": placing.for_daemon_type(spec, DaemonType.OSD),
+        "prepareosd": placing.for_osd_preparation(spec),
+    }
+    for name, placement in placements.items():
+        blocking_taints = tolerations.blocking_taints(taints, placement.tolerations)
+        why = node_affinity.refusal(host, placement.node_affinity) or _taint_reason(blocking_taints)
         if why:
             return f"placement of {name}: {why}"
     return ""

@@ -71,11 +71,12 @@ def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) ->
 
 def _missing_labels(term: NodeSelectorTerm, hosts: Sequence[Host]) -> str:
     labels = [node_labels(host) for host in hosts]
-    return " and ".join(
-        f"{requirement.key}={' or '.join(requirement.values)}"
-        if requirement.values
-        else requirement.key
-        for requirement in term.match_expressions
-        if requirement.operator in {"In", "Exists"} and requirement.key != HOSTNAME_LABEL
-        if not any(label_selectors.matches(requirement, host_labels) for host_labels in labels)
-    )
+    texts = []
+    for requirement in term.match_expressions:
+        if requirement.operator not in {"In", "Exists"} or requirement.key == HOSTNAME_LABEL:
+            continue
+        if any(label_selectors.matches(requirement, host_labels) for host_labels in labels):
+            continue
+        values = " or ".join(requirement.values)
+        texts.append(f"{requirement.key}={values}" if requirement.values else requirement.key)
+    return " and ".join(texts)

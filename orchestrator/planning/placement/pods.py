@@ -72,11 +72,15 @@ def _common_labels(kind: DaemonType, namespace: str) -> dict[str, str]:
 
 
 def _instance_labels(kind: DaemonType, daemon_id: str) -> dict[str, str]:
-    extra = {DaemonType.MGR: "instance", DaemonType.OSD: "ceph-osd-id"}
-    names = ("ceph_daemon_id", "app.kubernetes.io/instance", str(kind))
-    served = {FILESYSTEM: daemon_id.rpartition("-")[0]} if kind is DaemonType.MDS else {}
-    id_labels = dict.fromkeys((*names, *([extra[kind]] if kind in extra else [])), daemon_id)
-    return {**id_labels, **served}
+    id_keys = ["ceph_daemon_id", "app.kubernetes.io/instance", str(kind)]
+    if kind is DaemonType.MGR:
+        id_keys.append("instance")
+    if kind is DaemonType.OSD:
+        id_keys.append("ceph-osd-id")
+    labels = dict.fromkeys(id_keys, daemon_id)
+    if kind is DaemonType.MDS:
+        labels[FILESYSTEM] = daemon_id.rpartition("-")[0]
+    return labels
 
 
 def existing_pods(
@@ -86,6 +90,7 @@ def existing_pods(
 
     Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
     """
+    # The id of an adopted MDS does not show its filesystem; `adopted_by` does.
     adopted_by = facts.adopted_by if isinstance(facts, View) else {}
     for host in facts.hosts.values():
         for daemon in host.daemons:

@@ -113,14 +113,15 @@ class Spread:
                 raw[host.name] += count * weight + (constraint.max_skew - 1)
         rounded = {name: math.floor(value + 0.5) for name, value in raw.items()}
         low, high = min(rounded.values(), default=0), max(rounded.values(), default=0)
-        return [
-            0
-            if host.name not in rounded
-            else BEST
-            if high == 0
-            else BEST * (high + low - rounded[host.name]) // high
-            for host in feasible
-        ]
+
+        def score(host: Host) -> int:
+            if host.name not in rounded:
+                return 0  # it lacks a topology label
+            if high == 0:
+                return BEST
+            return BEST * (high + low - rounded[host.name]) // high  # fewer pods score higher
+
+        return [score(host) for host in feasible]
 
 
 def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]) -> int:

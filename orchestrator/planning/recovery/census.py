@@ -27,6 +27,8 @@ _RECOVERY_EPOCH_JUMP = 10
 
 @dataclass(frozen=True, slots=True)
 class CountedMon:
+    """A mon of the monmap with its state. `problem` says why its store cannot be used."""
+
     mon: PlacedMon
     state: MonState
     problem: str = ""
@@ -51,12 +53,12 @@ def mon_states(facts: Facts) -> tuple[CountedMon, ...]:
         PlacedMon(name=mon.id, host=host.name, address="")
         for host, mon in facts.daemons(DaemonType.MON)
     ]
-    return tuple(_count(facts, mon) for mon in members)
+    return tuple(_classify(facts, mon) for mon in members)
 
 
-def _count(facts: Facts, mon: PlacedMon) -> CountedMon:
+def _classify(facts: Facts, mon: PlacedMon) -> CountedMon:
     if mon.host is None:
-        return _count_without_address(facts, mon)
+        return _classify_without_host(facts, mon)
     host = facts.hosts[mon.host]
     daemons = [
         daemon for daemon in host.daemons_of(DaemonType.MON) if mon_members.is_data_of(daemon, mon)
@@ -68,12 +70,11 @@ def _count(facts: Facts, mon: PlacedMon) -> CountedMon:
     if not daemons[0].fsid:
         return CountedMon(mon, MonState.UNREADABLE, daemons[0].problem)
     ips = set(addresses.host_ips(host))
-    return CountedMon(
-        mon, MonState.INTACT if mon.served or not ips or mon.address in ips else MonState.MOVED
-    )
+    has_its_address = mon.served or not ips or mon.address in ips  # `served`: by a Service's IP
+    return CountedMon(mon, MonState.INTACT if has_its_address else MonState.MOVED)
 
 
-def _count_without_address(facts: Facts, mon: PlacedMon) -> CountedMon:
+def _classify_without_host(facts: Facts, mon: PlacedMon) -> CountedMon:
     """Find the state of a mon whose monmap address matches no reachable host.
 
     If the hosts' addresses changed, an interrupted recovery may have moved the mon's store aside.

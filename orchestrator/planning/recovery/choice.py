@@ -75,9 +75,11 @@ def choose(remains: Remains, inputs: RecoveryInputs) -> Method:
         return method
     if remains.is_stretched:
         raise RefusedError("a stretch cluster cannot go on with one mon; recover it by hand")
-    unread = (osd.name for _, osd in osds_in(remains.scans) if osd.problem)
-    others = dict.fromkeys((*remains.unreachable, *unread)) if method is Method.REBUILD else {}
-    require_lost({**remains.unknown, **others}, inputs)
+    must_be_lost = dict(remains.unknown)
+    if method is Method.REBUILD:  # any host or OSD that we could not read may have newer maps
+        unread = (osd.name for _, osd in osds_in(remains.scans) if osd.problem)
+        must_be_lost |= dict.fromkeys((*remains.unreachable, *unread))
+    require_lost(must_be_lost, inputs)
     return method
 
 
@@ -88,7 +90,7 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     is_majority = 2 * sum(not store.has_moved for store in remains.stores) > len(newest.members)
     # A mon that lacks the newest OSD maps would reuse their epochs for different maps. A majority
     # may lag by one epoch: it can still commit the map that only the lost leader had published.
-    allowed_lag = int(is_majority and len(newest.members) > 1)
+    allowed_lag = 1 if is_majority and len(newest.members) > 1 else 0
     if newest.osd_epoch + allowed_lag < newest_osd_map(remains.scans):
         return Method.REBUILD
     monmap, osd_map = inputs.backup_epochs
@@ -104,6 +106,8 @@ def require_lost(needed: Mapping[str, str | None], inputs: RecoveryInputs) -> No
     """Raise RefusedError unless `--lost` confirms each of these names.
 
     Only the admin can know that something is lost for good. Naming a host also confirms its mon.
+
+    `needed` maps each name to its host, if it is a mon with a known host, and else to None.
     """
     unconfirmed = [
         name
@@ -127,10 +131,10 @@ def source_of_maps(
     scans: Mapping[HostName, HostScan], near: str | None
 ) -> tuple[HostName, ScannedOsd]:
     """Return the OSD from whose maps the mon store is rebuilt. Prefer an OSD on the host `near`."""
-    epoch, kept = newest_osd_map(scans), osds_to_keep_running(scans)
+    epoch, must_run = newest_osd_map(scans), osds_to_keep_running(scans)
     newest = [(host, osd) for host, osd in osds_in(scans) if osd.epoch == epoch > 0]
     on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]
-    if sources := [(host, osd) for host, osd in on_disks if osd not in kept]:
+    if sources := [(host, osd) for host, osd in on_disks if osd not in must_run]:
         return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))
     if on_disks:
         raise RefusedError(losses.ALL_LOCKED)

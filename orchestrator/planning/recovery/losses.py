@@ -24,6 +24,11 @@ def not_known_lost(names: Sequence[str]) -> str:
 
 
 def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
+    """Warn against starting the absent mons `names` again.
+
+    `first` is the mon that the cluster continues with. `finds_it` is true if an old mon that starts
+    would find `first`, and so learn that it was removed.
+    """
     if names:
         until = f"unless mon.{first.name} runs and can be reached" if finds_it else "with its store"
         verb = "are" if len(names) > 1 else "is"
@@ -33,6 +38,10 @@ def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) ->
 def of_reduction(
     first: PlacedMon, inputs: RecoveryInputs, unread: Sequence[str], *, moved: bool
 ) -> Iterator[str]:
+    """Yield the warnings for reducing the monmap to the mon `first`.
+
+    `unread` has the hosts and OSDs that could not be scanned. `moved`: `first` gets a new address.
+    """
     if unread:
         yield (
             f"{join_limited(unread)} could not be asked. If mon.{first.name} was out of the quorum "
@@ -47,6 +56,10 @@ def of_reduction(
 def of_rebuild(
     scans: Mapping[HostName, HostScan], inputs: RecoveryInputs, *, outdated: bool
 ) -> Iterator[str]:
+    """Yield the warnings for rebuilding a mon store from the maps of an OSD.
+
+    `outdated` is true if a mon's store has survived, but is older than the OSDs' maps.
+    """
     if outdated:
         yield "the OSDs have newer maps than each mon that is left, so its store is not enough"
     if inputs.backup_made or outdated:

@@ -71,12 +71,14 @@ class _Planner:
 
     @cached_property
     def mons(self) -> tuple[CountedMon, ...]:
-        return tuple(
-            CountedMon(counted.mon, MonState.UNREADABLE, problem)
-            if counted.state in census.SURVIVED and (problem := self.store(counted).problem)
-            else counted
-            for counted in census.mon_states(self.facts)
-        )
+        """The state of each mon. A surviving store that the scan could not read is `UNREADABLE`."""
+        mons = []
+        for counted in census.mon_states(self.facts):
+            problem = self.store(counted).problem if counted.state in census.SURVIVED else ""
+            mons.append(
+                CountedMon(counted.mon, MonState.UNREADABLE, problem) if problem else counted
+            )
+        return tuple(mons)
 
     @property
     def has_begun(self) -> bool:
@@ -123,6 +125,7 @@ class _Planner:
                 yield f"{osd.name} on {host} cannot be read: {osd.problem}"
 
     def resume(self) -> Recovery:
+        """Return the last steps of an interrupted recovery, which has restored the quorum."""
         host = next(name for name, scan in self.scans.items() if scan.begun)
         first = next((counted.mon for counted in self.mons if counted.mon.host == host), None)
         steps = tuple(self._start_steps(first)) if first else ()
@@ -131,6 +134,7 @@ class _Planner:
         return Recovery(findings=findings, first=first, steps=steps, warnings=warnings)
 
     def recover(self) -> Recovery:
+        """Choose the method and the first mon, and return the steps. May raise RefusedError."""
         remains = self._remains()
         if wrong := sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
             raise choice.unknown_lost_name_error(wrong[0])
@@ -151,15 +155,12 @@ class _Planner:
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
             raise RefusedError(text)
-        moved, rebuilds = (
-            newest is not None and newest.state is MonState.MOVED,
-            method is Method.REBUILD,
-        )
-        recovery = (
-            self._rebuild(first, outdated=newest is not None)
-            if rebuilds
-            else self._reduce(first, moved=moved, stopped=self.has_begun)
-        )
+        moved = newest is not None and newest.state is MonState.MOVED
+        rebuilds = method is Method.REBUILD
+        if rebuilds:
+            recovery = self._rebuild(first, outdated=newest is not None)
+        else:
+            recovery = self._reduce(first, moved=moved, stopped=self.has_begun)
         absent = [counted.name for counted in self.mons if counted.state is MonState.UNREACHABLE]
         if newest is None:
             absent += [
@@ -205,16 +206,11 @@ class _Planner:
         alive |= {osd.name for _, osd in self.osds if not osd.problem}
         if lost in alive:
             return not self.has_begun
-        if (
-            lost.startswith("mon.")
-            and not self.has_begun
-            and any(counted.mon.address for counted in self.mons)
-        ):
-            aside = (name for host in self.facts.hosts.values() for name in host.removed_mons)
-            return lost.removeprefix("mon.") not in {
-                *aside,
-                *(counted.mon.name for counted in self.mons),
-            }
+        has_monmap = any(counted.mon.address for counted in self.mons)
+        if lost.startswith("mon.") and not self.has_begun and has_monmap:
+            known_mons = {name for host in self.facts.hosts.values() for name in host.removed_mons}
+            known_mons |= {counted.mon.name for counted in self.mons}
+            return lost.removeprefix("mon.") not in known_mons
         is_known = lost in self.unreachable_hosts or endpoints.is_address(lost)
         return not (is_known or lost.startswith(("mon.", "osd.")))
 
@@ -237,6 +233,11 @@ class _Planner:
         return places.place(host_choice.next_daemon_ids(1, used)[0], ())
 
     def _reduce(self, first: PlacedMon, *, moved: bool, stopped: bool) -> Recovery:
+        """Return the steps that make `first` the only mon.
+
+        If it has `moved` to a new address, all daemons restart. If an earlier try has `stopped`
+        them, they are started again.
+        """
         text = (
             f"copy the store of {_named(first)}, and start it as the only mon, at {first.address}"
         )
@@ -251,6 +252,10 @@ class _Planner:
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _rebuild(self, first: PlacedMon, *, outdated: bool) -> Recovery:
+        """Return the steps that rebuild the store of `first` from the maps of an OSD.
+
+        `outdated` is true if the mon still has a store, which is older than these maps.
+        """
         host, source = choice.source_of_maps(self.scans, first.host)
         from_store = outdated and not self.inputs.backup_made
         options = {
@@ -261,9 +266,11 @@ class _Planner:
         }
         if not self.unreachable_hosts:  # otherwise the list of OSDs may be incomplete
             options["known_osds"] = [*(osd.name for _, osd in self.osds), *self.inputs.lost]
-        extra_source = (
-            ", its old store" if from_store else ", the backup" if self.inputs.backup_made else ""
-        )
+        extra_source = ""
+        if from_store:
+            extra_source = ", its old store"
+        elif self.inputs.backup_made:
+            extra_source = ", the backup"
         steps = (
             *self._aside_steps(first),
             self._stop_step(choice.osds_to_keep_running(self.scans)),
@@ -306,9 +313,9 @@ class _Planner:
         ranges = {"public": self.spec.public_ranges, "cluster": self.spec.cluster_ranges}
         return {"networks": {f"{name}_network": ",".join(cidrs) for name, cidrs in ranges.items()}}
 
-    def _stop_step(self, kept: Sequence[ScannedOsd]) -> RecoveryStep:
-        options = {"kept_osds": [osd.id for osd in kept], **self._networks}
-        exception = f" except {join_limited([osd.name for osd in kept])}" if kept else ""
+    def _stop_step(self, spared: Sequence[ScannedOsd]) -> RecoveryStep:
+        options = {"kept_osds": [osd.id for osd in spared], **self._networks}
+        exception = f" except {join_limited([osd.name for osd in spared])}" if spared else ""
         text = f"stop all other daemons{exception}, and write the mon's address into each ceph.conf"
         return RecoveryStep(StepKind.STOP, dict.fromkeys(self.scans, options), text)
 

@@ -71,22 +71,22 @@ class Rebuild:
 
 def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     """Choose the recovery, or raise RefusedError. A store named by `--lost` is not used."""
-    ours = _own_stores(node_facts)
-    if any(store.answers for store in ours):
+    own_stores = _own_stores(node_facts)
+    if any(store.answers for store in own_stores):
         raise RefusedError("the mons have a quorum; `orchestrator plan` says what is left to do")
-    lost = _lost_mons(node_facts, ours, inputs)
+    lost = _lost_mons(node_facts, own_stores, inputs)
     inputs = replace(inputs, lost=(*inputs.lost, *(f"mon.{mon}" for mon in lost)))
-    kept = _survivors(node_facts, ours, lost)
-    missing = sorted(
-        (kept[0].members if kept else node_facts.mon_nodes).keys() - {store.mon for store in kept}
-    )
+    surviving = _survivors(node_facts, own_stores, lost)
+    members = surviving[0].members if surviving else node_facts.mon_nodes
+    missing = sorted(members.keys() - {store.mon for store in surviving})
+    # These mons are certainly lost: their node was scanned, and has no store of theirs.
     without_store = {
         mon
         for mon in missing
         if node_facts.mon_nodes.get(mon) in node_facts.scans and mon not in node_facts.damaged
     }
     remains = choice.Remains(
-        stores=kept,
+        stores=surviving,
         scans=node_facts.scans,
         unknown={
             f"mon.{mon}": node_facts.mon_nodes.get(mon)
@@ -104,14 +104,14 @@ def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     if node_facts.unreachable and not node_facts.listed:
         choice.require_lost(dict.fromkeys(f"mon.{mon}" for mon in missing), inputs)
     if method is Method.REDUCE:
-        others = tuple(sorted(kept[0].members.keys() - {kept[0].mon}))
-        return Recovery(kept=kept[:1], others=others, forced=True)
+        others = tuple(sorted(surviving[0].members.keys() - {surviving[0].mon}))
+        return Recovery(kept=surviving[:1], others=others, forced=True)
     if node_facts.is_whole:
         raise RefusedError(
             "the namespace knows its mons, and most of them have their stores. The operator "
             "starts them; if it does not, `orchestrator plan` says why"
         )
-    return Recovery(kept=kept, others=tuple(missing), forced=False)
+    return Recovery(kept=surviving, others=tuple(missing), forced=False)
 
 
 def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
@@ -134,7 +134,9 @@ def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
     return choice.newest_first([store for store in filled if node_facts.fsid in {"", store.fsid}])
 
 
-def _lost_mons(node_facts: NodeFacts, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
+def _lost_mons(
+    node_facts: NodeFacts, own_stores: Sequence[MonStore], inputs: RecoveryInputs
+) -> set[str]:
     """Return the ids of the mons that `--lost` names.
 
     A mon may be named with or without `mon.`, or by its node.
@@ -143,7 +145,7 @@ def _lost_mons(node_facts: NodeFacts, ours: Sequence[MonStore], inputs: Recovery
         *node_facts.unreachable,
         *(osd.name for _, osd in choice.osds_in(node_facts.scans) if osd.problem),
     }
-    known = {*node_facts.used, *(mon for store in ours for mon in store.members)}
+    known = {*node_facts.used, *(mon for store in own_stores for mon in store.members)}
     named = [name for name in inputs.lost if name not in others]
     if unknown := sorted(name for name in named if name.removeprefix("mon.") not in known):
         raise choice.unknown_lost_name_error(unknown[0])
@@ -154,16 +156,16 @@ def _lost_mons(node_facts: NodeFacts, ours: Sequence[MonStore], inputs: Recovery
 
 
 def _survivors(
-    node_facts: NodeFacts, ours: Sequence[MonStore], lost: set[str]
+    node_facts: NodeFacts, own_stores: Sequence[MonStore], lost: set[str]
 ) -> tuple[MonStore, ...]:
     """Return the stores of the current mons that are not lost.
 
     A replaced mon leaves its directory behind, so only mons in the newest monmap count.
     """
-    members = set(ours[0].members if ours else ()) - lost
-    stores = tuple(
-        store for store in ours if store.mon in members & set(node_facts.listed or members)
-    )
+    members = set(own_stores[0].members if own_stores else ()) - lost
+    if node_facts.listed:
+        members &= set(node_facts.listed)
+    stores = tuple(store for store in own_stores if store.mon in members)
     if len({store.mon for store in stores}) < len(stores):
         raise RefusedError("two nodes have a store of the same mon; move the older folder away")
     return stores
@@ -184,6 +186,7 @@ def _require_confirmed_folder(node_facts: NodeFacts, lost: set[str]) -> None:
 
 
 def _rebuild(node_facts: NodeFacts) -> Rebuild:
+    """Choose the mon to rebuild, preferring the one with the newest store, and the source OSD."""
     commits = {
         store.mon: store.commits
         for store in node_facts.stores

@@ -70,12 +70,12 @@ def notices(view: View) -> Iterator[Reason]:
     cluster, upgrade = view.cluster, view.upgrade
     if cluster is None or upgrade is None or any(entry.name == _TARGET for entry in cluster.config):
         return
-    *before, after = (
-        releases.parse_version(text) in known_versions.MORE_PGS
-        for text in (*upgrade.sources, upgrade.target)
+    has_target_more_pgs = releases.parse_version(upgrade.target) in known_versions.MORE_PGS
+    have_sources_more_pgs = all(
+        releases.parse_version(source) in known_versions.MORE_PGS for source in upgrade.sources
     )
     modes = {pool.parameters.get("pg_autoscale_mode") for pool in cluster.pools or ()}
-    if after and not all(before) and "on" in modes:
+    if has_target_more_pgs and not have_sources_more_pgs and "on" in modes:
         text = (
             f"Ceph {upgrade.target} aims at 200 PGs for each OSD in place of 100, so pools may "
             "split and move data after the upgrade. To avoid that, as for OSDs with less than "

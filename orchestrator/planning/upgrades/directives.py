@@ -4,6 +4,10 @@ An upgrade has no plan steps of its own. This module only gives each daemon a `D
 `upgrade_to` lets it upgrade, and `held` pins it to its version. The planner of each daemon type
 then restarts those that may upgrade, with its usual checks: mons must keep their quorum, and OSDs
 must pass `ceph osd ok-to-stop`.
+
+A `Part` is the progress of one daemon type: `waiting` names our outdated daemons, `unseen` counts
+outdated ones that only Ceph reports, `left` covers both, and `absent` counts daemons that need no
+upgrade but that Ceph does not list as running.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -51,7 +55,7 @@ def mark_daemons_for_upgrade(
         progress = [replace(part, absent=0) for part in progress]
     unfinished = [part for part in progress if part.left or part.absent]
     pending = (
-        part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed}
+        part for part in unfinished if part.unseen or part.absent or set(part.waiting) - set(passed)
     )
     current = next(pending, unfinished[0])
     gateway_blockers = multisite.obstacles(spec, cluster, wanted, lenient_zones)
@@ -144,7 +148,7 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
         return Directive()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
-    stopped = any(not (down and blocker.transient) for blocker in upgrade.obstacles)
+    stopped = any(not down or not blocker.transient for blocker in upgrade.obstacles)
     if daemon.type is upgrade.current and not stopped:
         return Directive(upgrade_to=upgrade.target)
     return Directive(held=True)
@@ -158,5 +162,6 @@ def _versions(facts: Facts) -> Iterator[Version]:
 
 
 def _osd_release(cluster: Cluster, wanted: Version) -> str:
+    """Return the release that `require-osd-release` gets at the end, or "" if it stays."""
     name = releases.NAMES.get(wanted[0], "")
     return name if name > cluster.required_osd_release else ""

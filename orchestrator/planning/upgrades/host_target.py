@@ -46,11 +46,14 @@ def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
 
 
 def asked_version(spec: CephClusterSpec, facts: Facts) -> Tag:
+    """Return the version of the pinned image, or else the version in the manifest's tag."""
     image = pinned_image(spec, facts)
-    return (image and releases.parse_version(image.version)) or image_tag(spec)
+    pinned_version = releases.parse_version(image.version) if image else None
+    return pinned_version or image_tag(spec)
 
 
 def matching(asked: Tag, candidates: Iterable[Version]) -> set[Version]:
+    """Return the candidates that begin with the tag, as 20.2.4 does with `(20,)`."""
     return {version for version in candidates if version[: len(asked)] == asked}
 
 
@@ -108,9 +111,10 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
         return None
     installed = versions(host.packages.unfinished or host.ceph_version for host in hosts)
     if not any(map(is_managed, hosts)):
+        # The admins install the packages. Upgrade once all hosts have the same version.
         by_hand = any(host.package_policy is Policy.UNMANAGED for host in hosts)
         ready = by_hand and len(installed) == 1
         return max(matching(asked, installed), default=None) if ready else None
     version_in_progress = max(matching(asked, running) or matching(asked, installed), default=None)
-    major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])
+    major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])  # `v20` becomes 20.2.0
     return version_in_progress or newest_offered(asked, hosts) or (major, minor, patch)

@@ -16,7 +16,8 @@ def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[
     `orchestrator upgrade pause`. A plain pause has the type "", and stops the whole upgrade.
     """
     if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
-        yield value if value in ORDER else "", f"remove the annotation {PAUSE_ANNOTATION}"
+        before = value if value in ORDER else ""
+        yield before, f"remove the annotation {PAUSE_ANNOTATION}"
     if cluster and (pause := cluster.requests.upgrade_pause):
         yield pause.before, "run `orchestrator upgrade resume`"
 
@@ -26,7 +27,8 @@ def pause_blockers(
 ) -> Iterator[UpgradeBlocker]:
     """Yield a blocker for each pause that stops the upgrade of this daemon type."""
     for before, remedy in pauses(annotations, cluster):
-        if before not in ORDER[ORDER.index(kind) + 1 :]:
+        later_types = ORDER[ORDER.index(kind) + 1 :]
+        if before not in later_types:
             text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
             yield UpgradeBlocker(code="UpgradePaused", message=text, transient=False)
 

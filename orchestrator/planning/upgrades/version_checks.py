@@ -30,21 +30,26 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         begun = wanted in (releases.count_daemons_by_version(cluster, DaemonType.MON) or running)
         if reason is None and not begun:
             running.discard(wanted)  # a gateway may be ahead of the mons
-            reason = (
-                _refuse_if_previous_unfinished(cluster, running, wanted)
-                or _refuse_too_large_jump(min(running), wanted)
-                or _refuse_unsupported(spec, max(running), wanted)
-                or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
-                or (
-                    _refuse_if_unhealthy(spec, cluster, running, wanted)
-                    if facts.platform.has_one_image  # hosts: see upgrade_blockers.py
-                    else None
-                )
-            )
+            reason = _refuse_new_upgrade(spec, facts, cluster, running, wanted)
     else:
         reason = _refuse_by_mon_versions(facts, wanted)
     if reason:
         yield reason
+
+
+def _refuse_new_upgrade(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, running: set[Version], wanted: Version
+) -> Reason | None:
+    """Return the first reason against an upgrade that has not begun, or None."""
+    reason = (
+        _refuse_if_previous_unfinished(cluster, running, wanted)
+        or _refuse_too_large_jump(min(running), wanted)
+        or _refuse_unsupported(spec, max(running), wanted)
+        or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
+    )
+    if reason is None and facts.platform.has_one_image:  # hosts: see upgrade_blockers.py
+        return _refuse_if_unhealthy(spec, cluster, running, wanted)
+    return reason
 
 
 def _all_mons_need_new_image(facts: Facts) -> bool:
@@ -52,6 +57,7 @@ def _all_mons_need_new_image(facts: Facts) -> bool:
 
     This finds an upgrade between two builds of one version, such as 20.2.1-294 and 20.2.1-324.
     """
+    # For an outdated pod, `pod_settings` has the wanted settings and the previous ones.
     pods = [mon.pod_settings for _, mon in facts.daemons(DaemonType.MON)]
     images = [{str(variant.get("image", [""])[0]) for variant in settings} for settings in pods]
     return bool(images) and all(len(names) > 1 for names in images)
