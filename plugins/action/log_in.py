@@ -31,6 +31,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]  # Ansible has no types
         return {"changed": False}
 
     def _become(self, user: str) -> dict[str, str] | None:
+        """Return how Ansible wraps a command to become root, or None if `user` need not do so."""
         become = self._connection.become
         if not become or user == (self.get_become_option("become_user") or "root"):
             return None

@@ -66,14 +66,15 @@ _CAUSES = {
     "is undefined": "uses a variable that is not defined",
     "has no attribute": "uses a variable that is not defined",
 }
-"""Our words for those of Ansible. Its own errors quote templates and commands, and so secrets."""
+"""Maps a phrase in Ansible's error to our message. Ansible's own text may quote secrets."""
 
 
 class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
     def run(self, _terms: object, variables: Mapping[str, Any], **options: Any) -> list[Any]:  # noqa: ANN401
-        names = set(_texts_in(options["named_in"])) if "named_in" in options else None
+        names = set(_strings_in(options["named_in"])) if "named_in" in options else None
+        is_any_wanted = names is None or bool(names)
         secrets = Secrets(
-            variables.get("ceph_secrets") if names != set() else None,
+            variables.get("ceph_secrets") if is_any_wanted else None,
             lambda given: self._evaluate(given, variables),
             lambda name: names is None or name in names,
         )
@@ -84,6 +85,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
         return [secrets.facts() if options.get("facts") else secrets.values]
 
     def _evaluate(self, given: object, variables: Mapping[str, Any]) -> object:
+        """Return `given` with its templates evaluated. Raise UnreadableError if that fails."""
         alias = _VARIABLE.fullmatch(given) if isinstance(given, str) else None
         if alias and isinstance(variables.get(alias[1]), Mapping):
             return variables[alias[1]]  # its values, too, are evaluated one by one
@@ -110,9 +112,9 @@ def _cause(error: BaseException | None) -> str:
     return next((cause for words, cause in _CAUSES.items() if words in text), other)
 
 
-def _texts_in(value: object) -> Iterator[str]:
+def _strings_in(value: object) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, (Mapping, list, tuple)):
         for inner in value.values() if isinstance(value, Mapping) else value:
-            yield from _texts_in(inner)
+            yield from _strings_in(inner)

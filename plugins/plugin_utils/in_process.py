@@ -29,7 +29,6 @@ TESTED = ("2.19.", "2.22.")
 
 _MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 _PROFILE = "legacy"
-_CLIENTS = {True: "kubernetes.dynamic", False: "rados"}
 
 
 def action(name: str) -> type[InProcess]:
@@ -51,18 +50,19 @@ class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
         if not _is_in_process_enabled():
             return None
         name = task_action.rpartition(".")[2]
+        client_library = "kubernetes.dynamic" if name.startswith("ceph_kubernetes_") else "rados"
         with contextlib.suppress(ImportError):  # the module itself reports a missing package
-            importlib.import_module(_CLIENTS[name.startswith("ceph_kubernetes_")])
+            importlib.import_module(client_library)
         return importlib.import_module(f"{_MODULES}.{name}")
 
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
-        elsewhere = options.get("wrap_async") or self._connection.transport != "local"
-        if elsewhere or not _is_in_process_enabled():
+        is_async_or_remote = options.get("wrap_async") or self._connection.transport != "local"
+        if is_async_or_remote or not _is_in_process_enabled():
             task_result: dict[str, Any] = super()._execute_module(*args, **options)
             return task_result
-        given = dict(options.get("module_args") or self._task.args)
-        self._update_module_args(self._task.action, given, options.get("task_vars") or {})
-        answer = {"stdout": self._run_in_process(given), "stderr": ""}
+        arguments = dict(options.get("module_args") or self._task.args)
+        self._update_module_args(self._task.action, arguments, options.get("task_vars") or {})
+        answer = {"stdout": self._run_in_process(arguments), "stderr": ""}
         result: Any = self._parse_returned_data(answer, _PROFILE)
         if hasattr(result, "as_result_dict"):  # since Ansible 2.21
             result = result.as_result_dict(for_round_trip=True)
@@ -78,7 +78,7 @@ class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
         encoder = profiles.get_module_encoder(_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE)
         text = json.dumps({"ANSIBLE_MODULE_ARGS": arguments}, cls=encoder)
         vars(basic).update(_ANSIBLE_ARGS=text.encode(), _ANSIBLE_PROFILE=_PROFILE)
-        said = io.StringIO()
-        with contextlib.redirect_stdout(said), contextlib.suppress(SystemExit):
+        stdout = io.StringIO()
+        with contextlib.redirect_stdout(stdout), contextlib.suppress(SystemExit):
             self.load(self._task.action).main()
-        return said.getvalue()
+        return stdout.getvalue()

@@ -36,29 +36,31 @@ def placed_mons(
     reports = _reports(answers)
     monmap = _newest_monmap(reports, fsid.lower())
     candidates = {host: reports[host] for host in group if host in reports}
-    mapped = [{**mon, "host": _host_of(mon, candidates)} for mon in monmap["mons"]]
-    formed = monmap["epoch"] > 0
-    if not formed and (silent := [host for host in group if host not in reports]):
+    monmap_mons = [{**mon, "host": _host_of(mon, candidates)} for mon in monmap["mons"]]
+    had_quorum = monmap["epoch"] > 0
+    if not had_quorum and (unreachable := [host for host in group if host not in reports]):
         raise AnsibleFilterError(
             "cluster state unknown: a new cluster needs an answer from all its mon hosts, and "
-            f"these gave none: {', '.join(silent)}"
+            f"these gave none: {', '.join(unreachable)}"
         )
     # Before the first quorum, the monmap only reserves names: the inventory may still change.
-    mons = {mon["name"]: mon for mon in mapped if formed}
-    free = _free_names({mon["name"] for mon in mapped} | _all_ids(reports, "mons"))
+    mons = {mon["name"]: mon for mon in monmap_mons if had_quorum}
+    free_names = _free_names({mon["name"] for mon in monmap_mons} | _all_ids(reports, "mons"))
     for host, report in candidates.items():
-        reserved = [mon["name"] for mon in mapped if mon["host"] == host]
-        if not (formed and reserved):
-            name = next(iter(reserved or _ids(report, "mons")), "") or next(free)
-            if name in mons:
-                raise AnsibleFilterError(
-                    f"{host} has data of mon.{name}, but not its address {mons[name]['address']}. "
-                    "Give the host that address again. If the data is left over, run `systemctl "
-                    f"disable --now ceph-mon@{name}` there, and move /var/lib/ceph/mon/ceph-{name} "
-                    "out of its folder"
-                )
-            address = _new_address(host, group[host], report, networks)
-            mons[name] = {"name": name, "host": host, "address": address}
+        names_in_monmap = [mon["name"] for mon in monmap_mons if mon["host"] == host]
+        if had_quorum and names_in_monmap:
+            continue  # the host has its mon already
+        known_names = names_in_monmap or _ids(report, "mons")  # the latter are mons with data there
+        name = next(iter(known_names), "") or next(free_names)
+        if name in mons:
+            raise AnsibleFilterError(
+                f"{host} has data of mon.{name}, but not its address {mons[name]['address']}. "
+                "Give the host that address again. If the data is left over, run `systemctl "
+                f"disable --now ceph-mon@{name}` there, and move /var/lib/ceph/mon/ceph-{name} "
+                "out of its folder"
+            )
+        address = _new_address(host, group[host], report, networks)
+        mons[name] = {"name": name, "host": host, "address": address}
     return {
         "mons": [mons[name] for name in sorted(mons, key=lambda name: (len(name), name))],
         "admin_host": max(reports, key=lambda host: _admin_host_rank(reports[host], monmap)),
@@ -142,7 +144,7 @@ def _admin_host_rank(report: Report, monmap: Report) -> tuple[bool, bool]:
 
 def _new_address(host: str, ansible_host: str, report: Report, networks: str) -> str:
     """Choose a new mon's address. The inventory may have a DNS name, or a NAT router's address."""
-    if "addresses" not in report:  # a pod gets an address from its supervisor if it has none
+    if "addresses" not in report:  # in Kubernetes; if this is "", the pod gets an address later
         return ansible_host
     host_addresses = [ipaddress.ip_address(text) for text in report["addresses"]]
     with suppress(ValueError):

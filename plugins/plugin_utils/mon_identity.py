@@ -26,6 +26,8 @@ def mon_identity(
     A cluster is new if none of its mons was ever in quorum. `despite` lists the fsids of other
     clusters that may exist on the hosts. It is None if the orchestrator has already asked the user
     about other clusters.
+
+    `seed` in the result is a host whose mon has been in a quorum, or "".
     """
     by_host = {host: report for host, report in answers if "mons" in report}
     reports = list(by_host.values())
@@ -34,13 +36,16 @@ def mon_identity(
     offer = reports[0].get("offer", {}) if reports else {}
     existing_fsid = _first(reports, "fsid")
     fsid = _first([given, *reports, offer], "fsid").lower()
-    holders = [*(report for report in reports if report["fsid"] == fsid), given]
-    keys = {name: key for name in ("mon_key", "admin_key") if (key := _first(holders, name))}
+    key_sources = [*(report for report in reports if report["fsid"] == fsid), given]
+    found_keys = {name: _first(key_sources, name) for name in ("mon_key", "admin_key")}
+    keys = {name: key for name, key in found_keys.items() if key}
 
     unreachable = sorted({str(mon["host"]) for mon in mons} - set(by_host))
-    on_disks = _all(reports, "osd_fsids")
-    others = _all(reports, "other_clusters") | (set() if existing_fsid else on_disks)
-    unlisted = [] if despite is None else sorted(others - set(despite))
+    osd_fsids = _all(reports, "osd_fsids")
+    other_fsids = _all(reports, "other_clusters")
+    if not existing_fsid:  # then all OSDs on the hosts are of other clusters
+        other_fsids |= osd_fsids
+    unlisted = [] if despite is None else sorted(other_fsids - set(despite))
     problems = [] if mons else ["no mons are named: fill the group mons, or set ceph_mons"]
     if new and formed_host:
         problems.append(
@@ -52,7 +57,7 @@ def mon_identity(
             "cluster state unknown: a new cluster needs an answer from all its mon hosts, and "
             f"these gave none: {', '.join(unreachable)}"
         )
-    if new and "mon_key" not in keys and fsid in on_disks:
+    if new and "mon_key" not in keys and fsid in osd_fsids:
         problems.append(
             f"OSDs of the cluster {fsid} are on these hosts, but not its mons: refused to make "
             "new keys for it"

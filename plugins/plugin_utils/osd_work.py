@@ -22,35 +22,45 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
 ) -> dict[str, list[Any]]:
     """Sort a host's OSDs into lists, one for each step of the role `osd`.
 
-    The role checks whether the `stopped` OSDs are still in the OSD map, and passes those that are
-    not as `unknown`. The `told` OSDs receive their new key at runtime.
+    The role calls this again whenever it has learned more. The arguments:
 
-    The `run` OSDs go to the supervisor (systemd or Kubernetes), which may restart only those in
-    `restarts`. The role passes the supervisor's result as `kept`. The `forced` OSDs restart after
-    that, although their configuration is unchanged.
+    - `ignored`: the uuids of OSDs to leave alone
+    - `restarts`: the ids of the OSDs that may restart
+    - `rekeyed`: the OSDs with a new key. With `restart`, they cannot receive it at runtime.
+    - `renewed`: the ids of the OSDs to redeploy
+    - `unknown`: the stopped OSDs that are no longer in the OSD map
+    - `kept`: the daemons that systemd or Kubernetes has set up, each with a flag `restarted`
 
-    The `restarted` OSDs count as up only after they have booted again.
+    The lists in the result:
+
+    - `stopped`: the OSDs for which the role checks whether they are still in the OSD map
+    - `unknown` and `rekeyed`: the host's OSDs that these arguments name
+    - `told`: the running OSDs that receive their new key at runtime
+    - `weighted`: the OSDs with an initial weight or a primary affinity
+    - `run`: the OSDs to pass to systemd or Kubernetes
+    - `forced`: the OSDs that restart after that, although their configuration is unchanged
+    - `restarted`: the OSDs that count as up only after they have booted again
     """
     purged = {osd["uuid"] for osd in unknown} - set(ignored)
     excluded = purged.union(ignored)
     run = [{**osd, "restart": osd["id"] in restarts} for osd in osds if osd["uuid"] not in excluded]
     run.sort(key=lambda osd: not osd["restart"])
     running = {osd["id"] for osd in osds if osd["running"]}
-    locked_out = {osd["id"] for osd in rekeyed if osd.get("restart")}
-    reachable = {osd["id"] for osd in rekeyed if not osd.get("restart")}
+    need_restart_for_key = {osd["id"] for osd in rekeyed if osd.get("restart")}
+    take_key_at_runtime = {osd["id"] for osd in rekeyed if not osd.get("restart")}
     restarted = [daemon["name"] for daemon in kept if daemon.get("restarted")]
     to_redeploy = [int(number) for number in renewed if f"osd.{number}" not in restarted]
     return {
         "stopped": [osd for osd in osds if not osd["new"] and not osd["running"]],
         "unknown": [osd for osd in osds if osd["uuid"] in purged],
-        "rekeyed": [osd for osd in osds if osd["id"] in locked_out | reachable],
-        "told": [f"osd.{number}" for number in sorted(running & reachable)],
+        "rekeyed": [osd for osd in osds if osd["id"] in need_restart_for_key | take_key_at_runtime],
+        "told": [f"osd.{number}" for number in sorted(running & take_key_at_runtime)],
         "weighted": [osd for osd in run if osd["initial_weight"] or osd["primary_affinity"]],
         "run": run,
         "forced": [
             osd
             for osd in run
-            if osd["id"] in to_redeploy or (osd["running"] and osd["id"] in locked_out)
+            if osd["id"] in to_redeploy or (osd["running"] and osd["id"] in need_restart_for_key)
         ],
         "restarted": [*restarted, *(f"osd.{number}" for number in to_redeploy)],
     }
@@ -68,10 +78,17 @@ def osd_outcome(  # noqa: PLR0913 - the options of a filter
     """Return the OSDs that are down, the OSDs whose device class to set, and all problems.
 
     An existing OSD keeps its class unless `class_update` is set, because a change can move data.
+
+    `work` is the result of `osd_work`. `mapped` has the OSDs in the OSD map, `missing` the names of
+    those that did not come up, and `refused` the devices that could not be prepared.
     """
-    classes = {osd["id"]: osd["device_class"] for osd in mapped}
-    classed = [osd for osd in work["run"] if osd["device_class"] and (class_update or osd["new"])]
-    differs = any(osd["device_class"] != classes.get(osd["id"]) for osd in classed)
+    current_classes = {osd["id"]: osd["device_class"] for osd in mapped}
+    with_wanted_class = [
+        osd for osd in work["run"] if osd["device_class"] and (class_update or osd["new"])
+    ]
+    differs = any(
+        osd["device_class"] != current_classes.get(osd["id"]) for osd in with_wanted_class
+    )
     problems = [f"not up: {', '.join(missing)}. {why}"] if missing else []
     problems += [f"{device['path']}: {device['reason']}" for device in refused]
     if work["unknown"]:
@@ -82,6 +99,6 @@ def osd_outcome(  # noqa: PLR0913 - the options of a filter
         )
     return {
         "down": [osd for osd in work["run"] if f"osd.{osd['id']}" in missing],
-        "reclassed": classed if differs else [],
+        "reclassed": with_wanted_class if differs else [],
         "problems": problems,
     }

@@ -11,10 +11,12 @@ from . import in_process
 
 class _SecretOptions:
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
-        known, given = options["task_vars"], dict(self._task.args)  # type: ignore[attr-defined]
-        if path := known.get("ceph_secret_options"):
-            given |= json.loads(Path(path).read_bytes()).get(known["inventory_hostname"], {})
-        return dict(super()._execute_module(*args, **options, module_args=given))  # type: ignore[misc]
+        variables, arguments = options["task_vars"], dict(self._task.args)  # type: ignore[attr-defined]
+        if path := variables.get("ceph_secret_options"):
+            arguments |= json.loads(Path(path).read_bytes()).get(
+                variables["inventory_hostname"], {}
+            )
+        return dict(super()._execute_module(*args, **options, module_args=arguments))  # type: ignore[misc]
 
 
 def action(name: str) -> type[Any]:

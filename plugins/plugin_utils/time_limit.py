@@ -35,14 +35,14 @@ class TooLate(BaseException):
 @contextmanager
 def limited(seconds: int) -> Iterator[None]:
     """Raise `TooLate` in the block after the timeout. An outer time limit resumes afterwards."""
-    before = signal.signal(signal.SIGALRM, _give_up)
-    left = signal.alarm(seconds)
+    outer_handler = signal.signal(signal.SIGALRM, _give_up)
+    outer_seconds_left = signal.alarm(seconds)
     try:
         yield
     finally:
         signal.alarm(0)
-        signal.signal(signal.SIGALRM, before)
-        signal.alarm(left)
+        signal.signal(signal.SIGALRM, outer_handler)
+        signal.alarm(outer_seconds_left)
 
 
 class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types

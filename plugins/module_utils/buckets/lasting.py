@@ -1,6 +1,8 @@
 """Applies the permanent settings of a bucket: placement, versioning and object lock.
 
 `config` has the settings of the ObjectBucketClaim (OBC), as passed to `ceph_bucket_claim`.
+
+`store.note` adds a line to the changes that the module reports.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ if TYPE_CHECKING:
     User = Mapping[str, Any]
     Config = Mapping[str, Any]
 
-_PLACE = {"bucketPlacement": "placement", "bucketStorageClass": "storage_class"}
+_PLACEMENT_FIELDS = {"bucketPlacement": "placement", "bucketStorageClass": "storage_class"}
 
 
 def create(store: Store, user: User, bucket: str, config: Config) -> None:
@@ -33,7 +35,7 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
     body = _document("CreateBucketConfiguration", constraint) if placement else b""
     headers = {
         "x-amz-storage-class": config.get("bucketStorageClass"),
-        "x-amz-bucket-object-lock-enabled": config.get(BUCKET_LOCK) and "true",
+        "x-amz-bucket-object-lock-enabled": "true" if config.get(BUCKET_LOCK) else None,
     }
     sent = {name: value for name, value in headers.items() if value}
     store.s3(user).bucket("PUT", bucket, body=body, headers=sent)
@@ -42,10 +44,10 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
 
 def check_place(store: Store, bucket: str, config: Config) -> None:
     """Raise HostError if the bucket's placement or storage class differs from the OBC's."""
-    asked = {key: config[key] for key in _PLACE if config.get(key)}
-    place = store.placement(bucket) if asked else {}
+    asked = {key: config[key] for key in _PLACEMENT_FIELDS if config.get(key)}
+    placement = store.placement(bucket) if asked else {}
     for key, name in asked.items():
-        if (present := place.get(_PLACE[key])) != name:
+        if (present := placement.get(_PLACEMENT_FIELDS[key])) != name:
             raise HostError(
                 f"{key} is {name}, but bucket {bucket} has {present}, and Ceph cannot change "
                 f"that: write {present}, remove the key, or make another OBC"
@@ -67,13 +69,16 @@ def set_versioning_and_lock(
         # One request sets both the lock and the retention, so send it only when needed. Otherwise
         # it would clear a retention that an application has set, or lock a bucket whose OBC no
         # longer asks for a lock.
-        is_locked = store.has_object_lock(bucket, user)
-        if BUCKET_RETENTION in changed if is_locked else config.get(BUCKET_LOCK):
+        if store.has_object_lock(bucket, user):
+            must_send = BUCKET_RETENTION in changed
+        else:
+            must_send = bool(config.get(BUCKET_LOCK))
+        if must_send:
             _lock(store, user, bucket, config.get(BUCKET_RETENTION, ""))
 
 
 def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
-    rule = retention and f"<Rule>{retention}</Rule>"
+    rule = f"<Rule>{retention}</Rule>" if retention else ""
     body = _document(
         "ObjectLockConfiguration", f"<ObjectLockEnabled>Enabled</ObjectLockEnabled>{rule}"
     )

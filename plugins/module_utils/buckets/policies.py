@@ -64,8 +64,8 @@ def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
 
 
 def without_grant(policy: Policy, user: str) -> Policy:
-    kept = [statement for statement in _statements(policy) if not _is_grant(statement, user)]
-    return policy if kept == _statements(policy) else {**policy, "Statement": kept}
+    remaining = [statement for statement in _statements(policy) if not _is_grant(statement, user)]
+    return policy if remaining == _statements(policy) else {**policy, "Statement": remaining}
 
 
 def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
@@ -79,17 +79,15 @@ def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     statements = _statements(wanted)
-    ids = [statement.get("Sid") for statement in statements if isinstance(statement, dict)]
+    wanted_sids = [statement.get("Sid") for statement in statements if isinstance(statement, dict)]
     named = ((str(statement.get("Sid")), statement) for statement in _statements(policy))
-    grants = [
+    claim_grants = [
         statement
         for name, statement in named
         if name.startswith(OBC_USER_PREFIXES) or name in guests
     ]
-    return {
-        **wanted,
-        "Statement": [*statements, *(grant for grant in grants if grant["Sid"] not in ids)],
-    }
+    missing_grants = [grant for grant in claim_grants if grant["Sid"] not in wanted_sids]
+    return {**wanted, "Statement": [*statements, *missing_grants]}
 
 
 def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bool:

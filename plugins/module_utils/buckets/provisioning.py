@@ -32,7 +32,12 @@ _NO_LIMIT = _NO_BUCKETS = -1
 
 
 class Provisioning:
-    """Sets up one entry of the module option `claims`. Each step is safe to repeat."""
+    """Sets up one entry of the module option `claims`. Each step is safe to repeat.
+
+    The entry has the `binding`, the claim's settings (`config`) and their `digests`. Its field
+    `known` says that an earlier run has assigned this bucket to the claim. The binding's own
+    `config` has the digests of the settings that were last applied.
+    """
 
     def __init__(self, store: Store, records: BucketEntries, entry: Mapping[str, Any]) -> None:
         self._store, self._records, self._entry = store, records, entry
@@ -80,8 +85,8 @@ class Provisioning:
         # If this run is interrupted, we do not know which values it has applied. So the digests of
         # the changed values stay empty until the end. The next run then applies or clears these
         # values.
-        unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
-        self._records.begin({**self._binding, "config": unsure})
+        digests_in_progress = {**self._binding["config"], **dict.fromkeys(changed, "")}
+        self._records.begin({**self._binding, "config": digests_in_progress})
         user = self._ensure_user_has_key(existing_user) if existing_user else self._create_user()
         has_grant = existing_user and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
@@ -138,11 +143,12 @@ class Provisioning:
             self._set_quota("user", changed, f"--uid={self._user}")
 
     def _set_policy(self, user: User, undo: ExitStack) -> None:
+        """Set the bucket's policy, and add a callback to `undo` that restores the old policy."""
         s3, text = self._store.s3(user), self._entry["config"].get("bucketPolicy", "")
         guests = self._records.guests(self._binding["store"], self._bucket)
-        before = policies.read(s3, self._bucket)
+        old_policy = policies.read(s3, self._bucket)
         if policies.update(s3, self._bucket, partial(policies.replaced, text=text, guests=guests)):
-            undo.callback(policies.update, s3, self._bucket, lambda _refused: before)
+            undo.callback(policies.update, s3, self._bucket, lambda _refused: old_policy)
             self._store.note(f"set the policy of bucket {self._bucket}")
 
     def _set_lifecycle(self, user: User) -> None:
@@ -163,12 +169,13 @@ class Provisioning:
         self._store.change("quota", "enable" if limited else "disable", *words)
 
     def _finish(self, user: User) -> tuple[dict[str, str], dict[str, str]]:
+        """Store the binding as ready, and return the secret and the public variables."""
         if not self._binding["host"]:
             endpoint = self._store.endpoint()
             self._binding.update(host=endpoint.host, port=str(endpoint.port))
-        pair = access.keys_in(user)
-        file = bucket_files.digest(self._binding, pair.access, pair.secret)
-        done = {"ready": True, "config": self._entry["digests"], "file": file}
+        key_pair = access.keys_in(user)
+        file_digest = bucket_files.digest(self._binding, key_pair.access, key_pair.secret)
+        done = {"ready": True, "config": self._entry["digests"], "file": file_digest}
         self._records.write({**self._binding, **done})
-        keys = bucket_files.key_variables(pair.access, pair.secret)
+        keys = bucket_files.key_variables(key_pair.access, key_pair.secret)
         return keys, bucket_files.public_variables(self._binding)

@@ -29,11 +29,12 @@ class BucketEntries:
 
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
-        place = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
+        bucket_path = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
         self._claim_key = f"{_CLAIMS}{claim}"
-        self._retained_key = f"{made_objects.PREFIX}RetainedBucket/{place}"
+        self._retained_key = f"{made_objects.PREFIX}RetainedBucket/{bucket_path}"
 
     def write(self, binding: Mapping[str, Any]) -> None:
+        """Store the claim's binding, if it has changed."""
         if config_keys.get(self._ceph, self._claim_key) != binding:
             config_keys.put(self._ceph, self._claim_key, binding)
 
@@ -48,6 +49,7 @@ class BucketEntries:
             self._ceph.command("config-key rm", key=self._retained_key)
 
     def retain(self, binding: Mapping[str, Any]) -> None:
+        """Mark the bucket as retained: it stays although its claim is deleted."""
         config_keys.put(self._ceph, self._retained_key, binding)
 
     def guests(self, store: str, bucket: str) -> set[str]:

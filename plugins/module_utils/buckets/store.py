@@ -107,7 +107,8 @@ class Store:
 
     def has_buckets(self, user: str) -> bool:
         answer = self._query("bucket", "list", "--max-entries=1", f"--uid={user}")
-        return bool(answer.get("buckets", answer) if isinstance(answer, dict) else answer)
+        buckets = answer.get("buckets", answer) if isinstance(answer, dict) else answer
+        return bool(buckets)
 
     def change(self, *words: str) -> str:
         """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
@@ -129,6 +130,7 @@ class Store:
         return Period(admin.query("period", "get")).is_master(zone)
 
     def note(self, change: str) -> None:
+        """Add a line to the list of changes."""
         self._done.append(f"{self.name}: {change}")
 
     def s3(self, user: Mapping[str, Any]) -> client.Client:
@@ -164,7 +166,8 @@ class ExternalStore(Store):
 
     def _run(self, words: tuple[str, ...]) -> str:
         if "--quota-scope=bucket" in words:  # the API also wants the owner
-            words += (f"--uid={self.owner(words[2].removeprefix('--bucket='))}",)
+            bucket = words[2].removeprefix("--bucket=")  # as in `quota set --bucket=NAME`
+            words += (f"--uid={self.owner(bucket)}",)
         return user_commands.run(self._location, words)
 
 

@@ -161,8 +161,8 @@ class CephClient:
         """Run `work` in a child process and return its result.
 
         `work` gets its own `rados.Rados` connection, so it can access RADOS objects or files.
-        `common/bindings.py` says which callables are allowed. `seconds` replaces the client's
-        timeout.
+        It may be pickled, so it must be a top-level function or a `partial` of one.
+        `seconds` replaces the client's timeout.
         """
         seconds = seconds or self._timeout
         settings = {**self._settings, "timeout": seconds}
@@ -176,6 +176,7 @@ class CephClient:
     def _exchange(
         self, commands: Sequence[tuple[str, Mapping[str, Any]]]
     ) -> list[bytes | CephError]:
+        """Send the commands to the child process, and return its raw answer or error for each."""
         if self._awaits_late_answer:  # librados crashes when the mgr's answer arrives after all
             self.reconnect()
         if not self._child:
@@ -195,16 +196,16 @@ class CephClient:
         for (prefix, given), answer in zip(commands, self._exchange(commands)):
             if not isinstance(answer, CephError):
                 yield decode_output(answer)
+                continue
+            if answer.errno == errno.ETIMEDOUT and given.get("target") == "mgr":
+                self._awaits_late_answer = True
+            if self._has_taken_effect(prefix, given, answer):
+                yield ""
             else:
-                if answer.errno == errno.ETIMEDOUT and given.get("target") == "mgr":
-                    self._awaits_late_answer = True
-                yield (
-                    ""
-                    if self._has_taken_effect(prefix, given, answer)
-                    else _prefix_error(prefix, answer)
-                )
+                yield _prefix_error(prefix, answer)
 
     def _has_taken_effect(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
+        """Return whether a command failed only because librados has sent it twice."""
         try:
             return repeated_commands.is_done(self._query_or_none, prefix, given, error.errno)
         except (CephError, KeyError, TypeError):

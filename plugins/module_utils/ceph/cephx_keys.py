@@ -55,6 +55,7 @@ def next_generation(entity: str, base_name: str) -> str:
 
 
 def _generation(entity: str, base: str) -> int:
+    """Return 2 for `BASE.2`, 0 for `BASE` itself, and -1 for any other name."""
     match = re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", entity)
     return int(match[1] or 0) if match else -1
 
@@ -65,7 +66,12 @@ def choose_entity_name(existing_keys: Mapping[str, str], user: Mapping[str, Any]
     Normally we choose the existing name with the highest number. If a different key type is needed,
     we choose the next number.
 
-    `existing_keys` maps the existing cephx names to their keys.
+    `existing_keys` maps the existing cephx names to their keys. `user` has these fields:
+
+    - `entity`: the name without a number
+    - `generations`: whether numbered names are used at all
+    - `least_generation`: the lowest acceptable number
+    - `renewed`: whether an existing key of another type than `key_type` must be replaced
     """
     base = str(user["entity"])
     if not user["generations"]:
@@ -74,9 +80,12 @@ def choose_entity_name(existing_keys: Mapping[str, str], user: Mapping[str, Any]
     least = user.get("least_generation", 0)
     if least and _generation(newest, base) < least:
         return f"{base}.{least}"
-    wanted = user["key_type"] if user["renewed"] else ""
-    wrong = bool(newest and wanted) and type_of(existing_keys[newest]) not in ("", wanted)
-    return next_generation(newest, base) if wrong else newest or base
+    if not newest:
+        return base
+    wanted_type = user["key_type"] if user["renewed"] else ""
+    if wanted_type and type_of(existing_keys[newest]) not in ("", wanted_type):
+        return next_generation(newest, base)
+    return newest
 
 
 def accepted_types(monmap: Mapping[str, Any]) -> list[str]:

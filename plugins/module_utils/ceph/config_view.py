@@ -93,19 +93,23 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     """Return the facts about the dashboard, or None if `dashboard_state` is None.
 
     - `certificate`: whether the dashboard has a certificate
+    - `certificate_digest` and `served`: the digest of its certificate chain, and the chain's first
+      certificate. Both are missing without a chain.
     - `users`: the names of its accounts
     - `password`: the digest of the login password that we stored, or ""
     """
     if dashboard_state is None:
         return None
     accounts, login = dashboard_state["accounts"] or {}, dashboard_state["login"] or {}
+    chain_facts = {}
+    if chain := dashboard_state.get("chain"):
+        chain_facts = {
+            "certificate_digest": owned.digest(chain),
+            "served": certificates.first_in(chain),
+        }
     return {
         "certificate": bool(dashboard_state["certificate"]),
-        **(
-            {"certificate_digest": owned.digest(chain), "served": certificates.first_in(chain)}
-            if (chain := dashboard_state.get("chain"))
-            else {}
-        ),
+        **chain_facts,
         "users": sorted(str(name) for name in accounts.get("users") or ()),
         "password": owned.digest(given_password(login)) if login.get("password") else "",
     }

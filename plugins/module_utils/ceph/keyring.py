@@ -69,8 +69,7 @@ def render(entity: str, key: str, caps: Mapping[str, str] | None = None) -> str:
 
 def outdates_daemon(text: str, entity: str, key: str) -> bool:
     """Return whether a daemon that has read this keyring must restart to log in with `key`."""
-    return (
-        entity.startswith(_NEED_RESTART_FOR_NEW_KEY)
-        and (key_of(text, entity) or key) != key
-        and bool(key)
-    )
+    if not key or not entity.startswith(_NEED_RESTART_FOR_NEW_KEY):
+        return False
+    current_key = key_of(text, entity)
+    return bool(current_key) and current_key != key

@@ -54,7 +54,11 @@ class Owned:
             "mutes": sorted(self.mutes),
             "secrets": copy.deepcopy(self.secrets),
             "settings": copy.deepcopy(self.settings),
-            **{name: copy.deepcopy(kept) for name, kept in self._optional_fields().items() if kept},
+            **{
+                name: copy.deepcopy(value)
+                for name, value in self._optional_fields().items()
+                if value
+            },
         }
 
     def _optional_fields(self) -> dict[str, Any]:
@@ -65,24 +69,25 @@ class Owned:
 
         If somebody else had set it earlier, pass the old value as `before`.
         """
-        first = self.replaced.get(section, {}).get(name)
+        original_value = self.replaced.get(section, {}).get(name)
         if name not in self.settings.get(section, {}):
-            first = before
+            original_value = before
         self.forget(section, name)
         self.settings.setdefault(section, {})[name] = value
-        if first is not None:
-            self.replaced.setdefault(section, {})[name] = first
+        if original_value is not None:
+            self.replaced.setdefault(section, {})[name] = original_value
 
     def keep_secret(self, section: str, name: str, given: str, stored: str) -> None:
+        """Record that we manage a secret setting, with its value as given and as Ceph stores it."""
         self.forget(section, name)
         entry = {"given": digest(given), "stored": digest(stored)}
         self.secrets.setdefault(section, {})[name] = entry
 
     def forget(self, section: str, name: str) -> None:
-        for kept in (self.settings, self.secrets, self.replaced):
-            kept.get(section, {}).pop(name, None)
-            if not kept.get(section, True):
-                del kept[section]
+        for table in (self.settings, self.secrets, self.replaced):
+            table.get(section, {}).pop(name, None)
+            if section in table and not table[section]:
+                del table[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
         """Make this record say the same about one setting as the earlier copy `old_record`.
@@ -95,9 +100,9 @@ class Owned:
             (self.secrets, old_record.secrets),
             (self.replaced, old_record.replaced),
         )
-        for kept, had in pairs:
-            if name in had.get(section, {}):
-                kept.setdefault(section, {})[name] = had[section][name]
+        for table, old_table in pairs:
+            if name in old_table.get(section, {}):
+                table.setdefault(section, {})[name] = old_table[section][name]
 
     def secret_names(self) -> set[tuple[str, str]]:
         return {(section, name) for section, names in self.secrets.items() for name in names}

@@ -1,7 +1,9 @@
 """Hands a cluster back to cephadm.
 
-cephadm remains paused until it has discovered every daemon and has a service spec for each. `given`
-is the Ansible module's parameters.
+cephadm remains paused until it has discovered every daemon and has a service spec for each.
+
+`configure`, `enable` and `resume` are the steps, in this order. Each returns the commands that it
+ran. `take_over.wait` repeats a function, each time with a new connection, until it returns "".
 """
 
 from __future__ import annotations
@@ -30,34 +32,37 @@ _IMAGE = "container_image"
 _REFRESH_SECONDS = 2.0
 
 
-def configure(client: CephClient, given: Mapping[str, Any]) -> list[str]:
-    _store_options(client, given["settings"])
+def configure(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
+    """Copy our options into the mons' config database, and set cephadm's container image."""
+    _store_options(client, parameters["settings"])
     _set_image(client)
     return ["ceph config set"]
 
 
-def enable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+def enable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
+    """Enable cephadm's mgr module in the paused state, and select it as the orchestrator."""
     before = client.command("mgr dump")
     if not state.is_on(before):
         if CEPHADM_INTENT not in intents.read_all(client):
             intents.put(client, CEPHADM_INTENT, {})
-        _forget_former_hosts(client, given["hosts"])
+        _forget_former_hosts(client, parameters["hosts"])
         client.command("config-key set", key=f"{state.PREFIX}pause", val="true")
         client.command("mgr module enable", module=state.MODULE)
-        take_over.wait_for_new_mgrs(given, before)
+        take_over.wait_for_new_mgrs(parameters, before)
 
-    def choose(fresh: CephClient) -> str:
-        orch(fresh, "set backend", module_name=state.MODULE)
-        if not config_keys.exists(fresh, f"{state.PREFIX}ssh_identity_key"):
-            fresh.command("cephadm generate-key", target="mgr")
-        orch(fresh, "pause")
+    def select_backend(new_client: CephClient) -> str:
+        orch(new_client, "set backend", module_name=state.MODULE)
+        if not config_keys.exists(new_client, f"{state.PREFIX}ssh_identity_key"):
+            new_client.command("cephadm generate-key", target="mgr")
+        orch(new_client, "pause")
         return ""
 
-    take_over.wait(given, choose)
+    take_over.wait(parameters, select_backend)
     return ["ceph mgr module enable cephadm", "ceph orch set backend cephadm"]
 
 
 def login(client: CephClient) -> dict[str, str]:
+    """Return the user and the public key with which cephadm logs in to hosts."""
     keys = state.stored(client)
     return {"user": keys.get("ssh_user") or "root", "public_key": keys.get("ssh_identity_pub", "")}
 
@@ -75,18 +80,20 @@ def _store_options(client: CephClient, options: Mapping[str, Mapping[str, str]])
 
 
 def _set_image(client: CephClient) -> None:
+    """Set `container_image` to this host's image, globally and wherever daemons override it."""
     stored = host_image.record()
-    same = (host_image.name(), *stored.get("aliases", ()))
+    image_names = (host_image.name(), *stored.get("aliases", ()))
     present = {
         option["section"]: option["value"]
         for option in client.command("config dump")
         if option["name"] == _IMAGE
     }
     for who, image in {"global": "", **present}.items():
-        if image not in same and (
-            who == "global" or who.startswith(("mon", "mgr", "osd", "mds", "client.rgw"))
-        ):
-            client.command("config set", who=who, name=_IMAGE, value=same[0])
+        is_for_ceph_daemons = who == "global" or who.startswith(
+            ("mon", "mgr", "osd", "mds", "client.rgw")
+        )
+        if is_for_ceph_daemons and image not in image_names:
+            client.command("config set", who=who, name=_IMAGE, value=image_names[0])
 
 
 def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
@@ -109,34 +116,42 @@ def _cephadm_host_names(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> d
     return {name: short.get(name.partition(".")[0].lower(), name) for name in hosts}
 
 
-def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
+    """Give cephadm our hosts and a spec for each service, and then resume it.
+
+    If cephadm was already paused when we took the cluster over, it stays paused.
+    """
     keys = state.stored(client)
-    known = state.document(keys, "inventory")
-    names = _cephadm_host_names(known, given["hosts"])
+    inventory = state.document(keys, "inventory")
+    names = _cephadm_host_names(inventory, parameters["hosts"])
     actions = [
         action
-        for name, host in given["hosts"].items()
-        for action in _add_host(client, names[name], host, known)
+        for name, host in parameters["hosts"].items()
+        for action in _add_host(client, names[name], host, inventory)
     ]
-    wanted = {(names[host], name) for host, daemons in given["daemons"].items() for name in daemons}
-    take_over.wait(given, lambda fresh: _describe_daemon_mismatch(fresh, wanted))
+    expected_daemons = {
+        (names[host], name) for host, daemons in parameters["daemons"].items() for name in daemons
+    }
+    take_over.wait(
+        parameters, lambda new_client: _describe_daemon_mismatch(new_client, expected_daemons)
+    )
     takeover = intents.read_all(client).get(CEPHADM_INTENT, {})
     daemons = [daemon for daemon in orch(client, "ps") if daemon["daemon_type"] != "agent"]
-    present = state.specs(keys)
-    for name, spec in _changed_specs(daemons, present, given):
+    stored_specs = state.specs(keys)
+    for name, spec in _changed_specs(daemons, stored_specs, parameters):
         orch(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
         actions.append(f"ceph orch apply: {name}")
-    for name in sorted(
-        {*given["changed_services"]}
-        & present.keys() - {daemon["service_name"] for daemon in daemons}
-    ):
+    services_with_daemons = {daemon["service_name"] for daemon in daemons}
+    empty_services = stored_specs.keys() - services_with_daemons
+    for name in sorted(empty_services & set(parameters["changed_services"])):
         orch(client, "rm", service_name=name)
     if not takeover and not state.document(keys, "client_keyrings"):
         orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
     _clear_strays(client)
     if not takeover.get("paused"):
         orch(client, "resume")
-    return [*actions, *["ceph orch resume"] * (not takeover.get("paused"))]
+        actions.append("ceph orch resume")
+    return actions
 
 
 def _clear_strays(client: CephClient) -> None:
@@ -150,7 +165,7 @@ def _clear_strays(client: CephClient) -> None:
             code for code in client.command("health")["checks"] if code.startswith("CEPHADM_STRAY")
         ]
         orch(client, "ps", refresh=bool(codes))
-        time.sleep(_REFRESH_SECONDS * bool(codes))
+        time.sleep(_REFRESH_SECONDS if codes else 0)
         return readiness.ProbeResult(codes, {})
 
     name = f"{state.PREFIX}stray_daemon_check_interval"
@@ -164,6 +179,7 @@ def _clear_strays(client: CephClient) -> None:
 def _add_host(
     client: CephClient, name: str, host: Mapping[str, Any], known: Mapping[str, Any]
 ) -> list[str]:
+    """Add a host to cephadm. If cephadm knows it already, check that it can use the host."""
     try:
         if name not in known:
             orch(client, "host add", hostname=name, addr=host["address"], labels=host["labels"])
@@ -189,25 +205,27 @@ def _describe_daemon_mismatch(client: CephClient, wanted: set[tuple[str, str]]) 
 
 
 def _changed_specs(
-    daemons: list[dict[str, Any]], present: Mapping[str, Any], given: Mapping[str, Any]
+    daemons: list[dict[str, Any]], stored_specs: Mapping[str, Any], parameters: Mapping[str, Any]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the name and the spec of each service that must be applied, always as unmanaged.
 
     Cephadm neither removes, adds nor reconfigures the daemons of an unmanaged spec.
     That protects the OSDs: in some releases, reconfiguring restarts them all after a mon has moved.
     """
-    hosts: dict[str, set[str]] = {name: set() for name in present if name.startswith("osd")}
+    hosts: dict[str, set[str]] = {name: set() for name in stored_specs if name.startswith("osd")}
     for daemon in daemons:
         hosts.setdefault(daemon["service_name"], set()).add(daemon["hostname"])
-    for name, places in sorted(hosts.items()):
+    for name, service_hosts in sorted(hosts.items()):
         kind, __, service_id = name.partition(".")
-        placement = {"placement": {"hosts": sorted(places)}}
-        if name not in present:
-            named = {"service_type": kind, **({"service_id": service_id} if service_id else {})}
-            more = {"data_devices": {"model": "no new disks"}} if kind == "osd" else {}
-            more = given["changed_services"].get(name) or more
-            yield name, {**named, **placement, **more, "unmanaged": True}
+        placement = {"placement": {"hosts": sorted(service_hosts)}}
+        if name not in stored_specs:
+            identity = {"service_type": kind}
+            if service_id:
+                identity["service_id"] = service_id
+            defaults = {"data_devices": {"model": "no new disks"}} if kind == "osd" else {}
+            settings = parameters["changed_services"].get(name) or defaults
+            yield name, {**identity, **placement, **settings, "unmanaged": True}
         elif kind == "osd":
-            yield name, {**present[name], "unmanaged": True}
-        elif name in given["changed_services"]:
-            yield name, {**present[name], **placement, "unmanaged": True}
+            yield name, {**stored_specs[name], "unmanaged": True}
+        elif name in parameters["changed_services"]:
+            yield name, {**stored_specs[name], **placement, "unmanaged": True}

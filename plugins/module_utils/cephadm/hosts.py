@@ -24,12 +24,12 @@ _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_membe
 def file_options() -> dict[str, dict[str, str]]:
     """Return the options that daemons would lose when cephadm rewrites their `config` files."""
     text, options = layout.text_of(layout.CONF), {}
-    for place in layout.daemons_with_data_folder():
-        entity = daemon_types.by_name(place.type).entity(place.id)
-        original = "" if container_unit.is_ours(place) else conf_record.revert_our_lines(text)
-        now, before = (
-            container_confs.options_for(entity, conf).items() for conf in (text, original)
-        )
+    for daemon in layout.daemons_with_data_folder():
+        entity = daemon_types.by_name(daemon.type).entity(daemon.id)
+        # A container that we created had no earlier config. Others had the file without our lines.
+        original = "" if container_unit.is_ours(daemon) else conf_record.revert_our_lines(text)
+        now = container_confs.options_for(entity, text).items()
+        before = container_confs.options_for(entity, original).items()
         options[entity] = {
             name: value for name, value in now - before if name not in _ONLY_FOR_FILES
         }
@@ -42,16 +42,17 @@ def name_services(services: Mapping[str, str]) -> list[str]:
     cephadm would remove a daemon whose service has no spec.
     """
     actions = []
-    for place in layout.containers():
-        if (wanted := services.get(place.name)) and wanted != container_facts.service_of(place):
-            meta = container_unit.meta_of(place)
-            file = container_unit.file(place, "meta", json.dumps({**meta, "service_name": wanted}))
+    for daemon in layout.containers():
+        if (wanted := services.get(daemon.name)) and wanted != container_facts.service_of(daemon):
+            meta = container_unit.meta_of(daemon)
+            file = container_unit.file(daemon, "meta", json.dumps({**meta, "service_name": wanted}))
             managed_file.write(file)
             actions.append(f"write {file.path}")
     return actions
 
 
 def authorize(user: str, key: str) -> list[str]:
+    """Add cephadm's public SSH key to the user's `authorized_keys`. Return the actions."""
     try:
         account = pwd.getpwnam(user)
     except KeyError:

@@ -44,6 +44,7 @@ def _targets(server: layout.Place, service: str) -> Path:
 
 
 def facts() -> dict[str, Any]:
+    """Return the mgr addresses in the saved targets as `scraped_mgrs`, or {} if none are saved."""
     for server in _servers():
         if text := layout.text_of(_targets(server, _MGRS)):
             return {
@@ -61,22 +62,23 @@ def pin(mgrs: Sequence[str], active: str) -> list[str]:
     """
     actions = []
     for server in _servers():
-        old = layout.text_of(_conf(server))
-        texts = {
-            _targets(server, match[3]): _fetch_targets(match[2], active)
-            for match in _HTTP_DISCOVERY.finditer(old)
+        old_conf = layout.text_of(_conf(server))
+        new_files = {
+            _targets(server, service): _fetch_targets(url, active)
+            for __, url, service in _HTTP_DISCOVERY.findall(old_conf)
         }
-        if texts:
-            texts[_conf(server).with_suffix(".cephadm")] = old
-        texts[_targets(server, _MGRS)] = json.dumps([{"targets": list(mgrs)}])
-        texts[_conf(server)] = _HTTP_DISCOVERY.sub(
-            r"file_sd_configs:\1- files: [targets-\3.json]", old
+        if new_files:
+            new_files[_conf(server).with_suffix(".cephadm")] = old_conf
+        new_files[_targets(server, _MGRS)] = json.dumps([{"targets": list(mgrs)}])
+        new_files[_conf(server)] = _HTTP_DISCOVERY.sub(
+            r"file_sd_configs:\1- files: [targets-\3.json]", old_conf
         )
-        actions += _write(server, texts)
+        actions += _write(server, new_files)
     return actions
 
 
 def unpin() -> list[str]:
+    """Restore cephadm's `prometheus.yml` from our copy, and delete the saved targets."""
     actions = []
     for server in _servers():
         copy = _conf(server).with_suffix(".cephadm")
@@ -88,6 +90,7 @@ def unpin() -> list[str]:
 
 
 def _fetch_targets(url: str, active: str) -> str:
+    """Download the targets from the discovery `url`, at the address of the `active` mgr."""
     from urllib import parse, request  # noqa: PLC0415 - the facts do not need these slow imports
 
     parts = parse.urlsplit(url)
@@ -104,6 +107,7 @@ def _fetch_targets(url: str, active: str) -> str:
 
 
 def _write(server: layout.Place, texts: dict[Path, str]) -> list[str]:
+    """Write the files that have changed, and make a running Prometheus reload them."""
     files = managed_file.outdated_files(
         ManagedFile(str(path), text, 0o644 if path.suffix == ".json" else 0o600, keep=True)
         for path, text in texts.items()

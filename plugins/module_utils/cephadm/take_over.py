@@ -1,7 +1,7 @@
 """Takes over a cluster from cephadm: pauses cephadm, and then disables its mgr module.
 
-Pausing alone is not enough, because the module would still write ceph.conf. `given` is the Ansible
-module's parameters.
+Pausing alone is not enough, because the module would still write ceph.conf. `parameters` are those
+of the Ansible module.
 """
 
 from __future__ import annotations
@@ -24,7 +24,11 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 
-def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
+    """Pause cephadm, after saving its state to a file and noting the takeover in the mons.
+
+    Raise CephError if cephadm is busy with something that must end first.
+    """
     if not state.is_on(client.command("mgr dump")):
         return []
     keys, options = state.current(client), client.command("config dump")
@@ -35,14 +39,19 @@ def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         takeover = {
             "paused": keys.get("pause") == "true",
-            "daemons": without_osds(given["daemons"]),
+            "daemons": without_osds(parameters["daemons"]),
         }
         intents.put(client, CEPHADM_INTENT, takeover)
     if any(
         (option["name"], option["value"]) == (state.BACKEND, state.MODULE) for option in options
     ):
-        wait(given, lambda fresh: orch(fresh, "pause") and "")
+        wait(parameters, _send_pause)
     return [f"write {CEPHADM_STATE}", "ceph orch pause"]
+
+
+def _send_pause(client: CephClient) -> str:
+    orch(client, "pause")
+    return ""  # nothing more to wait for
 
 
 def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
@@ -52,17 +61,17 @@ def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str
     }
 
 
-def disable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+def disable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     before = client.command("mgr dump")
     if not state.is_on(before):
         return []
     client.command("config rm", who="mgr", name=state.BACKEND)
     client.command("mgr module disable", module=state.MODULE)
-    wait_for_new_mgrs(given, before)
+    wait_for_new_mgrs(parameters, before)
     return ["ceph mgr module disable cephadm"]
 
 
-def wait_for_new_mgrs(given: Mapping[str, Any], before: Mapping[str, Any]) -> None:
+def wait_for_new_mgrs(parameters: Mapping[str, Any], before: Mapping[str, Any]) -> None:
     """Wait until all mgrs are back. They respawn after a module is enabled or disabled."""
 
     def blocker(client: CephClient) -> str:
@@ -74,21 +83,26 @@ def wait_for_new_mgrs(given: Mapping[str, Any], before: Mapping[str, Any]) -> No
             else "a mgr is not back"
         )
 
-    wait(given, blocker)
+    wait(parameters, blocker)
 
 
 def orch(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
     return client.command(f"orch {words}", target="mgr", **arguments)
 
 
-def wait(given: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
+def wait(parameters: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
+    """Call `blocker` with a new connection each time, until it returns "" instead of a reason.
+
+    Raise CephError with the last reason after the time limit, which is the parameter `wait`.
+    """
+
     def probe() -> readiness.ProbeResult:
         try:
-            with cluster.connect(given) as client:
+            with cluster.connect(parameters) as client:
                 why = blocker(client)
         except CephError as error:
             why = error.message
         return readiness.ProbeResult([why] if why else [], {})
 
-    if missing := readiness.wait_until_ready(probe, given["wait"])[0].missing:
-        raise CephError(errno.ETIMEDOUT, f"after {given['wait']:g} s: {missing[0]}")
+    if missing := readiness.wait_until_ready(probe, parameters["wait"])[0].missing:
+        raise CephError(errno.ETIMEDOUT, f"after {parameters['wait']:g} s: {missing[0]}")

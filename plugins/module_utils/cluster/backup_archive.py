@@ -78,23 +78,26 @@ def collect(
 
 
 def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
-    """Hash what `backup verify` compares.
+    """Hash the parts of a backup that change only when the cluster's setup changes.
 
-    The cephx keys salt the hash, so passwords cannot be guessed from it.
+    `backup verify` compares this hash. The cephx keys salt it, so passwords cannot be guessed from
+    it.
     """
     keys = documents["config-keys.json"] | documents["config-keys.base64.json"]
-    shape = ("fs_name", "metadata_pool", "data_pools", "max_mds")
+    layout_fields = ("fs_name", "metadata_pool", "data_pools", "max_mds")
     filesystems = documents["filesystems.json"]["filesystems"]
     objects = documents.get("kubernetes.json", {}).get("items", ())
-    lasting = (
+    stable_content = (
         documents["users.json"],
         documents["mons.json"]["mons"],
         documents["modules.json"],
         {key: value for key, value in keys.items() if not key.startswith(VOLATILE_KEYS)},
-        [(fs["id"], [fs["mdsmap"][field] for field in shape]) for fs in filesystems],
+        [(fs["id"], [fs["mdsmap"][field] for field in layout_fields]) for fs in filesystems],
         [(body["metadata"]["name"], body.get("data"), body.get("spec")) for body in objects],
     )
-    return hashlib.sha256(mon_keyring + json.dumps(lasting, sort_keys=True).encode()).hexdigest()
+    return hashlib.sha256(
+        mon_keyring + json.dumps(stable_content, sort_keys=True).encode()
+    ).hexdigest()
 
 
 def is_recorded(client: CephClient, summary: Mapping[str, Any]) -> bool:

@@ -46,30 +46,33 @@ def save_if_changed(
         repr((summary["digest"], sorted(recipients))).encode()
     ).hexdigest()[:12]
     files = _by_time(folder, prefix)
-    made = _parse_time(re.sub("[-:]", "", summary["made"]))
+    created = _parse_time(re.sub("[-:]", "", summary["made"]))
     if files:
         if files[max(files)].name.endswith(f"-{fingerprint}.age"):
             return ""
-        made = max(made, max(files) + timedelta(seconds=1))  # a clock may have been set back
-    files[made] = folder / f"{prefix}-{made:{_TIME}}-{fingerprint}.age"
-    _write_atomically(files[made], folder / f".{prefix}.partial", archive)
+        created = max(created, max(files) + timedelta(seconds=1))  # a clock may have been set back
+    files[created] = folder / f"{prefix}-{created:{_TIME}}-{fingerprint}.age"
+    _write_atomically(files[created], folder / f".{prefix}.partial", archive)
     for moment in _expired(sorted(files)):
         files[moment].unlink(missing_ok=True)
-    return str(files[made])
+    return str(files[created])
 
 
 def _expired(times: Sequence[datetime]) -> list[datetime]:
-    """Return the times of the backups to delete. The last backup of each month never expires."""
+    """Return the times of the backups to delete. The last backup of each month never expires.
+
+    The `NEWEST` backups are retained too, and those whose successor is younger than `GRACE`.
+    """
     return [
-        made
-        for made, replaced in zip(times[:-NEWEST], times[1:])
-        if times[-1] - replaced > GRACE and f"{made:%Y%m}" == f"{replaced:%Y%m}"
+        created
+        for created, next_created in zip(times[:-NEWEST], times[1:])
+        if times[-1] - next_created > GRACE and f"{created:%Y%m}" == f"{next_created:%Y%m}"
     ]
 
 
 def _by_time(folder: Path, prefix: str) -> dict[datetime, Path]:
-    ours = (path for path in folder.iterdir() if path.name.startswith(prefix))
-    named = ((_NAME.fullmatch(path.name, len(prefix)), path) for path in ours)
+    candidates = (path for path in folder.iterdir() if path.name.startswith(prefix))
+    named = ((_NAME.fullmatch(path.name, len(prefix)), path) for path in candidates)
     return {_parse_time(name[1]): path for name, path in named if name}
 
 

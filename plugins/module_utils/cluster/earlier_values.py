@@ -34,22 +34,26 @@ def with_changes(
     """
     values = dict(record.get("values", {}))
     for name, value in wanted.items():
-        present = str(current.get(name, ""))
-        if not config_value.are_equivalent(present, str(value)):
-            entry = values.get(name, {"before": present, "ours": []})
-            in_force = [
-                ours for ours in entry["ours"] if config_value.are_equivalent(present, ours)
+        current_value = str(current.get(name, ""))
+        if not config_value.are_equivalent(current_value, str(value)):
+            entry = values.get(name, {"before": current_value, "ours": []})
+            still_in_force = [
+                our_value
+                for our_value in entry["ours"]
+                if config_value.are_equivalent(current_value, our_value)
             ]
-            values[name] = {**entry, "ours": [*in_force, str(value)]}
+            values[name] = {**entry, "ours": [*still_in_force, str(value)]}
     return {**record, "values": values} if values else dict(record)
 
 
 def without(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
+    """Return the record without the settings in `names`."""
     values = {name: entry for name, entry in record.get("values", {}).items() if name not in names}
     return {**record, "values": values} if "values" in record else dict(record)
 
 
 def read(client: CephClient) -> dict[str, EarlierRecord]:
+    """Return all records by their scope, such as `pool/images`."""
     stored = intents.parse(client.command("config-key dump", key=PREFIX))
     return {name.removeprefix(EARLIER_VALUES): record for name, record in stored.items()}
 

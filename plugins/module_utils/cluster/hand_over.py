@@ -22,12 +22,16 @@ def commands(client: CephClient, leaving: Collection[str]) -> Iterator[Command]:
     if has_standby and f"mgr.{mgrs['active_name']}" in leaving:
         yield Command("mgr fail", {"who": str(mgrs["active_gid"])})
     dump = client.command("fs dump")
-    spare = sum(f"mds.{mds['name']}" not in leaving for mds in dump["standbys"])
+    free_standbys = sum(f"mds.{mds['name']}" not in leaving for mds in dump["standbys"])
     for filesystem in dump["filesystems"]:
         daemons = filesystem["mdsmap"]["info"].values()
-        staying = {mds["rank"] for mds in daemons if f"mds.{mds['name']}" not in leaving}
+        ranks_served_elsewhere = {
+            mds["rank"] for mds in daemons if f"mds.{mds['name']}" not in leaving
+        }
         for mds in daemons:
             must_fail_over = mds["state"] == "up:active" and f"mds.{mds['name']}" in leaving
-            if must_fail_over and (mds["rank"] in staying or spare):
-                spare -= mds["rank"] not in staying
+            has_standby_replay = mds["rank"] in ranks_served_elsewhere
+            if must_fail_over and (has_standby_replay or free_standbys):
+                if not has_standby_replay:
+                    free_standbys -= 1
                 yield Command("mds fail", {"role_or_gid": str(mds["gid"])})

@@ -121,9 +121,14 @@ def acquire_lock(
 def _try_acquire(
     store: Store, own_claim: LockAttempt, clock: Callable[[], float]
 ) -> LockAttempt | None:
+    """Make one attempt to acquire or renew the lock. Return the blocking claim, or None.
+
+    Write our claim, read all claims again, and withdraw ours if there is a rival. On success, mark
+    our claim as granted and delete the expired claims of others.
+    """
     claims = store.claims()
-    before = claims.get(own_claim.id)
-    granted_claim = before if before and before.held else None
+    previous_claim = claims.get(own_claim.id)
+    granted_claim = previous_claim if previous_claim and previous_claim.held else None
     rival = _blocking_claim(claims, own_claim.id, clock(), granted_claim)
     if rival:
         return rival
@@ -152,10 +157,10 @@ def _blocking_claim(
 
     If we already hold the lock (`granted_claim`), ignore the requests that are still pending.
     """
-    others = [
-        claim for claim in claims.values() if claim.held or not _is_lock_valid(granted_claim, now)
-    ]
-    return find_competing_claim(others, own_id, now)
+    candidates = list(claims.values())
+    if _is_lock_valid(granted_claim, now):
+        candidates = [claim for claim in candidates if claim.held]
+    return find_competing_claim(candidates, own_id, now)
 
 
 def _is_lock_valid(granted_claim: LockAttempt | None, now: float) -> bool:

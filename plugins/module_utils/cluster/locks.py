@@ -1,4 +1,8 @@
-"""Stores the cluster lock in a file on each host and, once mons exist, in the config-key store."""
+"""Stores the cluster lock in a file on each host and, once mons exist, in the config-key store.
+
+A "claim" is a run's request for the lock. It expires by itself. `claim.held` says that it was
+granted.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +37,7 @@ class HostStore:
 
     @contextlib.contextmanager
     def alone(self) -> Iterator[None]:
+        """Exclude other processes on this host, with `flock` on the file's folder."""
         self._path.parent.mkdir(parents=True, exist_ok=True)
         descriptor = os.open(self._path.parent, os.O_RDONLY | os.O_DIRECTORY)
         try:
@@ -42,6 +47,7 @@ class HostStore:
             os.close(descriptor)
 
     def claim(self) -> LockAttempt | None:
+        """Read the claim in the file. Return None if there is none."""
         return lock_attempts.parse_attempt(managed_file.read(str(self._path)))
 
     def put(self, claim: LockAttempt) -> None:

@@ -36,12 +36,15 @@ class OwnerMark:
     The entry stores `parent`, the id of the pool or filesystem that contains the resource.
     If somebody deletes the pool and creates it again, the pool gets a new id. The old entry
     is then ignored. The same is true for a filesystem.
+
+    The entry's text is `HASH-PARENT`, where HASH stands for the applied settings. It begins with
+    `TAKEN_PREFIX` if we adopted the resource from somebody else; `taken` is then true.
     """
 
     def __init__(
         self, client: CephClient, kind: str, name: str, parent: int, *, check: bool
     ) -> None:
-        self._place, self._parent, self._check = (client, kind, name), str(parent), check
+        self._entry_address, self._parent, self._check = (client, kind, name), str(parent), check
         self.taken = False
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
@@ -66,7 +69,7 @@ class OwnerMark:
 
     def read(self) -> str:
         """Return the entry, or "" if there is none that is valid."""
-        client, kind, name = self._place
+        client, kind, name = self._entry_address
         text = str(config_keys.get(client, f"{PREFIX}{kind}/{name}") or "").strip('"')
         return text if text.rpartition("-")[2] == self._parent else ""
 
@@ -74,7 +77,7 @@ class OwnerMark:
         """Write the resource's entry to the config-key store. Do nothing in check mode."""
         text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
         if not self._check:
-            write_record(*self._place, f"{TAKEN_PREFIX}{text}" if self.taken else text)
+            write_record(*self._entry_address, f"{TAKEN_PREFIX}{text}" if self.taken else text)
 
 
 def write_record(client: CephClient, kind: str, name: str, record: str) -> None:

@@ -23,22 +23,24 @@ Of our daemon types, only these appear in the service map.
 """
 
 
-def wait_until_stoppable(given: Mapping[str, Any], daemon: str) -> None:
-    """Wait until the daemon may restart. The module option `wait` in `given` is the timeout."""
-    _wait(given, f"{daemon} may not restart", lambda client: objection(client, daemon))
+def wait_until_stoppable(parameters: Mapping[str, Any], daemon: str) -> None:
+    """Wait until the daemon may restart. The module's parameter `wait` is the timeout."""
+    _wait(parameters, f"{daemon} may not restart", lambda client: objection(client, daemon))
 
 
-def wait_until_back(given: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
+def wait_until_back(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
     """Wait until Ceph lists a new process of the daemon. `before` has its earlier `instances`."""
 
     def why_not(client: CephClient) -> str:
         new = instances(client, daemon) - set(before)
         return "" if new else "Ceph lists no new process of it; read its log"
 
-    _wait(given, f"{daemon} is not back after its restart", why_not)
+    _wait(parameters, f"{daemon} is not back after its restart", why_not)
 
 
-def _wait(given: Mapping[str, Any], failure: str, blocker: Callable[[CephClient], str]) -> None:
+def _wait(
+    parameters: Mapping[str, Any], failure: str, blocker: Callable[[CephClient], str]
+) -> None:
     """Repeat a check of the cluster until it succeeds. Raise CephError on timeout.
 
     The check is `blocker(client)`. It returns the reason to keep waiting, or "" on success.
@@ -47,12 +49,12 @@ def _wait(given: Mapping[str, Any], failure: str, blocker: Callable[[CephClient]
 
     def ask() -> str:
         try:
-            with cluster.connect(given) as client:
+            with cluster.connect(parameters) as client:
                 return blocker(client)
         except CephError as error:
             return error.message
 
-    if why := polling.wait_while(ask, given["wait"], _PAUSE):
+    if why := polling.wait_while(ask, parameters["wait"], _PAUSE):
         raise CephError(errno.EBUSY, f"{failure}: {why}")
 
 
@@ -72,15 +74,15 @@ def objection(client: CephClient, daemon: str) -> str:
         if request.get("goal") == "maintenance"
         for mon in request.get("mons", ())
     }
-    if name not in quorum or 2 * len(quorum - in_maintenance - {name}) > len(members):
+    remaining = quorum - in_maintenance - {name}
+    has_majority = 2 * len(remaining) > len(members)
+    if name not in quorum or has_majority:
         return ""
     if members - quorum:
         return f"mon.{min(members - quorum)} is out of quorum"
-    return (
-        f"the host of mon.{min(in_maintenance & quorum)} is in maintenance"
-        if in_maintenance & quorum
-        else ""
-    )
+    if in_maintenance & quorum:
+        return f"the host of mon.{min(in_maintenance & quorum)} is in maintenance"
+    return ""  # with one or two mons, no restart can leave a majority
 
 
 def instances(client: CephClient, daemon: str) -> set[str]:

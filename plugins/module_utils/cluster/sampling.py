@@ -25,5 +25,6 @@ THOROUGH_SECONDS = 45.0
 
 def current_sample(names: Collection[str], limit: int, *, thorough: bool) -> list[str]:
     """Return the names to read now: at most `limit` of them, or all if `thorough` is set."""
-    count = 1 if thorough else max(1, math.ceil(len(names) / limit))
-    return sorted(names)[int(time.time() // SECONDS) % count :: count]
+    sample_count = 1 if thorough else max(1, math.ceil(len(names) / limit))
+    sample_index = int(time.time() // SECONDS) % sample_count
+    return sorted(names)[sample_index::sample_count]

@@ -26,17 +26,21 @@ def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> st
     """
     outdated = next((name for name in daemons if not _has_version(client, name, version)), "")
     missing = outdated or _first_unlisted(client, daemons)
-    return missing and (
+    if not missing:
+        return ""
+    return (
         f"{missing} has not joined the cluster with Ceph {version}; "
         f"`{SUPERVISOR.log_command(*missing.split('.', 1))}` on its host says why"
     )
 
 
 def _first_unlisted(client: CephClient, daemons: Sequence[str]) -> str:
+    """Return the first daemon that Ceph's maps do not show as running, or ""."""
     up = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
     for daemon in daemons:
         kind, __, name = daemon.partition(".")
-        if not (int(name) in up if kind == "osd" else restart_checks.instances(client, daemon)):
+        is_listed = int(name) in up if kind == "osd" else restart_checks.instances(client, daemon)
+        if not is_listed:
             return daemon
     return ""
 

@@ -90,13 +90,13 @@ class Child:
     """A child process that runs `work(channel)`. The parent talks to it through `self.channel`."""
 
     def __init__(self, work: Callable[[Channel], None]) -> None:
-        ours, theirs = socket.socketpair()
+        parent_end, child_end = socket.socketpair()
         self.pid = os.fork()
         if self.pid == 0:
-            ours.close()
-            _run_and_exit(work, Channel(theirs))
-        theirs.close()
-        self.channel = Channel(ours)
+            parent_end.close()
+            _run_and_exit(work, Channel(child_end))
+        child_end.close()
+        self.channel = Channel(parent_end)
 
     def stop(self) -> None:
         """Kill the child process and wait briefly. Return even if it has not exited."""
@@ -205,8 +205,8 @@ class _Pool:
 
     def _may_add_child(self) -> bool:
         slow_since = time.monotonic() - _SLOW_SECONDS
-        quick = sum(since > slow_since for _item, since in self._busy.values())
-        return quick < self._at_once and len(self._busy) < _MAX_CHILDREN
+        fast_calls = sum(since > slow_since for _item, since in self._busy.values())
+        return fast_calls < self._at_once and len(self._busy) < _MAX_CHILDREN
 
     def _serve(self, channel: Channel) -> None:
         while True:

@@ -34,14 +34,14 @@ class Code:
         """The number of shards with which a PG can always peer, whichever shards they are."""
         return self.data or 1
 
-    def is_readable(self, left: Collection[int]) -> bool | None:
+    def is_readable(self, remaining: Collection[int]) -> bool | None:
         """Return whether all data can be read from the remaining shards, given by position."""
-        if len(left) < (self.data or 1):
+        if len(remaining) < (self.data or 1):
             return False
-        return True if len(left) >= self.enough else None
+        return True if len(remaining) >= self.enough else None
 
-    def can_peer(self, left: Collection[int]) -> bool | None:
-        return self.is_readable(left)
+    def can_peer(self, remaining: Collection[int]) -> bool | None:
+        return self.is_readable(remaining)
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,10 @@ class Shec(Code):
 
 @dataclass(frozen=True)
 class Lrc(Code):
-    """A locally repairable code. `mapping` and `layers` are written as in Ceph's profiles."""
+    """A locally repairable code. `mapping` and `layers` are written as in Ceph's profiles.
+
+    Each has one letter per shard: `D` for data, `c` for coding, and `_` for any other shard.
+    """
 
     mapping: str
     layers: tuple[str, ...]
@@ -69,15 +72,15 @@ class Lrc(Code):
                 return self.size - losses + 1
         return self.size - _MAX_LOSSES
 
-    def is_readable(self, left: Collection[int]) -> bool:
-        return all(self.mapping[shard] != "D" for shard in self._missing(left))
+    def is_readable(self, remaining: Collection[int]) -> bool:
+        return all(self.mapping[shard] != "D" for shard in self._missing(remaining))
 
-    def can_peer(self, left: Collection[int]) -> bool:
+    def can_peer(self, remaining: Collection[int]) -> bool:
         """Return whether all shards can be rebuilt. Peering needs that, not only the data."""
-        return not self._missing(left)
+        return not self._missing(remaining)
 
-    def _missing(self, left: Collection[int]) -> set[int]:
-        return self._unrecoverable({*range(self.size)}.difference(left))
+    def _missing(self, remaining: Collection[int]) -> set[int]:
+        return self._unrecoverable({*range(self.size)}.difference(remaining))
 
     def _unrecoverable(self, lost: Collection[int]) -> set[int]:
         """Return the lost shards that cannot be rebuilt.
@@ -106,8 +109,14 @@ def of_pool(pool: Mapping[str, Any], osd_map: Mapping[str, Any]) -> Code:
 
 
 def _simple_lrc(data: int, coding: int, locality: int) -> Lrc:
+    """Build the layers that Ceph derives from an LRC profile's `k`, `m` and `l`."""
     groups = (data + coding) // locality
-    whole = f"{'D' * (data // groups)}{'c' * (coding // groups)}_" * groups
-    empty = "_" * (locality + 1)
-    local = (f"{empty * at}{'D' * locality}c{empty * (groups - at - 1)}" for at in range(groups))
-    return Lrc(len(whole), data, whole.replace("c", "_"), (whole, *local))
+    global_layer = f"{'D' * (data // groups)}{'c' * (coding // groups)}_" * groups
+    other_group = "_" * (locality + 1)
+    local_layers = (
+        f"{other_group * at}{'D' * locality}c{other_group * (groups - at - 1)}"
+        for at in range(groups)
+    )
+    return Lrc(
+        len(global_layer), data, global_layer.replace("c", "_"), (global_layer, *local_layers)
+    )

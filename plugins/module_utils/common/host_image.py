@@ -45,9 +45,9 @@ def name() -> str:
     If we have not chosen an image yet, as before an adoption, use the image of the existing
     daemons.
     """
-    stored = record()
-    if "image" in stored:
-        return "" if stored.get("packages") else str(stored["image"]["digest"])
+    state_file = record()
+    if "image" in state_file:
+        return "" if state_file.get("packages") else str(state_file["image"]["digest"])
     ceph_containers = (
         container
         for container in layout.containers()
@@ -55,6 +55,7 @@ def name() -> str:
     )
     images = [container.image for container in ceph_containers]
     images += _NAMED_IMAGE.findall("".join(map(ceph_ansible_unit, daemon_types.TYPES)))
+    # Prefer an image that is named by its digest, and then the one that most daemons use.
     return max(images, key=lambda image: ("@" in image, images.count(image), image), default="")
 
 
@@ -71,13 +72,15 @@ def ceph_ansible_unit(kind: str) -> str:
 
 
 def is_ceph_ansible_container(place: layout.Place) -> bool:
+    """Return whether ceph-ansible runs this daemon in a container. Only cephadm's have an fsid."""
     return not place.fsid and bool(ceph_ansible_unit(place.type))
 
 
 def root() -> Path | None:
     """Return the folder with the image's files, or None if the host has no image."""
     with suppress(OSError):
-        return image_view.root_of(image, layout.engine()) if (image := name()) else None
+        if image := name():
+            return image_view.root_of(image, layout.engine())
     return None
 
 
@@ -134,6 +137,7 @@ def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
 
 
 def _is_read_in_container(path: str | Path) -> bool:
+    """Return whether the daemon that reads this file runs in a container."""
     if path == CRASH_KEYRING:
         return bool(name())
     kinds = (kind.name for kind in daemon_types.TYPES.values() if kind.folder in Path(path).parts)

@@ -57,8 +57,8 @@ def build_record_file(
             entries[file.path] = entry
     if not entries:
         return None
-    known = {path: asdict(entry) for path, entry in entries.items()}
-    text = json.dumps(known, indent=1, sort_keys=True) + "\n"
+    document = {path: asdict(entry) for path, entry in entries.items()}
+    text = json.dumps(document, indent=1, sort_keys=True) + "\n"
     return managed_file.ManagedFile(str(path_of(service)), text, _MODE)
 
 
@@ -79,7 +79,9 @@ def content_after_removal(service: str, path: str) -> str | None:
 def _entry(
     service: str, file: managed_file.ManagedFile, previous_entry: Entry | None
 ) -> Entry | None:
+    """Return the entry to store for a keyring that we are about to write, or None for no entry."""
     exists, text = Path(file.path).exists(), managed_file.read(file.path)
+    # An early version has set up the service, and wrote no record of its keyrings.
     predates_record = exists and not previous_entry and records.path_of("service", service).exists()
     if predates_record or (previous_entry and text == file.content):
         return previous_entry

@@ -107,12 +107,14 @@ def fsid() -> str:
     present = [path.name for path in DATA.glob("*-*") if FSID.fullmatch(path.name)]
     if not present:
         return ""
-    if named := conf_fsid() or CALLER.fsid:
-        return named if named in present else ""
-    # cephadm writes ceph.conf only on the hosts for admins.
-    used = [name for name in present if any((DATA / name).glob("*.*/unit.run"))]
-    running = [name for name in used if (RUN / name).exists()] or used
-    return running[0] if len(running) == 1 and accepts_containers() else ""
+    if configured_fsid := conf_fsid() or CALLER.fsid:
+        return configured_fsid if configured_fsid in present else ""
+    # cephadm writes ceph.conf only on the hosts for admins. So look for the only cluster that
+    # has daemons here, and prefer one that runs.
+    with_daemons = [name for name in present if any((DATA / name).glob("*.*/unit.run"))]
+    running = [name for name in with_daemons if (RUN / name).exists()]
+    candidates = running or with_daemons
+    return candidates[0] if len(candidates) == 1 and accepts_containers() else ""
 
 
 def accepts_containers() -> bool:
@@ -135,8 +137,11 @@ def engine() -> str:
 def of(kind: str, daemon_id: str) -> Place:
     """Return the current location of a daemon: as a container, or as a packaged daemon."""
     container, packaged = Place(kind, daemon_id, fsid()), Place(kind, daemon_id)
-    if not container.fsid or container.folder.exists():
+    if not container.fsid:
+        return packaged
+    if container.folder.exists():
         return container
+    # A container whose folder was deleted is still recognized by its unit's drop-in folder.
     has_lost_folder = (UNITS / f"{container.unit}.d").exists() and not packaged.folder.exists()
     return container if has_lost_folder else packaged
 
@@ -150,11 +155,12 @@ def containers() -> list[Place]:
 
 def _parse_cephadm_name(name: str, cluster: str) -> Place:
     kind, __, daemon_id = name.partition(".")
-    ours = next((ours for ours, theirs in _CEPHADM_TYPES.items() if theirs == kind), kind)
-    return Place(ours, daemon_id, cluster)
+    our_type_names = {cephadm_name: our_name for our_name, cephadm_name in _CEPHADM_TYPES.items()}
+    return Place(our_type_names.get(kind, kind), daemon_id, cluster)
 
 
 def is_managed(container: Place) -> bool:
+    """Return whether we manage a container: it is of a core type, or we have set it up."""
     return (
         container.type in _SAME_AS_CEPHADM or records.path_of(container.type, container.id).exists()
     )

@@ -116,10 +116,10 @@ def chown_tree(folder: str | Path, owner: str) -> None:
 
     The folder itself is changed last, so its owner shows whether the change was completed.
     """
-    ids = uid_and_gid(owner, folder)
+    uid_gid = uid_and_gid(owner, folder)
     for path in Path(folder).rglob("*"):
-        os.chown(path, *ids, follow_symlinks=False)
-    os.chown(folder, *ids)
+        os.chown(path, *uid_gid, follow_symlinks=False)
+    os.chown(folder, *uid_gid)
 
 
 def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
@@ -160,9 +160,10 @@ def conf_file(
     """
     text = read(path)
     existing = ceph_conf.parse(text)
-    wanted = _edited_conf(path, text, _non_empty_settings(settings))
-    wanted = ceph_conf.remove_options(wanted, removed) if removed else wanted
-    lacking = {
+    edited = _edited_conf(path, text, _non_empty_settings(settings))
+    if removed:
+        edited = ceph_conf.remove_options(edited, removed)
+    missing_defaults = {
         section: {
             name: value
             for name, value in options.items()
@@ -170,9 +171,9 @@ def conf_file(
         }
         for section, options in _non_empty_settings(defaults or {}).items()
     }
-    content = _edited_conf(path, wanted, lacking)
-    note = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
-    return ManagedFile(path, content, keep=True, note=None if content == text else note)
+    content = _edited_conf(path, edited, missing_defaults)
+    edit_record = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
+    return ManagedFile(path, content, keep=True, note=None if content == text else edit_record)
 
 
 def _edited_conf(path: str, text: str, settings: Mapping[str, Mapping[str, str]]) -> str:
@@ -204,6 +205,7 @@ def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]
 
 
 def _attributes(file: ManagedFile) -> tuple[int, int, int]:
+    """Return the uid, the gid and the mode that the file should have."""
     if file.keep and Path(file.path).exists():
         status = Path(file.path).stat()
         return status.st_uid, status.st_gid, status.st_mode & 0o7777

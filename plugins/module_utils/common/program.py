@@ -124,6 +124,10 @@ def _start(argv: Sequence[str], environment: Mapping[str, str] | None) -> subpro
 def _wait(
     process: subprocess.Popen[bytes], argv: Sequence[str], seconds: float
 ) -> tuple[bytes, bytes]:
+    """Wait for the program's stdout and stderr. Raise HostError on timeout.
+
+    A program that writes to the cluster is also given up early if the cluster is full.
+    """
     deadline = time.monotonic() + seconds
     writes = argv[0] == "radosgw-admin" or (
         argv[0] in _CLIENTS and _SUBCOMMANDS_OK_WHEN_FULL.isdisjoint(argv)
@@ -144,8 +148,8 @@ def _stays_full() -> bool:
     except (HostError, ValueError):
         return False
     states = "+".join(pgs["state_name"] for pgs in status["pgmap"].get("pgs_by_state", ()))
-    moves = "backfilling" in states or "recovering" in states
-    return "OSD_FULL" in status["health"]["checks"] and not moves
+    is_data_moving = "backfilling" in states or "recovering" in states
+    return "OSD_FULL" in status["health"]["checks"] and not is_data_moving
 
 
 def start_options(name: str, environment: Mapping[str, str] | None = None) -> dict[str, Any]:

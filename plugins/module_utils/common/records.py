@@ -36,17 +36,19 @@ class SetupRecord:
     damage: str = ""
     was_on: bool | None = None
 
-    def description_for(self, text: str, given: dict[str, dict[str, str]]) -> dict[str, str]:
+    def description_for(
+        self, text: str, settings_by_hash: dict[str, dict[str, str]]
+    ) -> dict[str, str]:
         """Return the settings to store beside the config hash `text`.
 
         If the hash is unchanged, the stored settings are kept.
         """
-        return self.described if text == self.text else given.get(text, {})
+        return self.described if text == self.text else settings_by_hash.get(text, {})
 
     def drifted(self) -> list[str]:
         """Describe each file that has changed or disappeared since we wrote it."""
         changed_files = [f"{path}: {state}" for path, state in _file_problems(self.files) if state]
-        return [*([self.damage] if self.damage else []), *changed_files]
+        return [self.damage, *changed_files] if self.damage else changed_files
 
 
 def path_of(kind: str, daemon_id: str) -> Path:
@@ -55,8 +57,8 @@ def path_of(kind: str, daemon_id: str) -> Path:
 
 def recorded_daemons() -> set[tuple[str, str]]:
     """List the type and id of every daemon that we have set up on this host."""
-    daemons = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
-    return {(kind, daemon_id) for kind, daemon_id in daemons if kind in daemon_types.TYPES}
+    names = (path.stem.partition(".") for path in FOLDER.glob("*.*.json"))
+    return {(kind, daemon_id) for kind, __, daemon_id in names if kind in daemon_types.TYPES}
 
 
 def read(kind: str, daemon_id: str) -> SetupRecord:
@@ -89,6 +91,7 @@ def _file_problems(files: dict[str, str]) -> list[tuple[str, str]]:
 
 
 def _state(path: Path, digest: str) -> str:
+    """Return what is wrong with a file that we wrote, such as `missing`, or "" if nothing is."""
     try:
         content = path.read_bytes()
     except FileNotFoundError:
@@ -108,4 +111,4 @@ def _needs_timeout(content: bytes) -> bool:
     """
     if _PREPARES_OSD not in content or _HAS_TIMEOUT in content:
         return False
-    return any(mark.read_text().startswith("LVM-") for mark in SYS.glob("*/dm/uuid"))
+    return any(uuid_file.read_text().startswith("LVM-") for uuid_file in SYS.glob("*/dm/uuid"))

@@ -90,15 +90,15 @@ def replace_lines(text: str, new_lines: Mapping[str, Mapping[str, str | None]]) 
         for section, options in new_lines.items()
         for name, line in options.items()
     }
-    shorter = "".join(
+    edited = "".join(
         wanted.get((entry.section, entry.name), entry.text) for entry in _entries(text)
     )
-    if shorter == text:
+    if edited == text:
         return text
-    non_empty = {entry.section for entry in _entries(shorter) if _has_content(entry)}
+    non_empty = {entry.section for entry in _entries(edited) if _has_content(entry)}
     remaining = [
         entry.text
-        for entry in _entries(shorter)
+        for entry in _entries(edited)
         if entry.section not in new_lines or entry.section in non_empty
     ]
     if remaining and not remaining[-1].strip() and text.splitlines()[-1].strip():
@@ -140,6 +140,7 @@ def _missing_lines(
 def _add_missing_lines(
     lines: list[str], last_line: Mapping[str, int], missing: Mapping[str, list[str]]
 ) -> str:
+    """Insert the new lines at the end of their sections, and append the new sections."""
     if lines and not lines[-1].endswith("\n"):
         lines[-1] += "\n"
     existing = [section for section in missing if section in last_line]
@@ -147,26 +148,29 @@ def _add_missing_lines(
         lines[last_line[section] : last_line[section]] = missing[section]
     for section, added in missing.items():
         if added and section not in last_line:
-            lines += [*(["\n"] if lines else []), conf_syntax.heading(section) + "\n", *added]
+            if lines:
+                lines.append("\n")
+            lines += [conf_syntax.heading(section) + "\n", *added]
     return "".join(lines)
 
 
 def _entries(text: str) -> Iterator[Entry]:
-    section, pending, joined = "", "", ""
+    """Split the text into entries. Lines that end with a backslash are joined with the next."""
+    section, original_text, joined = "", "", ""
     for line in _LINE.findall(text):
-        pending += line
-        bare = line.rstrip("\r\n")
+        original_text += line
+        line_text = line.rstrip("\r\n")
         # Ceph preserves the indentation of a continuation line. After a comma or a space it has no
         # effect, so drop it there.
-        bare = bare.lstrip(" \t") if joined.endswith((",", " ", "\t")) else bare
-        is_continued = bare == conf_syntax.before_comment(bare) + "\\"
-        joined += bare[:-1] if is_continued else bare
+        line_text = line_text.lstrip(" \t") if joined.endswith((",", " ", "\t")) else line_text
+        is_continued = line_text == conf_syntax.before_comment(line_text) + "\\"
+        joined += line_text[:-1] if is_continued else line_text
         if not is_continued:
-            entry = _entry(pending, joined, section)
-            section, pending, joined = entry.section, "", ""
+            entry = _entry(original_text, joined, section)
+            section, original_text, joined = entry.section, "", ""
             yield entry
-    if pending:
-        yield _entry(pending, joined, section)
+    if original_text:
+        yield _entry(original_text, joined, section)
 
 
 def _entry(text: str, joined: str, section: str) -> Entry:

@@ -67,7 +67,7 @@ def revert_our_lines(text: str) -> str:
     If somebody has changed one of our lines, the line is kept. Return "" if nothing is left.
     """
     current = ceph_conf.parse(text)
-    ours = {
+    original_lines = {
         section: {
             name: entry["before"]
             for name, entry in options.items()
@@ -77,8 +77,8 @@ def revert_our_lines(text: str) -> str:
         }
         for section, options in _entries(text).items()
     }
-    left = ceph_conf.replace_lines(text, ours)
-    return left if ceph_conf.has_content(left) else ""
+    reverted = ceph_conf.replace_lines(text, original_lines)
+    return reverted if ceph_conf.has_content(reverted) else ""
 
 
 def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> str:
@@ -98,6 +98,7 @@ def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> s
 
 
 def _entries(text: str) -> Entries:
+    """Read the record of our lines. Without a record, guess them from the `text` of ceph.conf."""
     try:
         document = json.loads(Path(PATH).read_bytes())
     except FileNotFoundError:

@@ -15,22 +15,22 @@ if TYPE_CHECKING:
     Sections = Mapping[str, Mapping[str, str]]
 
 
-def restored(copy: str, present: str, *added: Sections) -> str:
+def restored(original: str, current: str, *added: Sections) -> str:
     """Return the text of a ceph.conf with the current options in the original layout.
 
-    - `copy`: the original text, saved when the host was adopted
-    - `present`: the current text, without the lines that we wrote
+    - `original`: the original text, saved when the host was adopted
+    - `current`: the current text, without the lines that we wrote
     - `added`: more options to set, by section
 
-    If `present` has new comments, its layout is used instead, so that the comments are kept.
-    If all comments and options are unchanged, the result is exactly `copy`.
+    If `current` has new comments, its layout is used instead, so that the comments are kept.
+    If all comments and options are unchanged, the result is exactly `original`.
     """
-    wanted = ceph_conf.parse(present)
+    wanted = ceph_conf.parse(current)
     for sections in added:
         for section, options in sections.items():
             wanted.setdefault(section, {}).update(options)
-    base = copy if _comments(present) <= _comments(copy) else present
-    base_options, lines = ceph_conf.parse(base), ceph_conf.option_lines(present)
+    base = original if _comments(current) <= _comments(original) else current
+    base_options, lines = ceph_conf.parse(base), ceph_conf.option_lines(current)
     removed = {
         section: names
         for section, options in base_options.items()
@@ -41,9 +41,8 @@ def restored(copy: str, present: str, *added: Sections) -> str:
         return text
     # If somebody has edited a line, copy the line unchanged, including its quotes.
     edited: dict[str, dict[str, str]] = {}
-    for section, name, __ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(
-        base_options
-    ):
+    edited_options = _options(ceph_conf.parse(current)) - _options(base_options)
+    for section, name, __ in edited_options & _options(wanted):
         edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
     return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited)
 

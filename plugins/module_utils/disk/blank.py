@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
 _SECONDS = 30.0
-_LOOK_SECONDS = 60.0
+_INSPECTION_SECONDS = 60.0
 _WORKERS = 8
 _SYS = Path("/sys/class/block")
 _MAPPER = Path("/dev/mapper")
@@ -43,7 +43,7 @@ class Inspection:
     mountpoint: str = ""
     children: tuple[str, ...] = ()
     label: bluestore_label.Label | None = None
-    copies: tuple[str, ...] = ()
+    copies: tuple[str, ...] = ()  # describes the backup copies of a BlueStore label
 
 
 def resolve(path: str) -> str:
@@ -53,9 +53,9 @@ def resolve(path: str) -> str:
 
 def mapper_path(device: str) -> str:
     """Return the device path that LVM and ceph-volume use: /dev/mapper/NAME, not /dev/dm-3."""
-    mark = _SYS / Path(device).name / "dm" / "name"
+    name_file = _SYS / Path(device).name / "dm" / "name"
     with contextlib.suppress(FileNotFoundError):
-        name = _MAPPER / mark.read_text("utf-8").strip()
+        name = _MAPPER / name_file.read_text("utf-8").strip()
         if resolve(str(name)) == device:
             return str(name)
     return device
@@ -71,7 +71,9 @@ def inspect_device(path: str) -> Inspection:
 
 def inspect_devices(paths: Iterable[str]) -> dict[str, Inspection]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
-    answers = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _WORKERS)
+    answers = child.call_for_each(
+        dict.fromkeys(paths), _inspect_device, _INSPECTION_SECONDS, _WORKERS
+    )
     return {path: _inspection_result(path, answer) for path, answer in answers.items()}
 
 
@@ -199,6 +201,7 @@ def _lsblk(device: str) -> Mapping[str, Any]:
 
 
 def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the device's signatures. Without any, data at its start counts as an unknown one."""
     signatures = {*_signatures(device), *_lsblk_signatures(node)}
     if signatures:
         return tuple(sorted(signatures))
@@ -220,7 +223,9 @@ def _lsblk_signatures(node: Mapping[str, Any]) -> Iterator[str]:
 def _signatures(device: str) -> Iterator[str]:
     """Read signatures from the device itself, because udev's data may be old."""
     listed = program.run(["wipefs", "--no-act", "--json", device], _SECONDS).strip()
-    for signature in (json.loads(listed).get("signatures") or ()) if listed else ():
+    if not listed:
+        return
+    for signature in json.loads(listed).get("signatures") or ():
         yield str(signature.get("type") or "an unknown signature")
 
 

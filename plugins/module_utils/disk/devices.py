@@ -47,19 +47,19 @@ def collect(timeout: float, errors: list[str] | None = None) -> list[Device]:
 
 def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.UdevEntry]) -> None:
     links = udev.links_by_target(link for entry in records.values() for link in entry.links)
-    unsafe = udev.ambiguous_links(records.values())
+    ambiguous = udev.ambiguous_links(records.values())
     for device in devices:
-        known = records[device.name].properties
+        properties = records[device.name].properties
         device.links = links.get(f"/dev/{device.name}", ())
-        device.by_id = udev.stable_name(device.path, device.links, unsafe)
-        device.wwn = device.wwn or known.get("ID_WWN", "")
+        device.by_id = udev.stable_name(device.path, device.links, ambiguous)
+        device.wwn = device.wwn or properties.get("ID_WWN", "")
         device.multipath_member = (
             device.multipath_member
             or device.filesystem == _MULTIPATH
-            or known.get("DM_MULTIPATH_DEVICE_PATH") == "1"
+            or properties.get("DM_MULTIPATH_DEVICE_PATH") == "1"
         )
         if device.is_partition:
-            scheme = known.get("ID_PART_ENTRY_SCHEME", "")
+            scheme = properties.get("ID_PART_ENTRY_SCHEME", "")
             device.udev_partition_scheme = scheme or device.udev_partition_scheme
 
 
@@ -76,11 +76,12 @@ def _read_all_devices(devices: Sequence[Device], timeout: float) -> None:
             [device for device in level if _check_readable(device, by_name.get(device.parent))],
             timeout,
         )
-        above = {device.name for device in level}
-        level = [device for device in devices if device.parent in above]
+        parent_names = {device.name for device in level}
+        level = [device for device in devices if device.parent in parent_names]
 
 
 def _check_readable(device: Device, parent: Device | None) -> bool:
+    """Return whether the device may be read. If not, set `device.error` (except for a CD-ROM)."""
     if device.size == 0:
         device.error = "size 0: no medium, or not attached"
     elif parent and device.is_partition:
@@ -103,10 +104,14 @@ def _partition_skip_reason(disk: Device, scheme: str) -> str:
 
 
 def _read(devices: Sequence[Device], timeout: float) -> None:
-    unknown = {device.path for device in devices if not _is_visibly_in_use(device)}
+    """Read the devices in child processes, and store what was found in each `Device`."""
+    paths_to_probe = {device.path for device in devices if not _is_visibly_in_use(device)}
     paths = [device.path for device in devices]
     heads = child.call_for_each(
-        paths, lambda path: _inspect_device(path, path in unknown, timeout), timeout, _WORKERS
+        paths,
+        lambda path: _inspect_device(path, path in paths_to_probe, timeout),
+        timeout,
+        _WORKERS,
     )
     for device in devices:
         _store_read_result(device, heads[device.path])

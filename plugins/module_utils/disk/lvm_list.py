@@ -19,9 +19,9 @@ if TYPE_CHECKING:
     from . import lsblk
 
 _UNSET = "None"
-_MEMBER = "LVM2_member"
+_PHYSICAL_VOLUME = "LVM2_member"
 _ENCRYPTED = "crypto_LUKS"
-_NAMES = ("osd--block--", "osd--db--", "osd--wal--")
+_OSD_VOLUME_NAME_PARTS = ("osd--block--", "osd--db--", "osd--wal--")
 _PARTUUID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{2,27}")  # of GPT or MBR; LVM's uuids look different
 
 
@@ -50,18 +50,19 @@ def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
 
     An LVM physical volume counts even if it shows no logical volumes, because they may be inactive.
     """
-    return any(
-        (
-            device.type == "lvm"
-            and (device.osd or device.filesystem == _ENCRYPTED or _has_osd_volume_name(device.path))
+    for device in devices:
+        looks_like_osd = (
+            device.osd or device.filesystem == _ENCRYPTED or _has_osd_volume_name(device.path)
         )
-        or (device.filesystem == _MEMBER and not device.children)
-        for device in devices
-    )
+        if device.type == "lvm" and looks_like_osd:
+            return True
+        if device.filesystem == _PHYSICAL_VOLUME and not device.children:
+            return True
+    return False
 
 
 def _has_osd_volume_name(path: str) -> bool:
-    return any(name in path for name in _NAMES)
+    return any(name in path for name in _OSD_VOLUME_NAME_PARTS)
 
 
 def partition_link(uuid: str) -> str:

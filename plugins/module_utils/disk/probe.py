@@ -63,7 +63,8 @@ def _wipefs(path: str) -> list[str]:
     if code:
         raise OSError(code, f"wipefs: {errors.strip()}")
     try:
-        listed = json.loads(out, strict=False).get("signatures") or () if out.strip() else ()
+        document = json.loads(out, strict=False) if out.strip() else {}
+        listed = document.get("signatures") or ()
         return [str(signature.get("type") or _UNKNOWN) for signature in listed]
     except (ValueError, AttributeError):
         return [_UNKNOWN]

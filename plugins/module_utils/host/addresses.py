@@ -1,4 +1,7 @@
-"""Reads a host's addresses and names from the kernel, without `ip` or any other program."""
+"""Reads a host's addresses and names from the kernel, without `ip` or any other program.
+
+The addresses come from a netlink socket. The constants below are those of rtnetlink(7).
+"""
 
 from __future__ import annotations
 
@@ -100,17 +103,16 @@ def connection_address(known: Iterable[Address]) -> str:
     server = next((_ssh_server_address(connection) for connection in _ssh_connections()), "")
     if server in by_ip:
         return server
-    routes = ((4, _default_interface(_routes())), (6, _default_interface(_routes_of_ipv6())))
-    return next(
-        (
-            text
-            for version, interface in routes
-            for text, address in by_ip.items()
-            if address.interface == interface and not address.moves
-            if ipaddress.ip_address(text).version == version
-        ),
-        "",
-    )
+    default_interfaces = {
+        4: _default_interface(_routes()),
+        6: _default_interface(_routes_of_ipv6()),
+    }
+    for version, interface in default_interfaces.items():
+        for ip, address in by_ip.items():
+            is_stable_on_interface = address.interface == interface and not address.moves
+            if is_stable_on_interface and ipaddress.ip_address(ip).version == version:
+                return ip
+    return ""
 
 
 def boot_id() -> str:
@@ -174,6 +176,7 @@ def _default_interface(routes: Iterator[tuple[int, str]]) -> int:
 
 
 def _routes() -> Iterator[tuple[int, str]]:
+    """Yield the metric and the interface name of each default route of IPv4."""
     for line in (_PROC / "net" / "route").read_text().splitlines()[1:]:
         name, target, _gateway, _flags, _used, _uses, metric, mask, *_rest = line.split()
         if int(target, 16) == int(mask, 16) == 0:

@@ -1,6 +1,7 @@
-"""Writes and reports the environment files of bucket claims.
+"""Writes and reports the environment files of bucket claims (ObjectBucketClaims on hosts).
 
-An application reads the variables of its bucket claim from such a file.
+An application reads the variables of its bucket claim from such a file. A `binding` is the stored
+description of a claim's bucket and of the gateway that serves it.
 """
 
 from __future__ import annotations
@@ -44,7 +45,9 @@ def content(variables: Mapping[str, str]) -> str:
 
     Both a shell and systemd's `EnvironmentFile` can read this format.
     """
-    lines = (f"{name}={value and shlex.quote(value)}\n" for name, value in variables.items())
+    lines = (
+        f"{name}={shlex.quote(value) if value else value}\n" for name, value in variables.items()
+    )
     return "".join(sorted(lines))
 
 

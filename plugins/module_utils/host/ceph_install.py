@@ -26,11 +26,12 @@ PROGRAMS = (
 
 
 def programs(source: Programs) -> list[str]:
-    usable = host_server.can_serve_ceph(source.root)
+    """List the installed Ceph programs. Ganesha counts only if it has its plugin for CephFS."""
+    has_cephfs_plugin = host_server.can_serve_ceph(source.root)
     return [
         name
         for name in PROGRAMS
-        if source.path_of(name) and (usable or name != host_server.PROGRAM)
+        if source.path_of(name) and (has_cephfs_plugin or name != host_server.PROGRAM)
     ]
 
 
@@ -63,8 +64,10 @@ def _decode_conf(content: bytes) -> str:
 
 def _our_share_of_conf(text: str) -> str:
     """Return how much of ceph.conf we wrote: "nothing", "lines" (a part of it) or "all"."""
-    left = conf_record.revert_our_lines(text)
-    return "nothing" if left == text else "lines" if left else "all"
+    without_our_lines = conf_record.revert_our_lines(text)
+    if without_our_lines == text:
+        return "nothing"
+    return "lines" if without_our_lines else "all"
 
 
 def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[str, Any]:

@@ -21,7 +21,7 @@ _SHARED = ("fsid", "mon_host")
 
 def paths() -> list[Path]:
     cephadm_shell_conf = layout.DATA / layout.fsid() / "config/ceph.conf"
-    return [*(place.folder / "config" for place in layout.containers()), cephadm_shell_conf]
+    return [*(daemon.folder / "config" for daemon in layout.containers()), cephadm_shell_conf]
 
 
 def is_copy(path: Path) -> bool:
@@ -30,11 +30,13 @@ def is_copy(path: Path) -> bool:
 
 def _copies() -> Iterator[tuple[Path, str]]:
     """Yield each `config` that is still a copy, with its daemon's section name in ceph.conf."""
-    for place in layout.containers():
-        if is_copy(path := place.folder / "config"):
-            users = ceph_conf.parse(layout.text_of(place.folder / "keyring"))
-            usual = daemon_types.by_name(place.type).entity(place.id)
-            yield path, usual if layout.is_managed(place) else next(iter(users), usual)
+    for daemon in layout.containers():
+        if is_copy(path := daemon.folder / "config"):
+            entity = daemon_types.by_name(daemon.type).entity(daemon.id)
+            if not layout.is_managed(daemon):  # cephadm may name its user differently
+                keyring_users = ceph_conf.parse(layout.text_of(daemon.folder / "keyring"))
+                entity = next(iter(keyring_users), entity)
+            yield path, entity
 
 
 def options_for(entity: str, text: str) -> dict[str, str]:
@@ -52,15 +54,17 @@ def merged(text: str) -> str:
     """Return the host's ceph.conf, extended by the options in the containers' copies."""
     for path, entity in _copies():
         copy = layout.text_of(path)
-        theirs, ours = (ceph_conf.parse(conf).get("global", {}) for conf in (copy, text))
-        additions = {
-            "global": {name: theirs[name] for name in _SHARED if name in theirs.keys() - ours},
-            entity: dict(
-                sorted(options_for(entity, copy).items() - options_for(entity, text).items())
-            ),
+        copy_global = ceph_conf.parse(copy).get("global", {})
+        host_global = ceph_conf.parse(text).get("global", {})
+        missing_globals = {
+            name: copy_global[name]
+            for name in _SHARED
+            if name in copy_global and name not in host_global
         }
+        differing_options = options_for(entity, copy).items() - options_for(entity, text).items()
+        additions = {"global": missing_globals, entity: dict(sorted(differing_options))}
         text = ceph_conf.edit(
-            text, {section: additions[section] for section in additions if additions[section]}
+            text, {section: options for section, options in additions.items() if options}
         )
     return text
 

@@ -45,15 +45,18 @@ def running() -> list[str]:
 def closed_ports(errors: list[str], ports: Iterable[str]) -> list[str]:
     """Return each port in `ports` that is closed in at least one active zone."""
     zones = _read_active_zones(errors)
-    return [port for port in ports if any(not _is_open(port, words) for words in zones)]
+    return [
+        port for port in ports if any(not _is_open(port, allowed_items) for allowed_items in zones)
+    ]
 
 
 def closed_ranges(errors: list[str]) -> list[str]:
     """List all TCP ports that are closed in at least one active zone, as ranges."""
-    everywhere_open = _gaps(
-        gap for words in _read_active_zones(errors) for gap in _gaps(_allowed_ranges(words))
-    )
-    return [f"{first}-{last}/tcp" for first, last in _gaps(everywhere_open)]
+    zones = _read_active_zones(errors)
+    closed_in_any_zone = [gap for allowed in zones for gap in _gaps(_allowed_ranges(allowed))]
+    # Taking the complement twice merges the ranges that overlap.
+    open_in_all_zones = _gaps(closed_in_any_zone)
+    return [f"{first}-{last}/tcp" for first, last in _gaps(open_in_all_zones)]
 
 
 def _read_active_zones(errors: list[str]) -> list[list[str]]:
@@ -69,9 +72,11 @@ def _read_active_zones(errors: list[str]) -> list[list[str]]:
 
 def open_ports(ports: Sequence[str]) -> None:
     """Open `ports` in each active zone that blocks them, both at runtime and permanently."""
-    for zone, words in _zones().items():
-        lacking = [f"--add-port={port}" for port in ports if not _is_open(port, words)]
-        for permanent_option in ([], ["--permanent"]) if lacking else ():
+    for zone, allowed_items in _zones().items():
+        lacking = [f"--add-port={port}" for port in ports if not _is_open(port, allowed_items)]
+        if not lacking:
+            continue
+        for permanent_option in ([], ["--permanent"]):
             program.run(["firewall-cmd", f"--zone={zone}", *permanent_option, *lacking], _SECONDS)
     if ports and ufw.is_enabled():
         _open_in_ufw(ports)
@@ -100,7 +105,9 @@ def allow_protocol(name: str, peers: Collection[str]) -> None:
         f'protocol value="{name}" accept'
         for peer in peers
     ]
-    for zone in _zones() if rules else ():
+    if not rules:
+        return
+    for zone in _zones():
         for permanent_option in ([], ["--permanent"]):
             program.run(["firewall-cmd", f"--zone={zone}", *permanent_option, *rules], _SECONDS)
 
@@ -114,9 +121,10 @@ def _zones() -> dict[str, list[str]]:
     if not is_running():
         return {}
     listed = program.run(["firewall-cmd", "--list-all-zones"], _SECONDS)
-    return parse(listed) or parse(
-        listed, program.run(["firewall-cmd", "--get-default-zone"], _SECONDS).strip()
-    )
+    if active_zones := parse(listed):
+        return active_zones
+    default_zone = program.run(["firewall-cmd", "--get-default-zone"], _SECONDS).strip()
+    return parse(listed, default_zone)
 
 
 def parse(text: str, default: str = "") -> dict[str, list[str]]:
@@ -129,8 +137,12 @@ def parse(text: str, default: str = "") -> dict[str, list[str]]:
     for line in text.splitlines():
         if line and not line.startswith(" "):
             head = _HEAD.match(line)
-            zone = head[1] if head and "active" in re.split(r"[, ]+", head[2]) else ""
-            zone = default if line.split()[:1] == [default] else zone
+            if line.split()[:1] == [default]:
+                zone = default
+            elif head and "active" in re.split(r"[, ]+", head[2]):
+                zone = head[1]
+            else:
+                zone = ""  # skip the lines of an inactive zone
         name, _colon, value = line.strip().partition(":")
         if zone and name in {"ports", "services"}:
             zones.setdefault(zone, []).extend(value.split())

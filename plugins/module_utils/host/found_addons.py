@@ -45,6 +45,11 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
 
 def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
+    """Return the facts about one add-on.
+
+    `record` is the hash of the settings that we applied, and `described` has these settings.
+    `drifted` lists the files that have changed or disappeared since.
+    """
     record, state_file = records.read(KIND, name), stored(name)
     return {
         "name": name,
@@ -79,7 +84,7 @@ def problem(url: str) -> str:
     parts = urlsplit(url)
     if parts.scheme == "nfs":
         why = probes.nfs_problem(parts.hostname or "", parts.port or 0)
-        return why and f"at {parts.hostname}, {why}"
+        return f"at {parts.hostname}, {why}" if why else ""
     try:
         with closing(http.client.HTTPConnection(parts.netloc, timeout=_SECONDS)) as connection:
             connection.request("GET", parts.path)

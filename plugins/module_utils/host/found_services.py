@@ -22,7 +22,10 @@ _KIND = "service"
 class Service:
     """One service on a host, as the Ansible module ceph_host_info reports it.
 
-    The documentation of ceph_host_info explains the fields.
+    - `keyring`: whether the crash collector's keyring exists
+    - `record` and `described`: the hash of the settings that we applied, and these settings
+    - `drifted`: the files that have changed since we wrote them
+    - `stays`: the unit and the keyring, if they were here before us. A removal leaves them alone.
     """
 
     name: str
@@ -50,7 +53,8 @@ def collect(errors: list[str], crash_unit: str = "") -> list[dict[str, Any]]:
     except unit_states.UnitsError as error:
         errors.append(str(error))
         return []
-    units.get(crash_unit, {})["LoadState"] = "loaded"
+    if crash_unit in units:
+        units[crash_unit]["LoadState"] = "loaded"  # a container always counts as installed
     return [asdict(_service(name, units.get(unit, {}))) for name, unit in names.items()]
 
 
@@ -64,6 +68,11 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
     keyring_is_not_ours = (
         keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
     )
+    preexisting = []
+    if record.was_on:
+        preexisting.append(UNITS[name])
+    if keyring_is_not_ours:
+        preexisting.append(str(CRASH_KEYRING))
     return Service(
         name=name,
         installed=unit.get("LoadState") == "loaded" or _has_program(name),
@@ -75,8 +84,5 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         record=record.text,
         described=record.described,
         drifted=record.drifted(),
-        stays=[
-            *([UNITS[name]] if record.was_on else []),
-            *([str(CRASH_KEYRING)] if keyring_is_not_ours else []),
-        ],
+        stays=preexisting,
     )

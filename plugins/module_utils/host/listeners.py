@@ -93,9 +93,8 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()
-            links = islice(
-                _links(process / "fd"), _MAX_OSD_DESCRIPTORS if program == "ceph-osd" else None
-            )
+            limit = _MAX_OSD_DESCRIPTORS if program == "ceph-osd" else None
+            links = islice(_links(process / "fd"), limit)
             if open_inodes := {wanted[link] for link in links if link in wanted}:
                 owners.update(dict.fromkeys(open_inodes, (program, _daemon_name(process, units))))
         if len(owners) == len(wanted):
@@ -114,6 +113,9 @@ def _daemon_name(process: Path, units: dict[str, str]) -> str:
 
     `units` maps the processes that are outside of their unit's cgroup to that unit.
     """
-    groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
-    names = [units[process.name]] if process.name in units else groups
-    return ".".join(next(filter(None, map(layout.parse_unit_name, names)), ()))
+    cgroup_parts = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
+    unit_names = [units[process.name]] if process.name in units else cgroup_parts
+    for unit in unit_names:
+        if type_and_id := layout.parse_unit_name(unit):
+            return ".".join(type_and_id)
+    return ""

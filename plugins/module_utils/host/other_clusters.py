@@ -63,15 +63,16 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
 
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
-    known, ours = _cephadm_daemons(), layout.fsid() if layout.accepts_containers() else ""
+    daemons_by_fsid = _cephadm_daemons()
+    own_fsid = layout.fsid() if layout.accepts_containers() else ""
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
-        _add_cephadm_unit(known, link.name)
-    known.pop(ours, None)
-    patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(known)]
+        _add_cephadm_unit(daemons_by_fsid, link.name)
+    daemons_by_fsid.pop(own_fsid, None)
+    patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(daemons_by_fsid)]
     active = _active_units(patterns, errors)
     for name in active:
-        _add_cephadm_unit(known, name)
-    for fsid, daemons in sorted(known.items()):
+        _add_cephadm_unit(daemons_by_fsid, name)
+    for fsid, daemons in sorted(daemons_by_fsid.items()):
         if daemons:
             running = any(name.startswith(f"ceph-{fsid}@") for name in active)
             path = str(DATA / fsid)
@@ -119,9 +120,9 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
 
     ceph-ansible's systemd units have the usual names of Ceph's units, but they start containers.
     """
-    every = daemon_types.TYPES.values()
-    types = [kind for kind in every if host_image.ceph_ansible_unit(kind.name)]
-    if not types or layout.accepts_containers():
+    all_types = daemon_types.TYPES.values()
+    types = [kind for kind in all_types if host_image.ceph_ansible_unit(kind.name)]
+    if not types or layout.accepts_containers():  # then we manage these containers ourselves
         return
     daemons = {
         f"{kind.name}.{daemon_id}"

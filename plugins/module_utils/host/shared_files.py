@@ -29,10 +29,10 @@ def shared_file_id(path: Path) -> str:
         state = (real if real.exists() else real.parent).stat()
     except OSError:
         return ""
+    # The innermost mount counts, and among equal folders the one that was mounted last.
     mount = max(reversed(above), key=lambda candidate: len(candidate.folder), default=None)
-    if (
-        mount and mount.kind in _NETWORK_FILESYSTEMS
-    ):  # hosts may know the server under different names
+    if mount and mount.kind in _NETWORK_FILESYSTEMS:
+        # The server's name is left out, because hosts may know it under different names.
         return f"{mount.kind}:{state.st_ino}"
     if mount and mount.folder != "/":  # containers of one machine may have mounted one folder
         return f"{addresses.boot_id()}:{state.st_dev}:{state.st_ino}"

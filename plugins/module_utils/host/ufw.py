@@ -37,13 +37,14 @@ def parse(status: str) -> list[str]:
     """
     undecided, opened = set(_ALL), set()
     for ports, accepts in _rules(status):
-        opened |= undecided.intersection(ports) if accepts else set()
+        if accepts:
+            opened |= undecided.intersection(ports)
         undecided.difference_update(ports)
     if "Status: inactive" in status or "allow (incoming)" in status:
         opened |= undecided
-    firsts = sorted(port for port in opened if port - 1 not in opened)
-    lasts = sorted(port for port in opened if port + 1 not in opened)
-    return [f"{first}-{last}/tcp" for first, last in zip(firsts, lasts)]
+    range_starts = sorted(port for port in opened if port - 1 not in opened)
+    range_ends = sorted(port for port in opened if port + 1 not in opened)
+    return [f"{first}-{last}/tcp" for first, last in zip(range_starts, range_ends)]
 
 
 def _rules(status: str) -> Iterator[tuple[range, bool]]:

@@ -39,9 +39,9 @@ def _is_reachable(addrs: Sequence[str]) -> bool:
     Also return True if an address cannot be parsed.
     """
     matches = [_ADDRESS.match(address) for address in addrs]
-    return not all(matches) or any(
-        _can_connect(match[1], int(match[2])) for match in matches if match
-    )
+    if not all(matches):
+        return True
+    return any(_can_connect(match[1], int(match[2])) for match in matches if match)
 
 
 def _can_connect(host: str, port: int) -> bool:

@@ -161,11 +161,13 @@ def read_from_store(mon_id: str) -> MonView:
         user, group = host_image.ids(_USER, layout.of("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
-    place = layout.of("mon", mon_id)
-    if (stored := host_image.record()) and (
-        place.folder.stat().st_uid != user or (place.fsid and stored.get("packages"))
-    ):
-        return MonView()  # it is moving into or out of a container; its next start fixes that
+    mon_paths = layout.of("mon", mon_id)
+    if image_state := host_image.record():
+        has_other_owner = mon_paths.folder.stat().st_uid != user
+        is_leaving_container = mon_paths.fsid and image_state.get("packages")
+        if has_other_owner or is_leaving_container:
+            # The mon is moving into or out of a container. Its next start completes that.
+            return MonView()
     folder = Path(tempfile.mkdtemp(prefix="ceph-monmap-"))
     try:
         shutil.chown(folder, user, group)
@@ -178,11 +180,14 @@ def read_from_store(mon_id: str) -> MonView:
 
 
 def _extract(mon_id: str, target: Path) -> None:
-    place = layout.of("mon", mon_id)
-    ids = map(str, host_image.ids(_USER, place.folder))  # the image may mean another user
-    user, group = ids if host_image.name() else (_USER, _USER)
+    """Write the monmap of a stopped mon to the file `target`. Raise CephError if that fails."""
+    mon_paths = layout.of("mon", mon_id)
+    uid, gid = host_image.ids(_USER, mon_paths.folder)
+    # With an image, pass numbers, because the name `ceph` may stand for another user there.
+    user, group = (str(uid), str(gid)) if host_image.name() else (_USER, _USER)
     who = ["--id", mon_id, "--setuser", user, "--setgroup", group]
-    who += [f"--mon-data={place.folder}"] if place.fsid else []
+    if mon_paths.fsid:  # a container's data is not at the default path
+        who.append(f"--mon-data={mon_paths.folder}")
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
@@ -190,7 +195,7 @@ def _extract(mon_id: str, target: Path) -> None:
     code, out, errors = _run_tool(command)
     if code:
         number, cause = store_problem.explain_failure(
-            errors or out or f"exit code {code}", str(place.folder)
+            errors or out or f"exit code {code}", str(mon_paths.folder)
         )
         raise CephError(number, cause)
 

@@ -23,8 +23,12 @@ def fallback_client_arguments() -> dict[str, str]:
 
     The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """
-    key = "" if _has_ceph_conf_variable() or Path(ADMIN_KEYRING).exists() else _keyring()
-    return {**fallback_mon_host(), **({"name": "mon.", "keyring": key} if key else {})}
+    has_own_key = _has_ceph_conf_variable() or Path(ADMIN_KEYRING).exists()
+    mon_keyring = "" if has_own_key else _keyring()
+    arguments = fallback_mon_host()
+    if mon_keyring:
+        arguments.update(name="mon.", keyring=mon_keyring)
+    return arguments
 
 
 def as_mon() -> dict[str, str]:
@@ -32,8 +36,8 @@ def as_mon() -> dict[str, str]:
 
     Return {} if this host has no such keyring, or if CEPH_CONF is set, as in a pod.
     """
-    key = "" if _has_ceph_conf_variable() else _keyring()
-    return {**fallback_mon_host(), "name": "mon.", "keyring": key} if key else {}
+    mon_keyring = "" if _has_ceph_conf_variable() else _keyring()
+    return {**fallback_mon_host(), "name": "mon.", "keyring": mon_keyring} if mon_keyring else {}
 
 
 def fallback_mon_host() -> dict[str, str]:
@@ -67,5 +71,6 @@ def _mon_host() -> str:
 
 
 def _keyring() -> str:
+    """Return the path of a local mon's keyring, or "" if there is none."""
     known = (layout.of("mon", mon_id).folder / "keyring" for mon_id in mon_store.local_ids())
     return next((str(path) for path in known if path.exists()), "")

@@ -23,7 +23,7 @@ _SQUASH = {
 }
 _TOKEN = re.compile(r'"[^"]*"|[{};]|[^\s{};=,"]+')
 _VERSION = 4
-_PLACE = ("filesystem", "path")
+_DIRECTORY_SETTINGS = ("filesystem", "path")
 
 
 def document(export: Mapping[str, Any]) -> dict[str, Any]:
@@ -33,12 +33,14 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
     """
     rights = {"access_type": "RO" if export["read_only"] else "RW", "squash": export["squash"]}
     clients = [{"addresses": list(export["clients"]), **rights}] if export["clients"] else []
+    # If only some clients get the rights, all others get no access.
+    default_rights = {"access_type": "none", "squash": "none"} if clients else rights
     return {
         "pseudo": export["pseudo_path"],
         "path": export["path"],
         "fsal": {"name": "CEPH", "fs_name": export["filesystem"]},
         "protocols": [_VERSION],
-        **({"access_type": "none", "squash": "none"} if clients else rights),
+        **default_rights,
         "clients": clients,
         **({"sectype": list(export["security_types"])} if export["security_types"] else {}),
     }
@@ -67,7 +69,7 @@ def changes_directory(existing: Mapping[str, Any], wanted: Mapping[str, Any]) ->
 
     A running NFS server cannot apply such a change.
     """
-    return any(_settings(existing)[name] != _settings(wanted)[name] for name in _PLACE)
+    return any(_settings(existing)[name] != _settings(wanted)[name] for name in _DIRECTORY_SETTINGS)
 
 
 def _settings(export: Mapping[str, Any]) -> dict[str, str]:
@@ -85,16 +87,16 @@ def _settings(export: Mapping[str, Any]) -> dict[str, str]:
     }
 
 
-def _rights(holder: Mapping[str, Any]) -> str:
-    return "{access} with squash {squash}".format(**_rule(holder))
+def _rights(export_or_client: Mapping[str, Any]) -> str:
+    return "{access} with squash {squash}".format(**_rule(export_or_client))
 
 
-def _rule(holder: Mapping[str, Any]) -> dict[str, Any]:
-    squash = str(holder["squash"]).lower()
+def _rule(export_or_client: Mapping[str, Any]) -> dict[str, Any]:
+    squash = str(export_or_client["squash"]).lower()
     return {
-        "access": str(holder["access_type"]).lower(),
+        "access": str(export_or_client["access_type"]).lower(),
         "squash": _SQUASH.get(squash, squash),
-        "clients": list(holder.get("addresses", ())),
+        "clients": list(export_or_client.get("addresses", ())),
     }
 
 
@@ -180,18 +182,18 @@ def _value_of(block: Mapping[str, Any], name: str) -> str:
 
 def _tree(text: str) -> dict[str, Any]:
     """Parse Ganesha's syntax. Each name, in lower case, gets a list of its words or its blocks."""
-    opened: list[dict[str, Any]] = [{}]
+    open_blocks: list[dict[str, Any]] = [{}]
     words: list[str] = []
     for part in _TOKEN.findall(text):
         if part not in ("{", "}", ";"):
             words.append(part.strip('"'))
             continue
         if part == "{" and words:
-            opened.append({})
-            opened[-2].setdefault(words[-1].lower(), []).append(opened[-1])
-        elif part == "}" and len(opened) > 1:
-            opened.pop()
+            open_blocks.append({})
+            open_blocks[-2].setdefault(words[-1].lower(), []).append(open_blocks[-1])
+        elif part == "}" and len(open_blocks) > 1:
+            open_blocks.pop()
         elif words:
-            opened[-1][words[0].lower()] = words[1:]
+            open_blocks[-1][words[0].lower()] = words[1:]
         words = []
-    return opened[0]
+    return open_blocks[0]

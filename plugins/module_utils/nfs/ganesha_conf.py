@@ -41,9 +41,9 @@ def render(server_id: str, port: int, role: str = "") -> str:
     cluster, node = cluster_of(server_id), node_of(server_id, role)
     exports = url(cluster, common_object(cluster))
     login = {"ceph_conf": f'"{_CEPH_CONF}"', "userid": f'"nfs-ganesha.{server_id}"'}
-    place = {"nodeid": f'"{node}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
+    grace_database = {"nodeid": f'"{node}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
     if role:
-        place["grace_oid"] = f'"grace.{node}"'
+        grace_database["grace_oid"] = f'"grace.{node}"'
     blocks = (
         _block(
             "NFS_CORE_PARAM",
@@ -65,7 +65,7 @@ def render(server_id: str, port: int, role: str = "") -> str:
             Minor_Versions="0, 1, 2",
             **({"Server_Scope": f'"{node}"', "Server_Owner": f'"{node}"'} if role else {}),
         ),
-        _block("RADOS_KV", **login, **place),
+        _block("RADOS_KV", **login, **grace_database),
         _block("RADOS_URLS", **login, watch_url=f'"{exports}"'),
         _block("RGW", name=f'"client.nfs-ganesha.{server_id}"'),
     )

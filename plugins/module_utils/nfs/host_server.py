@@ -2,6 +2,10 @@
 
 Each server has its own systemd unit and ganesha.conf. We leave the package's
 `nfs-ganesha.service` and /etc/ganesha alone, because somebody else may need them.
+
+`place` has the paths of one server. Its `fsid` is set only if the server is a container, and
+`place.inside` is its folder as the container sees it. In the mode `failover`, servers share a
+virtual IP, and only the one that has it serves exports.
 """
 
 from __future__ import annotations
@@ -97,17 +101,21 @@ def unit_path(place: Place) -> str:
 
 
 def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
-    roles, conf, choice = {"ganesha.conf": ""}, "ganesha.conf", ""
+    """Return the server's Ganesha config files, and its unit (for a container: a drop-in)."""
+    roles, conf, failover_lines = {"ganesha.conf": ""}, "ganesha.conf", ""
     if settings.get("mode") == "failover":
+        # There is one file for each role. The unit's variable CONF chooses one at each start.
         roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
-        conf, choice = "${CONF}", _fill_template(_ACTIVE_OR_STANDBY, place)
-        choice += "" if place.fsid else f"ExecStartPre=-{_fill_template(_JOIN_GRACE_DB, place)}\n"
+        conf = "${CONF}"
+        failover_lines = _fill_template(_ACTIVE_OR_STANDBY, place)
+        if not place.fsid:  # a container does this in its start script
+            failover_lines += f"ExecStartPre=-{_fill_template(_JOIN_GRACE_DB, place)}\n"
     unit = (_CONTAINER if place.fsid else _UNIT).format(
         id=place.id,
         program=PROGRAM,
         conf=f"{folder}/{conf}",
         level=_level(settings),
-        choice=choice,
+        choice=failover_lines,
         engine=layout.engine(),
         pid=place.sockets / f"{place.name}.pid",
         container=place.container,
@@ -151,7 +159,7 @@ def check_port(server_id: str, folder: str, port: int, *, running: bool) -> None
     """Raise HostError if another program uses the port, or would use it after a reboot."""
     conf = Path(folder) / "ganesha.conf"
     if running and (not conf.exists() or f"NFS_Port = {port};" in conf.read_text("utf-8")):
-        return
+        return  # the server itself has the port
     packaged = systemctl.show([PACKAGED_UNIT])[PACKAGED_UNIT]
     remedy = "choose another spec.server.port"
     if packaged.enabled or packaged.running:

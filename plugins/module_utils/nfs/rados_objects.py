@@ -40,14 +40,14 @@ class Namespace:
         import rados  # noqa: PLC0415 - only in the child process
 
         self._rados, self._cluster, self._check = rados, cluster, check
-        self._common = ganesha_conf.common_object(cluster)
+        self._index_name = ganesha_conf.common_object(cluster)
         self._pool = connection.open_ioctx(ganesha_conf.POOL)
         self._pool.set_namespace(cluster)
         self.actions: list[str] = []
 
     def create(self) -> None:
         """Create the list of exports and the grace database, unless they already exist."""
-        for name, content in ((self._common, b""), (_GRACE, _EPOCHS.pack(1, 0))):
+        for name, content in ((self._index_name, b""), (_GRACE, _EPOCHS.pack(1, 0))):
             if self._read(name) is None:
                 exists = contextlib.suppress(self._rados.ObjectExists)
                 with exists, self._writing(name, "create") as change:
@@ -63,7 +63,7 @@ class Namespace:
 
     def index(self) -> bytes | None:
         """Return the index object, which has one `%url` line for each export."""
-        return self._read(self._common)
+        return self._read(self._index_name)
 
     def mend_index(self, complete: bytes | None = None) -> None:
         """Remove index lines whose export object is missing.
@@ -81,7 +81,7 @@ class Namespace:
             complete or present,
         )
         if mended != present:
-            with self._writing(self._common, "write") as change:
+            with self._writing(self._index_name, "write") as change:
                 change.assert_version(version)
                 change.write_full(mended)
             self.reload()
@@ -98,7 +98,7 @@ class Namespace:
 
     def reload(self) -> None:
         """Make the servers read all exports again. They also retry those that have failed."""
-        self._notify(self._common)
+        self._notify(self._index_name)
 
     def set_principal(self, principal: str) -> None:
         """Write the settings for Kerberos as Rook does. An empty `principal` removes them."""
@@ -113,9 +113,9 @@ class Namespace:
 
     def _include_kerberos(self, *, wanted: bool) -> None:
         line = f'%url "{ganesha_conf.url(self._cluster, _KERBEROS)}"\n\n'.encode()
-        text = self._read(self._common) or b""
+        text = self._read(self._index_name) or b""
         if wanted != (line in text):
-            with self._writing(self._common, "write") as change:
+            with self._writing(self._index_name, "write") as change:
                 change.assert_version(self._pool.get_last_version())
                 change.write_full(line + text if wanted else text.replace(line, b""))
 
@@ -143,13 +143,14 @@ class Namespace:
         with self._writing(_GRACE, f"remove {', '.join(leaving)} from") as change:
             change.assert_version(version)
             self._pool.remove_omap_keys(change, leaving)
-            if not any(
-                flag & _NEEDS_GRACE for server, flag in flags.items() if server not in leaving
-            ):
-                change.write_full(_EPOCHS.pack(_EPOCHS.unpack(epochs)[0], 0))
+            remaining_flags = (flag for server, flag in flags.items() if server not in leaving)
+            if not any(flag & _NEEDS_GRACE for flag in remaining_flags):
+                current_epoch = _EPOCHS.unpack(epochs)[0]
+                change.write_full(_EPOCHS.pack(current_epoch, 0))
         self._notify(_GRACE)
 
     def servers(self) -> dict[str, int]:
+        """Map each server in the grace database to its flags."""
         with self._rados.ReadOpCtx() as query:
             entries, __ = self._pool.get_omap_vals(query, "", "", _MAX_SERVERS)
             try:
@@ -208,4 +209,5 @@ def remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  #
 
 
 def do(work: Callable[[Namespace], Any], cluster: str, connection: Any, *, check: bool) -> Any:  # noqa: ANN401
+    """Run `work` on the RADOS objects of an NFS cluster, and return its result."""
     return work(Namespace(connection, cluster, check=check))

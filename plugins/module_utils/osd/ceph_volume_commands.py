@@ -42,14 +42,14 @@ class PrepareSettings:
 
 def choose_mode(entry: Mapping[str, Any], device_type: str) -> str:
     """Return how to prepare a device: `raw`, or `volume` for logical volumes."""
-    special = (
+    reasons_for_lvm = (
         device_type == "lvm",
         entry.get("encrypted"),
         entry.get("metadata_device"),
         entry.get("wal_device"),
         (entry.get("osds_per_device") or 1) > 1,
     )
-    return "volume" if entry.get("mode") == "lvm" or any(special) else "raw"
+    return "volume" if entry.get("mode") == "lvm" or any(reasons_for_lvm) else "raw"
 
 
 def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str:
@@ -105,11 +105,11 @@ def metadata_conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) ->
 
     Each item of `entries` is (device settings, real data path, real metadata path).
     """
-    every = list(entries)
+    all_entries = list(entries)
     return {
         data: reason
-        for _entry, data, metadata in every
-        if metadata and (reason := _conflict(metadata, every))
+        for _entry, data, metadata in all_entries
+        if metadata and (reason := _conflict(metadata, all_entries))
     }
 
 

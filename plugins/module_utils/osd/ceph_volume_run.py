@@ -82,7 +82,7 @@ def _run(
     stream: int,
     lock_descriptors: Sequence[int],
 ) -> int:
-    running = subprocess.Popen(
+    process = subprocess.Popen(
         command,
         stdin=subprocess.DEVNULL,
         stdout=stream,
@@ -92,15 +92,15 @@ def _run(
         start_new_session=True,  # a lost connection must not interrupt it
     )
     until, written = time.monotonic() + _SECONDS, 0
-    while running.poll() is None:
+    while process.poll() is None:
         written = _fsync_if_changed(stream, written)
         if time.monotonic() > until:
-            running.kill()
+            process.kill()
             with contextlib.suppress(subprocess.TimeoutExpired):
-                running.wait(_KILL_SECONDS)
+                process.wait(_KILL_SECONDS)
             raise CephVolumeError(f"ceph-volume was not finished after {_SECONDS:g} s")
         time.sleep(_PAUSE)
-    return running.returncode
+    return process.returncode
 
 
 def _fsync_if_changed(stream: int, previous_size: int) -> int:
@@ -159,9 +159,8 @@ def _unmount_tmpfs_on_exit() -> Iterator[None]:
     try:
         yield
     finally:
-        for folder in (
-            count_tmpfs_mounts() - before
-        ).elements():  # several may be mounted on one folder
+        new_mounts = count_tmpfs_mounts() - before
+        for folder in new_mounts.elements():  # several may be mounted on one folder
             with contextlib.suppress(HostError):
                 unmount(folder, "--lazy")
 

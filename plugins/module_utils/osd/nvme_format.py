@@ -32,7 +32,9 @@ def check(device: str) -> None:
 
 def _other_namespaces(device: str) -> list[str]:
     match = _NAMESPACE.fullmatch(Path(device).name)
-    names = {path.name for path in _SYS.glob(f"{match[1]}*")} - {match[0]} if match else set()
+    if not match:
+        return []
+    names = {path.name for path in _SYS.glob(f"{match[1]}*")} - {match[0]}
     return sorted(filter(_NAMESPACE.fullmatch, names))
 
 

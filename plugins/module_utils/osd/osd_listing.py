@@ -26,24 +26,24 @@ def collect(
     block_devices = devices.collect(_SECONDS)
     on_volumes = prepare_planner.list_lvm_osds() if lvm_list.may_hold_osds(block_devices) else []
     listed = osds(block_devices, on_volumes, parameters["fsid"])
-    new = {blank.resolve(path) for path in prepared_devices}
-    wanted = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}
+    new_devices = {blank.resolve(path) for path in prepared_devices}
+    entries_by_device = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}
     rotating = {blank.resolve(device.path) for device in block_devices if device.rotational}
     running = SUPERVISOR.running("osd", (str(osd["id"]) for osd in listed))
     for osd in listed:
         underlying_devices = [blank.resolve(path) for path in (osd["path"], *osd.pop("below"))]
         entry: Mapping[str, Any] = next(
-            (wanted[path] for path in underlying_devices if path in wanted), {}
+            (entries_by_device[path] for path in underlying_devices if path in entries_by_device),
+            {},
         )
+        is_rotational = bool(rotating.intersection(underlying_devices))
         osd.update(
             device_class=entry.get("device_class") or "",
             initial_weight=entry.get("initial_weight") or "",
             primary_affinity=entry.get("primary_affinity") or "",
-            rotational=bool(rotating.intersection(underlying_devices)),
-            device_type=_disk_type(
-                underlying_devices, rotates=bool(rotating.intersection(underlying_devices))
-            ),
-            new=bool(new.intersection(underlying_devices)),
+            rotational=is_rotational,
+            device_type=_disk_type(underlying_devices, rotates=is_rotational),
+            new=bool(new_devices.intersection(underlying_devices)),
             running=str(osd["id"]) in running and _folder_uuid(osd) == osd["uuid"],
         )
     return listed
@@ -83,7 +83,7 @@ def osds(
 def _osd_layout(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
     """Return an OSD's layout: its mode, disks, DB and WAL devices, and encryption.
 
-    `osd` is None for an OSD in raw mode.
+    The disks under its logical volume are in `below`. `osd` is None for an OSD in raw mode.
     """
     return {
         "below": list(osd.devices) if osd else [],

@@ -26,6 +26,7 @@ def opened(partition: Device, devices: Sequence[Device]) -> list[Device]:
 
 def has_database_label(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
     """Return whether the partition, or its open dm-crypt device, has this OSD's DB or WAL label."""
+    # The label of a DB or WAL has the OSD's uuid but no id, which is reported as -1.
     return all(
         device.osd and device.osd["uuid"] == uuid and device.osd["id"] < 0 and not device.holders
         for device in opened(partition, devices) or [partition]
@@ -50,13 +51,13 @@ def unproven_partitions(
     links: Collection[str], devices: Sequence[Device], uuid: str
 ) -> dict[str, str]:
     """Map each partition in `links` that may contain foreign data to a message for the user."""
-    return {
-        link: (
-            f"nothing proves that its content ({content}) still belongs to the OSD {uuid}. "
-            f"If it does, clear it with `ceph-volume lvm zap {quote(device.path)}`"
-        )
-        for device in devices
-        for link in set(links) & set(device.links)
-        if (content := device.error or device.filesystem or device.partition_table)
-        and not still_belongs_to_osd(device, devices, uuid)
-    }
+    messages = {}
+    for device in devices:
+        content = device.error or device.filesystem or device.partition_table
+        for link in set(links) & set(device.links):
+            if content and not still_belongs_to_osd(device, devices, uuid):
+                messages[link] = (
+                    f"nothing proves that its content ({content}) still belongs to the OSD {uuid}. "
+                    f"If it does, clear it with `ceph-volume lvm zap {quote(device.path)}`"
+                )
+    return messages

@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 
 _BOOTSTRAP = "client.bootstrap-osd"
 _KEYRING = "/var/lib/ceph/bootstrap-osd/ceph.keyring"
-_OURS = "# For one preparation; removed at its end.\n"
+_TEMPORARY_KEYRING_HEADER = "# For one preparation; removed at its end.\n"
 _SAVED = "# before: "  # the old keyring stays in these comments, so that it survives a crash
 # Each pod has its own /run, but all of them share the machine's /dev.
 _LOCK = Path("/dev/.ceph-orchestrator-osd")
@@ -118,6 +118,7 @@ def _is_new(osd: Mapping[str, Any]) -> bool:
 
 
 def _last_start_if_new(osd: Mapping[str, Any]) -> int:
+    """Return the epoch in which a `new` OSD's id was last up, under an earlier OSD, or else 0."""
     return int(osd["up_from"]) if "new" in osd["state"] and not osd["up"] else 0
 
 
@@ -163,7 +164,7 @@ def _check_and_prepare(
         inspection = blank.inspect_device(entry["path"])
         ids, epoch = osds.reusable(entry["osd_ids"]) if entry.get("osd_ids") else ([], 0)
         plan = planner.plan({**entry, "osd_ids": ids}, inspection)
-        with device_hold.verify_and_keep_open(plan.seen):
+        with device_hold.verify_and_keep_open(plan.inspections):
             record = prepare_records.write(
                 entry["path"],
                 inspection.device,
@@ -184,6 +185,7 @@ def _check_and_prepare(
 def _prepare(
     plan: prepare_planner.Plan, record: prepare_records.PrepareRecord, fsid: str, lock: int
 ) -> str:
+    """Run ceph-volume once for each planned OSD. Return an error message, or "" on success."""
     try:
         for number in range(plan.count):
             command = _command(plan, number, record)
@@ -199,10 +201,10 @@ def _command(
 ) -> list[str]:
     """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
-        return ceph_volume_commands.raw(plan.order)
+        return ceph_volume_commands.raw(plan.settings)
     osd = str(uuid.uuid4())
     volumes = {share.kind: osd_volumes.provide(share, osd, record.output) for share in plan.shares}
-    return ceph_volume_commands.volume(plan.order, number, osd, volumes)
+    return ceph_volume_commands.volume(plan.settings, number, osd, volumes)
 
 
 def _describe_missing_osds(
@@ -213,18 +215,15 @@ def _describe_missing_osds(
     As in Rook, an OSD that cannot be found afterwards is a failure.
     """
     if plan.mode == "raw":
-        return (
-            ""
-            if _has_finished_osd(record.device, fsid)
-            else "no finished OSD of this cluster on it"
-        )
-    made = prepare_planner.osds_on_device(prepare_planner.list_lvm_osds(), record.device, fsid)
-    count = len([osd for osd in made if osd.uuid in record.uuids()])
-    return (
-        ""
-        if count == plan.count
-        else f"{pluralize(count, 'OSD')} on it where {pluralize(plan.count, 'was', 'were')} wanted"
+        is_created = _has_finished_osd(record.device, fsid)
+        return "" if is_created else "no finished OSD of this cluster on it"
+    osds_on_device = prepare_planner.osds_on_device(
+        prepare_planner.list_lvm_osds(), record.device, fsid
     )
+    count = len([osd for osd in osds_on_device if osd.uuid in record.uuids()])
+    if count == plan.count:
+        return ""
+    return f"{pluralize(count, 'OSD')} on it where {pluralize(plan.count, 'was', 'were')} wanted"
 
 
 def _has_finished_osd(device: str, fsid: str) -> bool:
@@ -236,7 +235,9 @@ def _has_finished_osd(device: str, fsid: str) -> bool:
 
 def is_finished_cluster_osd(label: bluestore_label.Label | None, fsid: str) -> bool:
     """Return whether a BlueStore label belongs to a fully created OSD of the given cluster."""
-    return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
+    if label is None or fsid == "":
+        return False
+    return label.fsid == fsid and label.osd_id >= 0 and label.finished
 
 
 def is_unfinished(inspection: blank.Inspection) -> bool:
@@ -252,7 +253,11 @@ def _bootstrap_keyring(key: str) -> Iterator[None]:
     """Temporarily write `key` to the bootstrap-osd keyring, where ceph-volume reads it."""
     _restore_keyring()
     before = managed_file.read(_KEYRING).splitlines()
-    text = _OURS + "".join(f"{_SAVED}{line}\n" for line in before) + keyring.render(_BOOTSTRAP, key)
+    text = (
+        _TEMPORARY_KEYRING_HEADER
+        + "".join(f"{_SAVED}{line}\n" for line in before)
+        + keyring.render(_BOOTSTRAP, key)
+    )
     managed_file.write(managed_file.ManagedFile(_KEYRING, text, 0o600))
     try:
         yield
@@ -263,7 +268,7 @@ def _bootstrap_keyring(key: str) -> Iterator[None]:
 def _restore_keyring() -> None:
     """Remove our temporary bootstrap-osd keyring, and restore the original keyring."""
     text = managed_file.read(_KEYRING)
-    if not text.startswith(_OURS):
+    if not text.startswith(_TEMPORARY_KEYRING_HEADER):
         return
     lines = text.splitlines(keepends=True)
     before = "".join(line.removeprefix(_SAVED) for line in lines if line.startswith(_SAVED))

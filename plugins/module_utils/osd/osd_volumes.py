@@ -92,7 +92,9 @@ def provide(share: Share, osd_uuid: str, output: Path) -> str:
         return share.volume
     group = find_group(share.device) or _create_group(share.device, output)
     wanted = share.size // group.extent if share.size else group.total // share.slots
-    extents = group.free if wanted * lvm_layout.MIN_SIZE_FRACTION <= group.free < wanted else wanted
+    # The last volume may be a little smaller, because LVM's own metadata takes some space.
+    almost_fits = wanted * lvm_layout.MIN_SIZE_FRACTION <= group.free < wanted
+    extents = group.free if almost_fits else wanted
     name = f"osd-{share.kind}-{osd_uuid}"
     _run(["lvcreate", "--yes", "-l", str(extents), "-n", name, group.name, share.device], output)
     return f"{group.name}/{name}"

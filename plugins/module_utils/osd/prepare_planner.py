@@ -3,6 +3,8 @@
 With LVM, a device does not have to be blank. A data disk may already hold some of its planned OSDs.
 A metadata or WAL device may already serve other OSDs. But a device is refused if it holds anything
 other than OSDs of this cluster.
+
+An `entry` has the settings of one data device. `kind` is a type of volume: `block`, `db` or `wal`.
 """
 
 from __future__ import annotations
@@ -33,15 +35,15 @@ class Plan:
 
     - `mode`: "raw", or "volume" for logical volumes
     - `count`: the number of OSDs to create
-    - `seen`: the state of the devices when the plan was made
+    - `inspections`: the state of the devices when the plan was made
     - `shares`: the part of each device that one OSD gets (only for logical volumes)
     """
 
     mode: str
     count: int
-    order: ceph_volume_commands.PrepareSettings
+    settings: ceph_volume_commands.PrepareSettings
     environment: Mapping[str, str]
-    seen: tuple[blank.Inspection, ...] = ()
+    inspections: tuple[blank.Inspection, ...] = ()
     shares: tuple[osd_volumes.Share, ...] = ()
 
 
@@ -110,15 +112,22 @@ class PreparePlanner:
             nvme_format.check(inspection.device)
             return Plan(mode, 1, settings, environment, (inspection,))
         osds = list_lvm_osds()
-        count, data = self._data_share(entry, inspection, osds)
-        others = {
+        count, data_share = self._data_share(entry, inspection, osds)
+        db_and_wal = {
             kind: blank.inspect_device(path)
             for kind in _KEYS
             if (path := _device_path(entry, kind))
         }
-        shares = [self._share(kind, entry, other, osds, count) for kind, other in others.items()]
+        shares = [
+            self._share(kind, entry, other, osds, count) for kind, other in db_and_wal.items()
+        ]
         return Plan(
-            mode, count, settings, environment, (inspection, *others.values()), (data, *shares)
+            mode,
+            count,
+            settings,
+            environment,
+            (inspection, *db_and_wal.values()),
+            (data_share, *shares),
         )
 
     def _require_blank(self, inspection: blank.Inspection) -> None:
@@ -153,60 +162,64 @@ class PreparePlanner:
 
         `count` is the number of new OSDs.
         """
-        named = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
+        device_label = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
         existing = osds_on_device(osds, inspection.device, self.fsid, kind)
-        users = [other for other in self._entries if _device_path(other, kind) == inspection.device]
+        sharing_entries = [
+            other for other in self._entries if _device_path(other, kind) == inspection.device
+        ]
         try:
-            self._check_shared_device(kind, inspection, len(existing), users)
+            self._check_shared_device(kind, inspection, len(existing), sharing_entries)
         except HostError as error:
-            raise HostError(f"{named}: {error}") from None
-        slots = self._slots.setdefault(inspection.device, self._count_slots(users, existing))
+            raise HostError(f"{device_label}: {error}") from None
+        slots = self._slots.setdefault(
+            inspection.device, self._count_slots(sharing_entries, existing)
+        )
         try:
             return _checked_share(
                 kind, inspection, count, slots=slots, size=_size(entry, kind, inspection)
             )
         except HostError as error:
             remedy = f"set a smaller {_SIZE_FIELDS[kind]}, or name another device"
-            raise HostError(f"{named}: {error}; {remedy}") from None
+            raise HostError(f"{device_label}: {error}; {remedy}") from None
 
     def _check_shared_device(
         self,
         kind: str,
         inspection: blank.Inspection,
         volumes: int,
-        users: Sequence[Mapping[str, Any]],
+        sharing_entries: Sequence[Mapping[str, Any]],
     ) -> None:
         """Raise HostError if a device cannot be used as a metadata or WAL device.
 
         The device must hold no other data, and must not be requested for another purpose.
         """
-        part = {"part": "a partition", "lvm": "a logical volume"}.get(inspection.type)
-        if volumes and not part:
+        single_osd_type = {"part": "a partition", "lvm": "a logical volume"}.get(inspection.type)
+        if volumes and not single_osd_type:
             _refuse_foreign_content(inspection, volumes)
         else:
             self._require_blank(inspection)
-        if part and sum(map(_osd_count, users)) > 1:
-            raise HostError(f"it is {part}, which can serve one OSD only")
+        if single_osd_type and sum(map(_osd_count, sharing_entries)) > 1:
+            raise HostError(f"it is {single_osd_type}, which can serve one OSD only")
         if inspection.device in {blank.resolve(entry["path"]) for entry in self._entries}:
             raise HostError("it is wanted for data too")
-        others = (
+        devices_of_other_kind = (
             _device_path(entry, key) for entry in self._entries for key in _KEYS if key != kind
         )
-        if inspection.device in others:
+        if inspection.device in devices_of_other_kind:
             raise HostError("it is wanted both as metadata device and as WAL device")
 
     def _count_slots(
-        self, users: Sequence[Mapping[str, Any]], existing: Sequence[lvm_list.LvmOsd]
+        self, sharing_entries: Sequence[Mapping[str, Any]], existing: Sequence[lvm_list.LvmOsd]
     ) -> int:
         """Return how many OSDs will share a metadata or WAL device.
 
         This counts the requested OSDs and all other OSDs that already use the device.
         """
-        served = sum(
+        counted_twice = sum(
             len(osds_on_device(existing, blank.resolve(entry["path"]), self.fsid))
-            for entry in users
+            for entry in sharing_entries
         )
-        return sum(map(_osd_count, users)) + len(existing) - served
+        return sum(map(_osd_count, sharing_entries)) + len(existing) - counted_twice
 
 
 def _checked_share(

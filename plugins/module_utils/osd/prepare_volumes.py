@@ -36,18 +36,18 @@ def destroy_unfinished(
         if osd.uuid in uuids
     }
     destroy, purge = prepare_cleanup.decide_volumes(uuids, finished, osds_in_map)
-    kept = [uuid for uuid in uuids if uuid not in destroy]
+    osds_to_keep = [uuid for uuid in uuids if uuid not in destroy]
     options = [] if record.mode == "volume" else ["--destroy"]  # older records have the mode batch
     with blanking_freed_disks(record.groups()):
         for uuid in destroy:
             program.run(["ceph-volume", "lvm", "zap", "--osd-fsid", uuid, *options], _SECONDS)
         for argv in cleanup_commands(
-            record.volumes(), record.groups(), kept, read_volume_tags(), read_group_disks()
+            record.volumes(), record.groups(), osds_to_keep, read_volume_tags(), read_group_disks()
         ):
             program.run(argv, _SECONDS)
-    complete = len(finished.keys() & kept)
-    words = f"{complete} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
-    return prepare_cleanup.CleanupDecision(purge=purge, dead=destroy, why=words)
+    complete = len(finished.keys() & osds_to_keep)
+    outcome = f"{complete} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
+    return prepare_cleanup.CleanupDecision(purge=purge, dead=destroy, why=outcome)
 
 
 @contextlib.contextmanager

@@ -52,14 +52,19 @@ class Apt:
 
     def installed(self) -> dict[str, str]:
         """Return the version of each installed package that is built from Ceph's source."""
-        return {row[2]: row[3] for row in self._installed_rows() if row[0] == "ceph"}
+        return {
+            name: version
+            for source, __, name, version in self._installed_rows()
+            if source == "ceph"
+        }
 
     def installed_of(self, names: Sequence[str]) -> dict[str, str]:
-        return (
-            {row[2]: row[3] for row in self._installed_rows() if row[2] in names} if names else {}
-        )
+        if not names:
+            return {}
+        return {name: version for __, __, name, version in self._installed_rows() if name in names}
 
     def _installed_rows(self) -> list[list[str]]:
+        """Return the source package, status, name and version of each installed package."""
         rows = self._query("source:Package", "db:Status-Status", "Package", "Version")
         return [row for row in rows if row[1] not in ("not-installed", "config-files")]
 
@@ -97,8 +102,8 @@ class Apt:
         """Return whether the host's own apt sources already list the Ceph repository."""
         form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
         listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
-        ours = self._apt(*listing, *self._only_our_repository).splitlines()
-        return set(ours) <= set(self._apt(*listing).splitlines())
+        ceph_indexes = self._apt(*listing, *self._only_our_repository).splitlines()
+        return set(ceph_indexes) <= set(self._apt(*listing).splitlines())
 
     @property
     def _only_our_repository(self) -> tuple[str, str]:
@@ -195,13 +200,13 @@ class Apt:
         armored = b"-----BEGIN PGP" in path.read_bytes()
         return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
 
-    def _write(self, name: str, ours: str) -> None:
+    def _write(self, name: str, our_text: str) -> None:
         """Write our own copy of the apt configuration file `name` to the cache folder.
 
-        The copy has the text `ours`, followed by the content of `/etc/apt/<name>`. apt still
+        The copy has the text `our_text`, followed by the content of `/etc/apt/<name>`. apt still
         reads the host's folder `/etc/apt/<name>.d`.
         """
-        text = f"{ours}\n{managed_file.read(str(ETC / name))}"
+        text = f"{our_text}\n{managed_file.read(str(ETC / name))}"
         file = managed_file.ManagedFile(str(self._cache / name), text, mode=0o600)
         for changed in managed_file.outdated_files([file]):
             managed_file.write(changed)

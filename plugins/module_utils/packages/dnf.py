@@ -98,17 +98,18 @@ class Dnf:
             raise HostError(f"dnf {verb}: {program.last_output_lines(error.output)}") from error
 
     def _sources(self) -> Iterator[str]:
-        named = self._repository
-        if named is None:
+        """Yield the options that add the inventory's Ceph repository for one dnf command."""
+        source = self._repository
+        if source is None:
             return
-        urls = {named.url.replace("{arch}", arch) for arch in ("$basearch", "noarch")}
+        urls = {source.url.replace("{arch}", arch) for arch in ("$basearch", "noarch")}
         for number, url in enumerate(sorted(urls)):
             name = f"{_REPOSITORY_ID}-{number}"
             yield f"--repofrompath={name},{url}"
             yield f"--setopt={name}.skip_if_unavailable=False"
-            yield f"--setopt={name}.gpgcheck={bool(named.key) or not named.trusted}"
-            if named.key:
-                yield f"--setopt={name}.gpgkey={named.key}"
+            yield f"--setopt={name}.gpgcheck={bool(source.key) or not source.trusted}"
+            if source.key:
+                yield f"--setopt={name}.gpgkey={source.key}"
 
 
 def _specs(wanted: Mapping[str, str]) -> list[str]:

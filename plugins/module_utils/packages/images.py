@@ -42,6 +42,7 @@ def lacking_packages() -> list[str]:
     """
     path_of, is_debian = Programs().path_of, installation.manager_name() == "apt"
     engine = path_of(layout.engine())
+    # Each dict maps a package to a value that is true if the package is present or not needed.
     podman_packages = {
         "podman": engine,
         "catatonit": not is_debian or path_of("catatonit") or _INIT.exists(),
@@ -64,16 +65,27 @@ def repository(name: str) -> str:
 
 
 def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> dict[str, Any]:
-    """Pull and check the image `name`. With a `digest`, pull exactly that image instead."""
-    source = digest or (f"{repository(name)}@{name.partition('@')[2]}" if "@" in name else name)
+    """Pull and check the image `name`. With a `digest`, pull exactly that image instead.
+
+    Return the image's description. An image that is named by a digest is pulled only if it is
+    missing. A new image is added to `known`. Raise HostError if this host cannot use the image.
+    """
+    if digest:
+        source = digest
+    elif "@" in name:
+        source = f"{repository(name)}@{name.partition('@')[2]}"  # without its tag
+    else:
+        source = name
+    is_tag_only = not digest and "@" not in name
     before = _inspect(source)
-    if not before or not (digest or "@" in name):
+    if is_tag_only or not before:
         _download(source, login, seconds)
     details, stored = _inspect(source), host_image.record()
     pinned = source if "@" in source else f"{repository(source)}@{_digest(source, details)}"
     if details["Id"] != before.get("Id"):
         store(known=sorted({*stored.get("known", ()), pinned}))
-    wanted = _PROCESSORS.get(machine := os.uname().machine, machine)
+    machine = os.uname().machine
+    wanted = _PROCESSORS.get(machine, machine)
     if details["Architecture"] != wanted:
         text = f"is for {details['Architecture']} processors, and this host has {wanted}"
         raise HostError(f"the image {name} {text}; {_REMEDY}")
@@ -107,9 +119,12 @@ def _download(source: str, login: Mapping[str, str], seconds: float) -> None:
         if login:
             pair = base64.b64encode(f"{login['username']}:{login['password']}".encode()).decode()
             file.write_text(json.dumps({"auths": {source.partition("/")[0]: {"auth": pair}}}))
-        command = ["podman", "pull", *[f"--authfile={file}"] * file.exists()]
         if layout.engine() == layout.DOCKER:
-            command = ["docker", *[f"--config={folder}"] * bool(login), "pull"]
+            command = ["docker", f"--config={folder}", "pull"] if login else ["docker", "pull"]
+        elif file.exists():
+            command = ["podman", "pull", f"--authfile={file}"]
+        else:
+            command = ["podman", "pull"]
         try:
             program.run([*command, "--quiet", "--", source], seconds)
         except program.ProgramError as error:
@@ -152,6 +167,7 @@ def check_python(name: str, root: Path) -> None:
 
 
 def _failure(root: Path, *command: str) -> str:
+    """Run a command from the image at `root`. Return its error text, or "" on success."""
     options = host_image.options_for(root, program.environment_with({}))
     try:
         done = subprocess.run(
@@ -164,18 +180,18 @@ def _failure(root: Path, *command: str) -> str:
 
 def use(image: Mapping[str, Any]) -> None:
     """Make `image` the host's image. Containers that run it under another name need no restart."""
-    stored, same = host_image.record(), _inspect(image["digest"])["Id"]
+    stored, image_id = host_image.record(), _inspect(image["digest"])["Id"]
     names = {place.image for place in layout.containers() if place.image}
     is_take_over = "image" not in stored and image["name"] == host_image.name()
-    aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == same]
-    former = {place.image for place in layout.daemons_with_data_folder() if place.image}
-    known = sorted({*stored.get("known", ()), *former, image["digest"]})
+    aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == image_id]
+    former_images = {place.image for place in layout.daemons_with_data_folder() if place.image}
+    known = sorted({*stored.get("known", ()), *former_images, image["digest"]})
     store(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
 
 
 def store(**fields: object) -> None:
     """Update fields of the host's state file for images. An empty value deletes its field."""
-    fields["engine"] = layout.engine().replace(layout.PODMAN, "")
+    fields["engine"] = layout.engine().replace(layout.PODMAN, "")  # the default is not stored
     state = {name: value for name, value in {**host_image.record(), **fields}.items() if value}
     text = json.dumps(state, indent=1, sort_keys=True) + "\n"
     managed_file.write(managed_file.ManagedFile(str(image_view.RECORD), text))
@@ -184,8 +200,10 @@ def store(**fields: object) -> None:
 def _images_in_use() -> set[str]:
     stored, containers = host_image.record(), layout.containers()
     switched_to_packages = stored.get("packages") and not containers
-    current = () if switched_to_packages else filter(None, map(stored.get, ("image", "pulled")))
-    return {*(image["digest"] for image in current), *(place.image for place in containers)} - {""}
+    images = {container.image for container in containers}
+    if not switched_to_packages:
+        images.update(stored[field]["digest"] for field in ("image", "pulled") if stored.get(field))
+    return images - {""}
 
 
 def unused() -> list[str]:

@@ -1,4 +1,7 @@
-"""Lists the Ceph versions available to a host, and installs one without daemon restarts."""
+"""Lists the Ceph versions available to a host, and installs one without daemon restarts.
+
+`names` are Ceph's own packages. `others` are packages of other projects, such as NFS-Ganesha.
+"""
 
 from __future__ import annotations
 
@@ -68,27 +71,35 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
         with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
             error, installed = manager.refresh(), manager.installed()
             versions = _versions(manager, query["names"], installed) if query["names"] else {}
-            names = query.get("others") or ()
-            others, present = _newest(manager, names), manager.installed_of(names)
-            tried = [version for version in versions if _needs_dry_run(version, query)]
-            lacking = {name: full for name, full in others.items() if name not in present}
+            other_names = query.get("others") or ()
+            offered_others = _newest(manager, other_names)
+            installed_others = manager.installed_of(other_names)
+            versions_to_simulate = [
+                version for version in versions if _needs_dry_run(version, query)
+            ]
+            lacking_others = {
+                name: full for name, full in offered_others.items() if name not in installed_others
+            }
             conflicts = {
-                version: _conflict(manager, query["names"], version, versions[version], lacking)
-                for version in tried
+                version: _conflict(
+                    manager, query["names"], version, versions[version], lacking_others
+                )
+                for version in versions_to_simulate
             }
     except repository.RepositoryError as failure:
         return {"versions": {}, "installed": {}, "error": str(failure), "named_failed": True}
     except (HostError, OSError) as failure:
         return {"versions": {}, "installed": {}, "error": str(failure)}
-    more: dict[str, Any] = {"others": {**others, **present}} if names else {}
-    if missing := [name for name in names if name not in {**others, **present}]:
-        more["missing"] = missing
+    available_others = {**offered_others, **installed_others}
+    other_facts: dict[str, Any] = {"others": available_others} if other_names else {}
+    if missing := [name for name in other_names if name not in available_others]:
+        other_facts["missing"] = missing
     return {
         "versions": versions,
-        "installed": {**installed, **present},
+        "installed": {**installed, **installed_others},
         "error": error,
         "conflicts": {version: why for version, why in conflicts.items() if why},
-        **more,
+        **other_facts,
     }
 
 
@@ -151,9 +162,10 @@ def _versions(
     """
     offered = manager.offered(sorted({*names, *installed}))
     by_version: dict[str, dict[str, str]] = {}
-    for name, full in sorted(
+    installed_builds_first = sorted(
         [*offered, *installed.items()], key=lambda row: row[1] not in installed.values()
-    ):
+    )
+    for name, full in installed_builds_first:
         by_version.setdefault(_ceph_version(full), {}).setdefault(name, full)
     return {version: packages for version, packages in by_version.items() if version}
 
@@ -187,9 +199,11 @@ def ensure(
     if check and not interrupted:
         manager.resolve(wanted)
     if not check:
-        unused = sorted(
-            {*_record().get("new_units", ()), *(_units_not_yet_installed() if lacking else ())}
-        )
+        # Units that this installation, or an interrupted one, brings along are disabled afterwards.
+        new_units = set(_record().get("new_units", ()))
+        if lacking:
+            new_units.update(_units_not_yet_installed())
+        unused = sorted(new_units)
         if interrupted:
             manager.repair(wanted)
         manager.download(wanted)

@@ -15,7 +15,7 @@ UPSTREAM = {
 }
 UPSTREAM_KEY = "https://download.ceph.com/keys/release.asc"
 OS_RELEASE = "/etc/os-release"
-_PLACE = re.compile(r"(https?://[^\s/@]+|file://)(/\S*)?")
+_ALLOWED_URL = re.compile(r"(https?://[^\s/@]+|file://)(/\S*)?")
 
 
 class RepositoryError(HostError):
@@ -57,7 +57,8 @@ def parse(given: object, manager: str, release: str) -> Repository | None:
     parsed = Repository(**values)
     if "{release}" in str(parsed.url) and not release:
         raise HostError("the repository's URL depends on the release, and no release is named")
-    url, key = _url(str(parsed.url).replace("{release}", release)), parsed.key and _url(parsed.key)
+    url = _url(str(parsed.url).replace("{release}", release))
+    key = _url(parsed.key) if parsed.key else parsed.key
     if "{major}" in url:  # dnf's $releasever is 9.4 on a host that is locked to that minor release
         version = os_release("VERSION_ID", "write the repository's URL in full")
         url = url.replace("{major}", version.partition(".")[0])
@@ -74,8 +75,8 @@ def os_release(field: str, remedy: str) -> str:
     return value[1]
 
 
-def _url(place: str) -> str:
-    url = f"file://{place}" if place.startswith("/") else place
-    if not _PLACE.fullmatch(url):
+def _url(path_or_url: str) -> str:
+    url = f"file://{path_or_url}" if path_or_url.startswith("/") else path_or_url
+    if not _ALLOWED_URL.fullmatch(url):
         raise HostError("a repository and its key need an absolute path, or a URL without password")
     return url

@@ -22,34 +22,50 @@ def restore(
 
     The pools' application metadata shows which filesystems existed. `saved` has their ids and
     settings, if there is a backup.
+
+    `several_ranks` names the filesystems with more than one active MDS. They are not recreated.
     """
-    by_pool = {filesystem["mdsmap"]["metadata_pool"]: filesystem for filesystem in saved}
-    tagged = [pool for pool in pools if _filesystem_of(pool, "metadata")]
+    saved_by_pool_id = {filesystem["mdsmap"]["metadata_pool"]: filesystem for filesystem in saved}
+    metadata_pools = [pool for pool in pools if _filesystem_of(pool, "metadata")]
     # Restore filesystems with a known id first. Ceph gives the others the next free id, in the
     # order of their pools.
-    for pool in sorted(tagged, key=lambda pool: (pool["pool"] not in by_pool, pool["pool"])):
-        name, old = _filesystem_of(pool, "metadata"), by_pool.get(pool["pool"], {})
-        mdsmap = old.get("mdsmap", {})
-        first = mdsmap.get("data_pools", [])[:1]
-        ordered = sorted(pools, key=lambda other: (other["pool"] not in first, other["pool"]))
-        data = [other["pool_name"] for other in ordered if _filesystem_of(other, "data") == name]
+    for pool in sorted(
+        metadata_pools, key=lambda pool: (pool["pool"] not in saved_by_pool_id, pool["pool"])
+    ):
+        name = _filesystem_of(pool, "metadata")
+        saved_filesystem = saved_by_pool_id.get(pool["pool"], {})
+        mdsmap = saved_filesystem.get("mdsmap", {})
+        default_data_pool = mdsmap.get("data_pools", [])[:1]
+        default_pool_first = sorted(
+            pools, key=lambda other: (other["pool"] not in default_data_pool, other["pool"])
+        )
+        data_pools = [
+            other["pool_name"]
+            for other in default_pool_first
+            if _filesystem_of(other, "data") == name
+        ]
         if name in several_ranks or len(mdsmap.get("in", ())) > 1:
             # --recover restores only rank 0. A new rank 1 would overwrite the journal of the old
             # rank 1.
             yield f"filesystem {name} had several active MDS, and is left to you; its pools stay"
-        elif data:
-            _recreate(client, name, pool["pool_name"], data, old)
-            if not old:
+        elif data_pools:
+            _recreate(client, name, pool["pool_name"], data_pools, saved_filesystem)
+            if not saved_filesystem:
                 number = client.command("fs get", fs_name=name)["id"]
                 yield f"filesystem {name} is in no backup; by its age, it has got the id {number}"
 
 
 def _filesystem_of(pool: Mapping[str, Any], use: str) -> str:
+    """Return the filesystem for which the pool holds `data` or `metadata` (`use`), or ""."""
     return str(pool["application_metadata"].get("cephfs", {}).get(use, ""))
 
 
 def _recreate(
-    client: CephClient, name: str, metadata: str, data: Sequence[str], old: Mapping[str, Any]
+    client: CephClient,
+    name: str,
+    metadata: str,
+    data: Sequence[str],
+    saved_filesystem: Mapping[str, Any],
 ) -> None:
     client.command(
         "fs new",
@@ -58,11 +74,13 @@ def _recreate(
         data=data[0],
         force=True,
         recover=True,  # without it, an MDS would write an empty filesystem over the old one
-        **({"fscid": old["id"]} if old else {}),
+        **({"fscid": saved_filesystem["id"]} if saved_filesystem else {}),
     )
     for pool in data[1:]:
         client.command("osd pool application rm", pool=pool, app="cephfs", key="data")
         client.command("fs add_data_pool", fs_name=name, pool=pool)
-    settings = {key: str(old["mdsmap"][key]) for key in _SETTINGS if old}
+    settings = {}
+    if saved_filesystem:
+        settings = {key: str(saved_filesystem["mdsmap"][key]) for key in _SETTINGS}
     for key, value in {**settings, "joinable": "true"}.items():
         client.command("fs set", fs_name=name, var=key, val=value)

@@ -39,12 +39,17 @@ def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
 
     Wait for its lock first, because a task of a killed run may still be using the folder.
     """
-    packaged = any(not mon.fsid for mon in layout.daemons_with_data_folder("mon"))
-    parent = parent or layout.DATA / ("mon" if packaged else layout.fsid() or "mon")
-    parent = parent if parent.is_dir() else Path("/var/lib")
+    if parent is None:
+        # Only a container has an fsid in its paths.
+        has_packaged_mon = any(not mon.fsid for mon in layout.daemons_with_data_folder("mon"))
+        container_folder = "" if has_packaged_mon else layout.fsid()
+        parent = layout.DATA / (container_folder or "mon")
+    if not parent.is_dir():
+        parent = Path("/var/lib")
     folder = parent / ".ceph-recovery"
     with ExitStack() as stack:
-        stack.callback(os.close, lock := os.open(parent, os.O_RDONLY))
+        lock = os.open(parent, os.O_RDONLY)
+        stack.callback(os.close, lock)
         fcntl.flock(lock, fcntl.LOCK_EX)
         shutil.rmtree(folder, ignore_errors=True)
         try:
@@ -73,6 +78,8 @@ def unfinished_recovery(fsid: str) -> dict[str, Any]:
 
 
 def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[str, Any]:
+    """Return this host's OSDs and mon stores with their epochs, and the users in its keyrings."""
+
     def read(osd: Mapping[str, Any]) -> dict[str, Any]:
         return osd_maps.describe(
             osd, passphrases.get(osd["uuid"], ""), layout.of("osd", str(osd["id"])).sockets
@@ -99,7 +106,7 @@ def keyring_users() -> Iterator[dict[str, Any]]:
     """Yield the users of this host's keyrings, with their keys."""
     for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
         yield from users.parse(managed_file.read(str(path)))
-    for place in dict.fromkeys((*layout.daemons_with_data_folder(), *layout.containers())):
-        uuid = managed_file.read(f"{place.folder}/fsid").strip() or None
-        for user in users.parse(managed_file.read(f"{place.folder}/keyring")):
+    for daemon in dict.fromkeys((*layout.daemons_with_data_folder(), *layout.containers())):
+        uuid = managed_file.read(f"{daemon.folder}/fsid").strip() or None
+        for user in users.parse(managed_file.read(f"{daemon.folder}/keyring")):
             yield {**user, "uuid": uuid}

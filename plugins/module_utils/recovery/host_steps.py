@@ -51,8 +51,10 @@ class Steps:
     def stop(self) -> None:
         """Stop the daemons other than mons and `kept_osds`, and point ceph.conf at the new mon."""
         _refuse_quorum()
-        kept = {SUPERVISOR.unit("osd", str(number)) for number in self.params["kept_osds"]}
-        _stop([unit for unit in _non_mon_units() if unit not in kept])
+        untouched_units = {
+            SUPERVISOR.unit("osd", str(number)) for number in self.params["kept_osds"]
+        }
+        _stop([unit for unit in _non_mon_units() if unit not in untouched_units])
         self._point_conf_at_mon()
 
     def export(self) -> None:
@@ -84,32 +86,30 @@ class Steps:
     def rebuild(self) -> None:
         """Build a new mon store from the exported OSD maps, and start a mon with it."""
         params, name = self.params, self.params["mon"]
-        folder, new = (
-            container_setup.place_for("mon", name, params["fsid"]).folder,
-            self.scratch / "new",
-        )
+        folder = container_setup.place_for("mon", name, params["fsid"]).folder
+        new_store = self.scratch / "new"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
         sources = rebuild.sources_from(params, folder, self.scratch)
-        chosen, notes = rebuild.complete(host_state.MAPS, new, name, params["addrs"], sources)
-        stores.chown_and_sync(new)
-        _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
-        _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])
+        users_by_name, notes = rebuild.complete(
+            host_state.MAPS, new_store, name, params["addrs"], sources
+        )
+        stores.chown_and_sync(new_store)
+        _write_keyring(cluster.ADMIN_KEYRING, [users_by_name["client.admin"]])
+        _write_keyring(cluster.MON_KEYRING, [users_by_name[entity] for entity in users.ESSENTIAL])
         self._write_state_file(notes)
         self.notes.extend(notes)
         self._put_aside(name)
         folder.parent.mkdir(parents=True, exist_ok=True)
-        new.rename(folder)
+        new_store.rename(folder)
         self._start_mon()
 
     def networks(self) -> None:
         """Update the network options in the config database."""
         with cluster.connect(self.params) as client:
             for option in client.command("config dump"):
-                name, who = (
-                    option["name"],
-                    "/".join(filter(None, (option["section"], option["mask"]))),
-                )
+                name = option["name"]
+                who = "/".join(filter(None, (option["section"], option["mask"])))
                 value = self._value_after_move(name, option["value"])
                 if value is None:
                     client.command("config rm", who=who, name=name)
@@ -144,15 +144,12 @@ class Steps:
 
     def _write_state_file(self, notes: Sequence[str]) -> None:
         fsid = self.params["fsid"]
-        record = {
-            "fsid": fsid,
-            "notes": list(
-                dict.fromkeys((*host_state.unfinished_recovery(fsid).get("notes", ()), *notes))
-            ),
-        }
+        earlier_notes = host_state.unfinished_recovery(fsid).get("notes", ())
+        record = {"fsid": fsid, "notes": list(dict.fromkeys((*earlier_notes, *notes)))}
         managed_file.write(ManagedFile(str(host_state.STATE_FILE), json.dumps(record)))
 
     def _put_aside(self, name: str) -> None:
+        """Stop and disable a mon, and rename its data folder so that it remains as a backup."""
         folder, unit = found_daemons.data_dir("mon", name), SUPERVISOR.unit("mon", name)
         _stop([unit])
         systemctl.run("disable", [unit])
@@ -171,6 +168,7 @@ class Steps:
             raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
 
     def _point_conf_at_mon(self) -> None:
+        """Write the recovered mon's address into ceph.conf, and adapt the network options."""
         settings = {"global": {"fsid": self.params["fsid"], "mon_host": self.params["addrs"]}}
         removed: dict[str, list[str]] = {}
         for section, options in ceph_conf.parse(managed_file.read(cluster.CONF)).items():
@@ -200,11 +198,8 @@ class Steps:
                 ipaddress.ip_network(network, strict=False)
                 for network in value.replace(",", " ").split()
             ]
-            return (
-                value
-                if any(ipaddress.ip_address(self._address) in network for network in ranges)
-                else None
-            )
+            contains_mon = any(ipaddress.ip_address(self._address) in network for network in ranges)
+            return value if contains_mon else None
         return (wanted or {}).get(name) or value
 
 

@@ -45,14 +45,14 @@ def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN
     locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
     info = status(osd["id"], sockets)
     runs = info.get("osd_fsid") == osd["uuid"]
-    known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
+    facts = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
     try:
         if not runs:
             with _objectstore_tool_for(osd, passphrase) as tool:
                 info = _superblock(tool)
     except (HostError, ValueError) as error:
-        return {**known, "problem": str(error).rpartition("\n")[2]}
-    return {**known, "epoch": newest_epoch(info)}
+        return {**facts, "problem": str(error).rpartition("\n")[2]}
+    return {**facts, "epoch": newest_epoch(info)}
 
 
 def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
@@ -106,17 +106,24 @@ def _objectstore_tool_for(osd: Mapping[str, Any], passphrase: str) -> Iterator[l
 
 
 def _decrypt(stack: ExitStack, device: str, passphrase: str) -> str:
+    """Return the dm-crypt device on top of `device`, and open it if necessary.
+
+    If a recovery has opened it, `stack` closes it again.
+    """
     kernel_name = Path(os.path.realpath(device)).name
     holders = Path("/sys/class/block", kernel_name).glob("holders/*/dm/name")
     name = next((file.read_text().strip() for file in holders), "")
-    if not name and not _cryptsetup(passphrase, device, name := _MAPPED + kernel_name):
-        raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
+    if not name:
+        name = _MAPPED + kernel_name
+        if not _cryptsetup(passphrase, device, name):
+            raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
     if name.startswith(_MAPPED):  # even if a killed run opened it, or the OSD cannot start
         stack.callback(program.run, ["cryptsetup", "close", name], stores.SECONDS)
     return f"/dev/mapper/{name}"
 
 
 def _cryptsetup(passphrase: str, *words: str) -> bool:
+    """Run `cryptsetup open` with the passphrase, and return whether it has succeeded."""
     if not passphrase:
         return False
     done = subprocess.run(

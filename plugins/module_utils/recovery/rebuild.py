@@ -38,6 +38,7 @@ class Sources:
     - `host_users`: the users in the hosts' keyrings. An OSD's user also has the OSD's `uuid`.
     - `caps`: the caps that the manifest gives each user
     - `several_ranks`: the filesystems with more than one active MDS in the manifest
+    - `known_osds`: the OSDs that a host has reported, or that the admin has declared lost
     """
 
     fsid: str
@@ -49,30 +50,32 @@ class Sources:
     known_osds: Collection[str] | None = None
 
     def saved(self, name: str) -> Any:  # noqa: ANN401 - JSON
+        """Return the parsed file `NAME.json` of the backup, or {} if there is none."""
         return json.loads(self.backup.get(f"{name}.json", b"{}"))
 
 
-def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
+def sources_from(parameters: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
     """Collect the sources from the options of the module `ceph_recovery`."""
-    backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
-    if given["from_store"]:
-        backup = _backup_of(old_store, given["mon"], scratch / "old")
-    host_users = [user for text in given["keys"] for user in json.loads(text)]
+    backup = backup_archive.from_text(parameters["backup"]) if parameters["backup"] else {}
+    if parameters["from_store"]:
+        backup = _backup_of(old_store, parameters["mon"], scratch / "old")
+    host_users = [user for text in parameters["keys"] for user in json.loads(text)]
     return Sources(
-        given["fsid"],
-        given["epoch"],
+        parameters["fsid"],
+        parameters["epoch"],
         backup,
         host_users,
-        given["caps"],
-        given["several_ranks"],
-        given.get("known_osds"),
+        parameters["caps"],
+        parameters["several_ranks"],
+        parameters.get("known_osds"),
     )
 
 
 def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
     """Extract a backup from a mon store that is too outdated to be used directly."""
     stores.snapshot(folder, scratch)
-    stores.reduce_to_one(scratch, name, addrs := private_mon.free_address())
+    addrs = private_mon.free_address()
+    stores.reduce_to_one(scratch, name, addrs)
     with private_mon.running(scratch, name, addrs) as client:
         return backup_archive.collect(client)[0]
 
@@ -87,26 +90,30 @@ def complete(
     folder.mkdir(mode=0o750)
     program.run(["tar", "-xf", str(maps), "-C", str(folder)], stores.SECONDS)
     osdmap = _newest_osdmap(folder, sources)
-    chosen = _users(osdmap, sources)
-    private = private_mon.free_address()
-    _make_startable(folder, ["--addv", name, private], chosen, sources)
-    notes = list(_notes_on_differences(osdmap, chosen, sources))
-    with private_mon.running(folder, name, private) as client:
+    users_by_name = _users(osdmap, sources)
+    private_address = private_mon.free_address()
+    _make_startable(folder, ["--addv", name, private_address], users_by_name, sources)
+    notes = list(_notes_on_differences(osdmap, users_by_name, sources))
+    with private_mon.running(folder, name, private_address) as client:
         for module in sources.saved("modules"):
             _enable_module(client, module)
-        for entity in cephx_keys.read_all_keys(client).keys() - chosen.keys():
+        for entity in cephx_keys.read_all_keys(client).keys() - users_by_name.keys():
             client.command("auth rm", entity=entity)  # a new mon makes client.bootstrap-*
         client.command("fs dump")  # it answers when the first FS map is written
     stores.skip_fsmap_epochs(folder)
-    with private_mon.running(folder, name, private) as client:
+    with private_mon.running(folder, name, private_address) as client:
         saved = sources.saved("filesystems").get("filesystems", [])
         notes += filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks)
         notes += _restore_config_keys(client, sources)
     stores.reduce_to_one(folder, name, addrs)
-    return chosen, [*notes, "when the cluster is back, restart its clients and make a new backup"]
+    return users_by_name, [
+        *notes,
+        "when the cluster is back, restart its clients and make a new backup",
+    ]
 
 
 def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
+    """Return the store's newest OSD map. Raise HostError if a newer one may exist on some OSD."""
     file = str(folder.with_suffix(".osdmap"))
     stores.edit(folder, "get", "osdmap", f"full_{stores.version(folder, 'osdmap')}", "out", file)
     dumped = program.run(["osdmaptool", file, "--dump", "json"], stores.SECONDS)
@@ -115,7 +122,8 @@ def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
         actual = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
         raise HostError(f"the OSD maps end with {actual}, not {sources.epoch} of {sources.fsid}")
     up = [f"osd.{osd['osd']}" for osd in osdmap["osds"] if osd["up"]]
-    if unseen := [name for name in up if name not in (sources.known_osds or up)]:
+    unseen = [name for name in up if name not in sources.known_osds] if sources.known_osds else []
+    if unseen:
         raise HostError(
             f"{', '.join(unseen)} ran until the end and may have newer maps, but no host has shown "
             f"it. Add its host to the inventory, or say --lost {' --lost '.join(unseen)}"
@@ -146,15 +154,22 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
 
 
 def _make_startable(
-    folder: Path, member: Sequence[str], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
+    folder: Path,
+    member: Sequence[str],
+    users_by_name: Mapping[str, Mapping[str, Any]],
+    sources: Sources,
 ) -> None:
+    """Add a monmap and the cephx users to a store that has only OSD maps so far.
+
+    `member` has the options with which monmaptool adds the mon.
+    """
     monmap, keyring = folder.with_suffix(".monmap"), folder.with_suffix(".keyring")
     create = ["monmaptool", str(monmap), "--create", f"--fsid={sources.fsid}", "--print", *member]
     if "auth_allowed_ciphers" in program.run(create, stores.SECONDS):
-        ciphers = _ciphers(sources.saved("mons"), chosen)
+        ciphers = _ciphers(sources.saved("mons"), users_by_name)
         program.run([*create, "--clobber", *ciphers], stores.SECONDS)
-    others = [user for entity, user in chosen.items() if entity != "mon."]
-    for file, listed in ((keyring, others), (folder / "keyring", [chosen["mon."]])):
+    others = [user for entity, user in users_by_name.items() if entity != "mon."]
+    for file, listed in ((keyring, others), (folder / "keyring", [users_by_name["mon."]])):
         file.touch(mode=0o600)
         file.write_text(users.render(listed))
     files = ("--keyring", str(keyring), "--monmap", str(monmap))
@@ -164,13 +179,15 @@ def _make_startable(
     stores.edit(folder, "set", "auth", "format_version", "ver", _AUTH_FORMAT)
 
 
-def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+def _ciphers(
+    saved: Mapping[str, Any], users_by_name: Mapping[str, Mapping[str, Any]]
+) -> Iterator[str]:
     """Yield monmaptool's options for the cephx ciphers.
 
     An old key type that a client still uses, such as a CSI driver, is allowed, but does not
     determine the cipher of service tickets.
     """
-    types = {entity: cephx_keys.type_of(user["key"]) for entity, user in chosen.items()}
+    types = {entity: cephx_keys.type_of(user["key"]) for entity, user in users_by_name.items()}
     allowed = sorted({*cephx_keys.accepted_types(saved), *types.values()} - {""})
     yield f"--auth-allowed-ciphers={','.join(allowed)}"
     for use in ("service", "preferred"):
@@ -179,21 +196,26 @@ def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) 
 
 
 def _notes_on_differences(
-    osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
+    osdmap: Mapping[str, Any], users_by_name: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
     """Yield notes about omitted users, and about OSDs, pools and keys newer than the backup."""
-    for entity in sorted({user["entity"] for user in sources.host_users} - chosen.keys()):
+    for entity in sorted({user["entity"] for user in sources.host_users} - users_by_name.keys()):
         remedy = f"`ceph auth add {quote(entity)} -i KEYRING mon CAPS osd CAPS` brings it back"
         yield f"user {entity} is left out, as nothing says what it may do. {remedy}"
     if not sources.backup:
         return
     saved_map = sources.saved("osds")
     pools = {pool["pool"] for pool in saved_map["pools"]}
-    keys = {user["key"] for user in sources.saved("users")["auth_dump"]} | {chosen["mon."]["key"]}
+    keys = {user["key"] for user in sources.saved("users")["auth_dump"]}
+    keys.add(users_by_name["mon."]["key"])
     newer = [
         *(name for name, _uuid in sorted(_uuids(osdmap).items() - _uuids(saved_map).items())),
         *(f"pool {pool['pool_name']}" for pool in osdmap["pools"] if pool["pool"] not in pools),
-        *(f"the key of {entity}" for entity, user in chosen.items() if user["key"] not in keys),
+        *(
+            f"the key of {entity}"
+            for entity, user in users_by_name.items()
+            if user["key"] not in keys
+        ),
     ]
     yield from (f"{thing} is newer than the backup, and is kept" for thing in newer)
 

@@ -74,11 +74,11 @@ def choose(
     Missing users that are `needed` or `ESSENTIAL` are created with a new key.
     """
     saved, on_hosts = list(saved), list(on_hosts)
-    known = {user["entity"]: user["caps"] for user in (*on_hosts, *saved) if user["caps"]}
+    known_caps = {user["entity"]: user["caps"] for user in (*on_hosts, *saved) if user["caps"]}
     chosen: dict[str, User] = {}
     for user in sorted((*saved, *on_hosts), key=lambda user: _creation_time(user["key"])):
         entity = user["entity"]
-        if caps := wanted_caps.get(entity) or known.get(entity) or _usual_caps(entity):
+        if caps := wanted_caps.get(entity) or known_caps.get(entity) or _usual_caps(entity):
             chosen[entity] = {"entity": entity, "key": user["key"], "caps": caps}
     for entity in {*ESSENTIAL, *needed} - chosen.keys():
         chosen[entity] = {"entity": entity, "key": keyring.new_key(), "caps": _usual_caps(entity)}

@@ -126,7 +126,10 @@ def _endpoints_of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
     frontends = " ".join(text for key, text in metadata.items() if key.startswith("frontend_conf"))
     for tls, port, bound, bound_port in _LISTENS.findall(frontends):
         number = int(port or bound_port or (443 if tls else 80))
-        address = bound if bound not in _EVERY_ADDRESS else daemon_address and daemon_address[1]
+        if bound in _EVERY_ADDRESS:
+            address = daemon_address[1] if daemon_address else ""
+        else:
+            address = bound
         if tls and metadata.get("hostname"):  # a certificate usually has names, not addresses
             yield Endpoint(metadata["hostname"], number, tls=True)
         if address:
@@ -136,9 +139,10 @@ def _endpoints_of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
 def _endpoints_of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
     name = kubernetes_rgw.service_name(store)
     spec = (api.get("Service", name) or {}).get("spec") or {}
-    address = spec.get("clusterIP")
-    host = address if address not in (None, "", "None") else ""
-    ports = {port.get("name"): int(port["port"]) for port in spec.get("ports") or () if host}
+    host = spec.get("clusterIP") or ""
+    if host in ("", "None"):  # the Service is missing or headless
+        return []
+    ports = {port.get("name"): int(port["port"]) for port in spec.get("ports") or ()}
     endpoints = [Endpoint(host, ports["http"])] if "http" in ports else []
     if "https" in ports:
         endpoints.append(Endpoint(host, ports["https"], tls=True, trusted=_certificate(api, name)))

@@ -1,6 +1,9 @@
 """Decodes RGW's binary metadata: zones, users, accounts, buckets, topics and notifications.
 
 Each function names the structure in Ceph's sources that it reads.
+
+A `Reader` returns the fields in their order, and a call whose result is unused skips a field. In
+`structure(N)`, N is the newest version of that structure that we can read.
 """
 
 from __future__ import annotations
@@ -158,8 +161,10 @@ def _retention(info: Reader) -> str:
     """Decode the rest of RGWBucketInfo after the quota, and return the default retention."""
     info.flag()  # requester pays
     info.skip(texts=1)  # tenant
-    info.skip(structures=int(info.flag()))  # website
-    info.skip(texts=int(info.flag()))  # Swift's versioning
+    if info.flag():
+        info.skip(structures=1)  # website
+    if info.flag():
+        info.skip(texts=1)  # Swift's versioning
     info.number("Q")  # time of creation
     info.mapping(lambda search: search.number("I"))
     info.number("B")  # state of the resharding

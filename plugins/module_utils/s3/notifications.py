@@ -52,8 +52,9 @@ def topic_of(notification: ET.Element) -> str:
 
 
 def differences(wanted: ET.Element, existing: ET.Element) -> list[str]:
-    ours, theirs = _settings(wanted), _settings(existing)
-    return [name for name in ours if ours[name] != theirs[name]]
+    """Return the names of the settings in which two notifications differ."""
+    wanted_settings, existing_settings = _settings(wanted), _settings(existing)
+    return [name for name in wanted_settings if wanted_settings[name] != existing_settings[name]]
 
 
 def _settings(notification: ET.Element) -> dict[str, object]:

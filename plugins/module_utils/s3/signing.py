@@ -57,10 +57,17 @@ def signed_headers(request: Request, keys: Keys, now: datetime) -> dict[str, str
     headers.update({"x-amz-date": stamp, "x-amz-content-sha256": digest})
     names = ";".join(sorted(headers))
     lines = "".join(f"{name}:{headers[name]}\n" for name in sorted(headers))
-    parts = (request.method, quote(request.path), encode(request.query), lines, names, digest)
+    canonical_request = (
+        request.method,
+        quote(request.path),
+        encode(request.query),
+        lines,
+        names,
+        digest,
+    )
     scope = f"{stamp[:8]}/{_REGION}/{request.service}/aws4_request"
-    summary = hashlib.sha256("\n".join(parts).encode()).hexdigest()
-    signature = _sign(keys.secret, scope, f"{_ALGORITHM}\n{stamp}\n{scope}\n{summary}")
+    request_hash = hashlib.sha256("\n".join(canonical_request).encode()).hexdigest()
+    signature = _sign(keys.secret, scope, f"{_ALGORITHM}\n{stamp}\n{scope}\n{request_hash}")
     proof = f"Credential={keys.access}/{scope}, SignedHeaders={names}, Signature={signature}"
     return {**headers, "authorization": f"{_ALGORITHM} {proof}"}
 

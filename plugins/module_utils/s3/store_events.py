@@ -67,9 +67,8 @@ class StoreEvents:
         answer = self._query_if_exists("topic", "get", f"--topic={name}")
         if not answer:
             return None
-        topic: Mapping[str, Any] = answer.get(
-            "topic", answer
-        )  # older releases have it a level down
+        # Older releases have it a level down.
+        topic: Mapping[str, Any] = answer.get("topic", answer)
         self._arns[name] = topic["arn"]
         return topic
 
@@ -82,7 +81,8 @@ class StoreEvents:
         self, name: str, attributes: Mapping[str, str], existing: Mapping[str, Any] | None
     ) -> None:
         sns = self._as_owner_of(existing)
-        if "@" in attributes["push-endpoint"].split("/")[2] and not sns.endpoint.tls:
+        has_password = "@" in attributes["push-endpoint"].split("/")[2]
+        if has_password and not sns.endpoint.tls:
             _require_passwords_over_http(sns)
         answer = sns.sns("CreateTopic", topics.creation(name, attributes))
         self._arns[name] = answer.findtext(".//TopicArn") or ""
@@ -111,10 +111,11 @@ class StoreEvents:
         """Return a client with the keys of the topic's owner. Only the owner may change it."""
         owner = owner_of(topic or {}) or RGW_ADMIN_USER
         if owner == RGW_ADMIN_USER and owner not in self._keys:
-            self._keys[owner] = self._keys_of_new_or_existing_owner()
+            self._keys[owner] = self._ensure_admin_user()
         return self._as_user(owner)
 
-    def _keys_of_new_or_existing_owner(self) -> Keys:
+    def _ensure_admin_user(self) -> Keys:
+        """Return the keys of the user that owns new topics, and create that user if needed."""
         try:
             return access.user_keys(self._store, RGW_ADMIN_USER)
         except HostError as error:

@@ -58,7 +58,7 @@ def query(
     """Return the facts section `object_stores`.
 
     `answers` has the results of earlier Ceph queries, and `made` the config-key entries of the
-    resources that we manage.
+    resources that we manage. `claimed` has the store, bucket and user of further bucket claims.
     """
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
@@ -69,7 +69,12 @@ def query(
     if zone_reader.ROOT[0] not in pools:
         return {"names": []}
     # A read from an inactive placement group hangs, and must not delay the repair of its OSDs.
-    seconds = sampling.THOROUGH_SECONDS if thorough else _UNAVAILABLE_SECONDS if unavailable else 0
+    if thorough:
+        seconds = sampling.THOROUGH_SECONDS
+    elif unavailable:
+        seconds = _UNAVAILABLE_SECONDS
+    else:
+        seconds = 0  # the client's own timeout
     try:
         return dict(client.call(partial(_read, stores, thorough=thorough), seconds))
     except ceph_client.CephError as error:
@@ -81,8 +86,10 @@ def without_other_claims(made: object, only: Iterable[str] | None) -> object:
     if only is None or not isinstance(made, dict):
         return made
     prefix = f"{made_objects.PREFIX}ObjectBucketClaim/"
-    kept = {f"{prefix}{claim}" for claim in only}
-    return {key: text for key, text in made.items() if key in kept or not key.startswith(prefix)}
+    wanted_keys = {f"{prefix}{claim}" for claim in only}
+    return {
+        key: text for key, text in made.items() if key in wanted_keys or not key.startswith(prefix)
+    }
 
 
 def _by_store(
@@ -99,6 +106,10 @@ def _by_store(
 
 
 def _add_record(stores: Mapping[str, _ManagedNames], key: str, text: str) -> None:
+    """Add the user, account, topic or bucket that one config-key entry names to its store.
+
+    The key is `KIND/STORE/...`. Most values are words joined by slashes, and then `-POOL_ID`.
+    """
     kind, store, *path = key.split("/")
     words = text.rpartition("-")[0].split("/")
     if kind == "ZoneStore":
@@ -157,6 +168,7 @@ def _read_store(
             return {}
 
     def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
+        """Read a sample of one kind, such as `users`. Names that are not in Ceph map to None."""
         names = recorded.names[title]
         to_read = sampling.current_sample(names, IN_ONE_TURN, thorough=thorough)
         # If all are read now, skip the listing. It may have millions of other names.
@@ -172,11 +184,11 @@ def _read_store(
         zone = zone_reader.ZoneReader(pools, recorded.zone or store)
         users = {} if recorded.awaits_sync else section("users", zone.user)
         return {
-            "users": {name: user and _without_keys(user) for name, user in users.items()},
+            "users": {name: _without_keys(user) if user else user for name, user in users.items()},
             "accounts": {} if recorded.awaits_sync else section("accounts", zone.account),
             "buckets": section("buckets", zone.bucket),
             "topics": {
-                name: topic and topics.without_secrets(topic)
+                name: topics.without_secrets(topic) if topic else topic
                 for name, topic in section("topics", zone.topic).items()
             },
             "revoked": [

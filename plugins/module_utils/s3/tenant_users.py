@@ -22,12 +22,14 @@ def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
 
     It must be an ordinary user whose keys are already in the tenant's Secret, which is the case if
     Rook created it.
+
+    `user["proof"]` is the name of that Secret.
     """
     secret = given_keys.in_secret(user["tenant"], user["proof"])
     pair = secret.get("AccessKey"), secret.get("SecretKey")
     main_keys = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
-    special = present.get("account_id") or present["op_mask"] != object_users.EVERY
-    special = special or any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
+    is_privileged = any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
+    special = present.get("account_id") or present["op_mask"] != object_users.EVERY or is_privileged
     if special or pair not in given_keys.of_user({"keys": main_keys}).items():
         raise made_objects.ForeignError("it exists and is somebody else's. Choose another name")
 

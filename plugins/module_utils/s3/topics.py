@@ -35,8 +35,8 @@ def with_login(uri: str, user: str | None, password: str | None) -> str:
         return uri
     parts = urlsplit(uri)
     login = (
-        (written or "") if given is None else quote(given, safe=_PLAIN_IN_LOGIN)
-        for given, written in ((user, parts.username), (password, parts.password))
+        (parts.username or "") if user is None else quote(user, safe=_PLAIN_IN_LOGIN),
+        (parts.password or "") if password is None else quote(password, safe=_PLAIN_IN_LOGIN),
     )
     return parts._replace(netloc=f"{':'.join(login)}@{parts.netloc.rpartition('@')[2]}").geturl()
 

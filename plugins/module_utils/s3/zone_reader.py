@@ -2,6 +2,8 @@
 
 `radosgw-admin` is not used: it lists only names, needs one process per user, and creates missing
 pools. This reader needs no gateway, and cannot change anything.
+
+A `place` is a pool and a RADOS namespace in it.
 """
 
 from __future__ import annotations
@@ -54,7 +56,9 @@ class Pools:
 
     def read(self, place: metadata.Place, name: str, max_bytes: int = _USUAL_BYTES) -> bytes | None:
         data = _unless_missing(lambda: bytes(self._open(place).read(name, max_bytes)))
-        return self.read(place, name, max_bytes * 16) if data and len(data) == max_bytes else data
+        if data and len(data) == max_bytes:  # the object may be longer
+            return self.read(place, name, max_bytes * 16)
+        return data
 
     def attributes(self, place: metadata.Place, name: str) -> dict[str, bytes]:
         return _unless_missing(lambda: dict(self._open(place).get_xattrs(name))) or {}
@@ -80,8 +84,10 @@ class ZoneReader:
     """Reads one zone's metadata. The methods return None if the user, bucket etc. is missing."""
 
     def __init__(self, pools: Pools, zone: str) -> None:
-        named = pools.read(ROOT, f"zone_names.{zone}")
-        data = named and pools.read(ROOT, f"zone_info.{metadata.zone_id(named)}")
+        name_object = pools.read(ROOT, f"zone_names.{zone}")
+        data = (
+            pools.read(ROOT, f"zone_info.{metadata.zone_id(name_object)}") if name_object else None
+        )
         if not data:
             raise LookupError(f"Ceph has no zone {zone}")
         self._pools, self._places = pools, metadata.zone_places(data, zone)
@@ -125,6 +131,7 @@ class ZoneReader:
 
     @cached_property
     def _older_topics(self) -> dict[str, dict[str, Any]]:
+        """All topics from the single object in which Ceph stored them before version 19."""
         data = self._pools.read(self._places["log"], "pubsub.")
         return metadata.topics(data) if data else {}
 

@@ -19,6 +19,7 @@ _STAMP = "%Y-%m-%dT%H:%M:%SZ"
 
 def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the names, the expiry time and any problem of the certificate in each Secret."""
+    # The key `cert` has the chain and the private key in one text.
     return {
         str(name): _check_certificate(
             *(str(keys.get("cert") or keys.get(key)) for key in ("tls.crt", "tls.key"))
@@ -85,7 +86,8 @@ def _expiry_and_problem(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 
         f"has a certificate that expired at {end}": end < now,
         f"has a certificate that is not valid before {start}": now < start,
     }
-    return {"expires": end, "problem": next(filter(problems.get, problems), "")}
+    first_problem = next((text for text, applies in problems.items() if applies), "")
+    return {"expires": end, "problem": first_problem}
 
 
 def _time(certificate: object, name: str) -> str:

@@ -25,7 +25,7 @@ A marker may be anywhere in a value, because SOPS also encrypts single values in
 def problem(text: str) -> str:
     """Return a message such as "is still encrypted with SOPS", or "" for plaintext."""
     tool = next((tool for mark, tool in _MARKS.items() if mark in text), "")
-    return tool and f"is still encrypted with {tool}"
+    return f"is still encrypted with {tool}" if tool else ""
 
 
 def problem_of_file(text: str) -> str:

@@ -41,7 +41,8 @@ def name_problem(name: str) -> str:
 
 def heading(section: str) -> str:
     """Return the line that begins a section, without its line break."""
-    if problem := value_problem(section) if section else "is empty":
+    problem = value_problem(section) if section else "is empty"
+    if problem:
         raise ConfSyntaxError(f"the name of the section {section!r} {problem}")
     return "[" + re.sub(r"[\\#;\]]", r"\\\g<0>", section) + "]"
 

@@ -51,8 +51,10 @@ def _meanings(value: str) -> Iterator[str | Decimal]:
     if text.lower() in TRUE | FALSE:
         yield format_value(text.lower() in TRUE)
     if number := _NUMBER.fullmatch(text):
-        for base in (1024,) if number[3] else (1024, 1000):
-            yield Decimal(number[1]) * base ** _POWERS.index(number[2] or " ")
+        digits, prefix, binary_marker = number.groups()
+        bases = (1024,) if binary_marker else (1024, 1000)  # `G` depends on the option, `Gi` not
+        for base in bases:
+            yield Decimal(digits) * base ** _POWERS.index(prefix or " ")
     if levels := _LEVELS.fullmatch(text):  # for the log file and the log in memory
         yield f"{int(levels[1])}/{int(levels[2] or levels[1])}"
     spans = _SPAN.findall(text)

@@ -37,7 +37,9 @@ def parse(frontends: str) -> list[Endpoint]:
     """Return the endpoints in a value of `rgw_frontends`, for beast or civetweb."""
     endpoints = []
     for name, values in settings(frontends):
-        for value in values.split("+") if name.removeprefix("ssl_") in ("port", "endpoint") else ():
+        if name.removeprefix("ssl_") not in ("port", "endpoint"):
+            continue
+        for value in values.split("+"):  # civetweb writes `80+443s`, where `s` means TLS
             tls = name.startswith("ssl_") or value.endswith("s")
             address, __, port = value.removesuffix("s").rpartition(":")
             if name.endswith("endpoint") and not port.isdecimal():

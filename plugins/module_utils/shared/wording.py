@@ -19,7 +19,9 @@ def join_limited(names: Sequence[str], limit: int = 8, separator: str = ", ") ->
 
 def pluralize(number: int, noun: str, plural: str = "") -> str:
     """Format a number with its noun: `1 run`, `2 runs`. The default plural adds an s."""
-    return f"{number} {noun if number == 1 else plural or f'{noun}s'}"
+    if number == 1:
+        return f"{number} {noun}"
+    return f"{number} {plural or f'{noun}s'}"
 
 
 def format_bytes(count: float) -> str:

@@ -26,6 +26,9 @@ def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
     """List the commands that create or update the account.
 
     Raise ForeignError if the account belongs to somebody else.
+
+    This also marks the account as managed by us, in the config-key entry `record`. The text to
+    store there is `account["record"]`. An account that we adopt gets no new keys.
     """
     existing, root = _read(account)
     commands = list(_commands(account, existing, root))
@@ -41,16 +44,22 @@ def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
 
 def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[Words]:
     id_option, uid = f"--account-id={account['id']}", f"--uid={account['root_user']}"
-    title = account["display_name"] or account["name"]
-    if not existing or existing["name"] != title:
-        yield ("account", "modify" if existing else "create", id_option, f"--account-name={title}")
-    shown = f"--display-name={account['root_display_name']}"
+    account_name = account["display_name"] or account["name"]
+    if not existing or existing["name"] != account_name:
+        yield (
+            "account",
+            "modify" if existing else "create",
+            id_option,
+            f"--account-name={account_name}",
+        )
+    display_name_option = f"--display-name={account['root_display_name']}"
     if not account["root_display_name"]:
-        yield from [("user", "rm", uid)] if root else ()
+        if root:
+            yield ("user", "rm", uid)
     elif not root:
-        yield ("user", "create", uid, shown, id_option, "--account-root")
+        yield ("user", "create", uid, display_name_option, id_option, "--account-root")
     elif root["display_name"] != account["root_display_name"]:
-        yield ("user", "modify", uid, shown)
+        yield ("user", "modify", uid, display_name_option)
 
 
 def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
@@ -61,15 +70,17 @@ def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
     """
     existing, root = _read(account)
     id_option = f"--account-id={account['id']}"
-    for noun in ("bucket", "user") if existing else ():
+    commands: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
+    if not existing:
+        return commands
+    for noun in ("bucket", "user"):
         answer = user_commands.query(account, (noun, "list", id_option))
         listed = answer.get("keys", answer.get("buckets")) if isinstance(answer, dict) else answer
         also_removed = {account["root_user"], *leaving} if noun == "user" else set()
-        if left := [str(name) for name in listed or () if name not in also_removed]:
-            names = pool_removal.abbreviate_names(left)
+        if remaining := [str(name) for name in listed or () if name not in also_removed]:
+            names = pool_removal.abbreviate_names(remaining)
             raise NotEmptyError(f"{noun}s: [{names}]")
-    words: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
-    return [*words, ("account", "rm", id_option)] if existing else words
+    return [*commands, ("account", "rm", id_option)]
 
 
 def _read(account: Raw) -> tuple[Raw | None, Raw | None]:

@@ -41,6 +41,7 @@ class Admin:
         return max(0.0, min(object_stores.SECONDS, self.deadline - time.monotonic()))
 
     def at(self, zonegroup: str, zone: str = "") -> Admin:
+        """Return a copy that addresses another zone group and zone of the same realm."""
         return replace(self, zonegroup=zonegroup, zone=zone)
 
     def query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
@@ -60,11 +61,16 @@ class Admin:
         return [str(name) for name in (self.find(noun, "list") or {}).get(f"{noun}s") or ()]
 
     def change(self, *words: str, document: Mapping[str, Any] | None = None) -> None:
+        """Run a command that changes something, and log it. `document` is its JSON input."""
         if not self.check:
-            self._run_with(document, words) if document else self.run(*words)
+            if document:
+                self._run_with(document, words)
+            else:
+                self.run(*words)
         self.note(*words)
 
     def note(self, *words: str) -> None:
+        """Add a command to `log`, without running it."""
         self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(words)}")
 
     def run(self, *words: str) -> str:

@@ -50,14 +50,16 @@ def unreplicated_versions(
     return missing
 
 
-def _without(local: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Version]:
+def _without(local: Iterator[Version], remote: Iterator[Version]) -> Iterator[Version]:
+    """Yield the `local` versions that `remote` lacks. Both are sorted by name, and read once."""
     next_remote = None
     for name, versions in groupby(local, attrgetter("name")):
         copies = {}
-        while (next_remote := next_remote or next(theirs, None)) and next_remote.name <= name:
+        next_remote = next_remote or next(remote, None)
+        while next_remote and next_remote.name <= name:
             if next_remote.name == name:
                 copies[next_remote.id] = next_remote
-            next_remote = None
+            next_remote = next(remote, None)
         for version in versions:
             if not (version.id in copies and copies[version.id].covers(version)):
                 yield version
@@ -77,9 +79,10 @@ def list_local_bucket(admin: Admin, bucket: str) -> Iterator[Version]:
         # page. So leave that name for the next page.
         complete_versions = [version for version in versions if version.name != versions[-1].name]
         yield from complete_versions
-        marker, size = (
-            (complete_versions[-1].name, _PAGE) if complete_versions else (marker, 2 * size)
-        )
+        if complete_versions:
+            marker, size = complete_versions[-1].name, _PAGE
+        else:
+            size *= 2  # one name fills the whole page
 
 
 def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:

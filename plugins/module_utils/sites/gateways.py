@@ -39,7 +39,11 @@ def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[s
     """Raise S3Error if the zone is reachable at its current endpoints, but not at the new ones."""
     member = next((member for member in period.zones if member["id"] == zone["id"]), None)
     keys = realm_keys.parse(zone.get("system_key"))
-    if not (member and keys) or period.zones == [member] or {*endpoints} & {*member["endpoints"]}:
+    if not member or not keys:
+        return
+    is_only_zone = period.zones == [member]
+    keeps_an_endpoint = bool({*endpoints} & {*member["endpoints"]})
+    if is_only_zone or keeps_an_endpoint:
         return
     try:
         working = reach(member, keys, _TRY_SECONDS).endpoint.url

@@ -23,32 +23,37 @@ def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
 
     Raise HostError if the zone is in use and the new pools would make its data unreachable.
     """
-    pools = {field: place for field, place in (layout.get("pools") or {}).items() if field in zone}
+    pools = {field: pool for field, pool in (layout.get("pools") or {}).items() if field in zone}
     root = str(zone["domain_root"])
-    if used and (pools or root.endswith(f":{zone['name']}.meta.root")):
+    has_shared_pools = root.endswith(f":{zone['name']}.meta.root")
+    if used and (pools or has_shared_pools):
         _refuse_move(root, pools.get("domain_root") or "pools of its own")
     placements = {placement["key"]: placement["val"] for placement in zone["placement_pools"]}
     for name, wanted in (layout.get("placements") or {}).items():
         placements[name] = _placement(placements.get(name, {}) if used else {}, wanted)
     listed = [{"key": name, "val": placements[name]} for name in sorted(placements)]
-    return {**zone, **({} if used else pools), "placement_pools": listed}
+    if used:
+        return {**zone, "placement_pools": listed}
+    return {**zone, **pools, "placement_pools": listed}
 
 
-def _placement(present: Raw, wanted: Raw) -> dict[str, Any]:
+def _placement(existing: Raw, wanted: Raw) -> dict[str, Any]:
     pools = {field: wanted[field] for field in ("index_pool", "data_extra_pool")}
-    classes = dict(present.get("storage_classes") or {})
-    for field, place in pools.items():
-        _refuse_move(present.get(field, place), place)
-    for name, place in wanted["classes"].items():
-        _refuse_move(classes.setdefault(name, {"data_pool": place}).get("data_pool"), place)
+    classes = dict(existing.get("storage_classes") or {})
+    for field, pool in pools.items():
+        _refuse_move(existing.get(field, pool), pool)
+    for name, pool in wanted["classes"].items():
+        if name not in classes:
+            classes[name] = {"data_pool": pool}
+        _refuse_move(classes[name].get("data_pool"), pool)
     # `zone set` would turn inline_data off if the document did not have it.
-    return {**(present or {"inline_data": True}), **pools, "storage_classes": classes}
+    return {**(existing or {"inline_data": True}), **pools, "storage_classes": classes}
 
 
-def _refuse_move(present: str, wanted: str) -> None:
-    if present != wanted:
+def _refuse_move(existing: str, wanted: str) -> None:
+    if existing != wanted:
         raise HostError(
-            f"it has data in {present}, and would not find it in {wanted}. Undo the change of "
+            f"it has data in {existing}, and would not find it in {wanted}. Undo the change of "
             "spec.sharedPools"
         )
 
@@ -66,6 +71,8 @@ def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
     is_master = any(
         member["name"] == zone and member["id"] == group["master_zone"] for member in group["zones"]
     )
-    default = (is_master and layout.get("default")) or group["default_placement"]
+    default = group["default_placement"]
+    if is_master and layout.get("default"):
+        default = layout["default"]
     listed = [targets[name] for name in sorted(targets)]
     return {**group, "placement_targets": listed, "default_placement": default}

@@ -68,5 +68,10 @@ class Period:
         """
         group = next((candidate for candidate in self.groups if member(candidate, zone)), {})
         is_group_master = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
-        zones = self.zones if self.is_master(zone) else group["zones"] if is_group_master else ()
+        if self.is_master(zone):
+            zones = self.zones
+        elif is_group_master:
+            zones = group["zones"]
+        else:
+            zones = []
         return [str(other["name"]) for other in zones if other["name"] != zone]

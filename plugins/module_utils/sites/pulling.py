@@ -30,6 +30,7 @@ def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
     where = master.gateway.endpoint.url
     try:
         realm = json.loads(master.request("GET", "realm", {"name": name}))
+        # This raises KeyError if the answer lacks one of the two fields.
         return {key: realm[key] for key in (*realm, "id", "current_period")}
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:

@@ -45,7 +45,9 @@ def as_document(keys: Keys) -> dict[str, str]:
 def in_use(admin: Admin) -> Keys | None:
     """Return the keys that the realm uses: the system key of its first zone in this cluster."""
     local = admin.names("zone")
-    for group in Period(admin.find("period", "get") or {}).groups if local else ():
+    if not local:
+        return None
+    for group in Period(admin.find("period", "get") or {}).groups:
         for name in (zone["name"] for zone in group["zones"] if zone["name"] in local):
             if keys := parse(admin.at(group["name"], name).query("zone", "get").get("system_key")):
                 return keys
@@ -91,18 +93,18 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     """Add these keys to the realm's system user. Older keys remain, because peers may use them."""
     uid = f"{admin.realm}-system-user"
     user = admin.find("metadata", "get", f"user:{uid}")
-    older = list(user["data"]["keys"]) if user else []
-    if keys in map(parse, older) or (
-        not user and has_owner(admin, admin.query("zone", "get"), keys)
-    ):
+    existing_keys = list(user["data"]["keys"]) if user else []
+    if keys in map(parse, existing_keys):
         return
     if not user:
+        if has_owner(admin, admin.query("zone", "get"), keys):
+            return
         admin.change("user", "create", f"--uid={uid}", f"--display-name={uid}", "--system")
         if admin.check:
             return
         user = admin.query("metadata", "get", f"user:{uid}")
-    kept = [key for key in older if key["access_key"] != keys.access]
-    data = {**user["data"], "keys": [*kept, {"user": uid, **as_document(keys)}]}
+    other_keys = [key for key in existing_keys if key["access_key"] != keys.access]
+    data = {**user["data"], "keys": [*other_keys, {"user": uid, **as_document(keys)}]}
     admin.change("metadata", "put", f"user:{uid}", document={**user, "data": data})
 
 

@@ -29,8 +29,8 @@ _MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float) -> dict[str, Any]:
     """Describe each realm that we manage. Omit a realm that cannot be read in time."""
     try:
-        made = (key.partition("/") for key in made_objects.parse_records(records))
-        names = [name for kind, __, name in made if kind == REALM]
+        record_keys = (key.partition("/") for key in made_objects.parse_records(records))
+        names = [name for kind, __, name in record_keys if kind == REALM]
         pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
         keys = {name: realm_keys.stored(client, name) for name in names}
     except (CephError, *_MALFORMED_ANSWER):
@@ -56,19 +56,19 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
         if admin.realm not in realms.get("realms", ()):
             return {"exists": False}
         period = periods.Period(admin.query("period", "get"))
-        members = {
+        group_by_zone = {
             zone["name"]: group["name"] for group in period.groups for zone in group["zones"]
         }
-        local = {
+        local_zones = {
             name: threads.submit(_zone, admin.at(group, name), period, keys, pools)
-            for name, group in members.items()
+            for name, group in group_by_zone.items()
             if name in zones.result() and group in groups.result()
         }
     return {
         "default": realms.get("default_info") == period.raw["realm_id"],
         "groups": groups.result(),
-        "members": members,
-        "zones": {name: zone.result() for name, zone in local.items()},
+        "members": group_by_zone,
+        "zones": {name: zone.result() for name, zone in local_zones.items()},
     }
 
 
@@ -85,12 +85,12 @@ def _zone(
         "has_keys": keys is not None,
         "other_keys": keys != stored,
         "storage_classes": {
-            place["key"]: sorted(place["val"]["storage_classes"])
-            for place in zone["placement_pools"]
+            entry["key"]: sorted(entry["val"]["storage_classes"])
+            for entry in zone["placement_pools"]
         },
     }
     needed = (zone[field] for field in ("control_pool", "log_pool", "user_keys_pool"))
-    if keys is None or any(place.partition(":")[0] not in pools for place in needed):
+    if keys is None or any(entry.partition(":")[0] not in pools for entry in needed):
         return facts  # `sync status` would create the missing pools
     lacks_user = period.is_master(admin.zone) and not realm_keys.has_owner(admin, zone, keys)
     return {**facts, "lacks_user": lacks_user, "sources": sources.describe(admin, period, keys)}

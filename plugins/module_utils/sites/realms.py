@@ -1,4 +1,9 @@
-"""Creates an RGW realm or pulls it from its master zone, and creates its zone groups."""
+"""Creates an RGW realm or pulls it from its master zone, and creates its zone groups.
+
+`records` are our config-key entries about what we have set up. A `recorder` updates one of them:
+`claim` marks the resource as ours, or raises if somebody else created it with other settings, and
+`finish` stores that the setup is complete.
+"""
 
 from __future__ import annotations
 
@@ -31,12 +36,10 @@ def ensure_realm(
     failover to this cluster, the former master zone is not contacted.
     """
     recorder, existing = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
-    if (
-        not existing
-        and recorder.was_finished
-        and restoring.realm(admin, records.groups_of(admin.realm))
-    ):
-        existing = admin.find("realm", "get")
+    was_deleted = not existing and recorder.was_finished
+    if was_deleted:
+        is_restored = restoring.realm(admin, records.groups_of(admin.realm))
+        existing = admin.find("realm", "get") if is_restored else existing
     keys_in_use = realm_keys.in_use(admin) if existing else None
     keys = given or keys_in_use or realm_keys.stored(records.client, admin.realm)
     is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
@@ -82,7 +85,8 @@ def _master_to_pull(
         raise HostError("it cannot be pulled without its keys")
     remedy = "Check host and port in spec.pull.endpoint, and that an RGW runs there"
     master = master_zone.reach([entry["pull"]], keys, remedy)
-    if pulling.fetch_realm(master, entry["name"])["id"] != (existing or {}).get("id") and existing:
+    remote_realm = pulling.fetch_realm(master, entry["name"])
+    if existing and remote_realm["id"] != existing.get("id"):
         raise HostError(
             f"this cluster has another realm of this name than {entry['pull']} has. Remove "
             "spec.pull, or delete the realm here first"
@@ -101,12 +105,15 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
     """
     realm = admin.find("realm", "get")
     if not realm and admin.check:
-        return admin.note("zonegroup", "create")
+        admin.note("zonegroup", "create")
+        return
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
     recorder, existing = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
-    if not existing and recorder.was_finished and restoring.group(admin):
-        existing = admin.find("zonegroup", "get")
+    was_deleted = not existing and recorder.was_finished
+    if was_deleted:
+        is_restored = restoring.group(admin)
+        existing = admin.find("zonegroup", "get") if is_restored else existing
     if existing and existing["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")
     # Pulling a realm also brings its zone groups. These must not count as somebody else's.
@@ -116,7 +123,7 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
     if not existing:
         is_first = not any(map(periods.is_master, groups_of(admin, realm["id"])))
         admin.change("zonegroup", "create", *(["--master"] if is_first else []))
-    return recorder.finish()
+    recorder.finish()
 
 
 def groups_of(admin: Admin, realm_id: str) -> Iterator[Mapping[str, Any]]:

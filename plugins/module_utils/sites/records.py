@@ -37,11 +37,13 @@ class SiteEntries:
     check: bool
 
     def text(self, kind: str, name: str) -> str:
+        """Return a record without the pool id at its end, or "" if it is missing or invalid."""
         stored = config_keys.get(self.client, f"{made_objects.PREFIX}{kind}/{name}")
         text, __, root = str(stored or "").strip('"').rpartition("-")
         return text if root == str(self.root) else ""
 
     def is_ours(self, kind: str, name: str) -> bool:
+        """Return whether we created the resource. One that we only adopted does not count."""
         text = self.text(kind, name)
         return bool(text) and not text.startswith(TAKEN_PREFIX)
 
@@ -65,16 +67,20 @@ class SiteEntries:
 
 
 class SiteRecorder:
-    """Updates the stored record of one realm, zone group or zone while we create or change it."""
+    """Updates the stored record of one realm, zone group or zone while we create or change it.
+
+    `entry["record"]` is the text to store when the change is complete. If it is empty, nothing is
+    stored.
+    """
 
     def __init__(self, records: SiteEntries, kind: str, entry: Mapping[str, Any]) -> None:
         name, self._entry = entry["name"], entry
         self._record = made_objects.OwnerMark(
             records.client, kind, name, records.root, check=records.check
         )
-        word = records.text(kind, name).removeprefix(TAKEN_PREFIX).partition("/")[0]
-        self.unfinished = word == NEW_MARK
-        self.was_finished = bool(word) and not self.unfinished
+        settings_hash = records.text(kind, name).removeprefix(TAKEN_PREFIX).partition("/")[0]
+        self.unfinished = settings_hash == NEW_MARK
+        self.was_finished = bool(settings_hash) and not self.unfinished
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Mark an RGW realm, zone group or zone as managed by us.
@@ -90,9 +96,11 @@ class SiteRecorder:
 
     @property
     def taken(self) -> bool:
+        """Whether somebody else created the resource, and `claim` has adopted it."""
         return self._record.taken
 
     def begin(self) -> None:
+        """Mark the record as unfinished, before the resource is changed."""
         if self._entry["record"]:
             self._record.write("/".join((NEW_MARK, *self._entry["record"].split("/")[1:])))
 

@@ -77,8 +77,8 @@ def _remove_from_period(admin: Admin, zone: Raw) -> None:
     Do nothing for the last zone of a realm.
     """
     period, keys = Period(admin.query("period", "get")), realm_keys.parse(zone.get("system_key"))
-    known = periods.member(period.group(admin.zonegroup), admin.zone)
-    if not known or period.is_master(admin.zone):
+    member = periods.member(period.group(admin.zonegroup), admin.zone)
+    if not member or period.is_master(admin.zone):
         return
     if keys:
         zones.refresh(admin, period, keys)
@@ -133,8 +133,10 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
     interrupted removal can leave a zone listed only there.
     """
     period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
-    both = (*groups, *(period.group(group["name"]) for group in groups))
-    members = {zone["name"] for group in both for zone in group.get("zones") or ()}
+    local_and_committed_groups = (*groups, *(period.group(group["name"]) for group in groups))
+    members = {
+        zone["name"] for group in local_and_committed_groups for zone in group.get("zones") or ()
+    }
     if names := sorted((members & local) - set(leaving)):
         raise HostError(f"it has the zones {', '.join(names)} in this cluster. Delete them first")
 
@@ -157,9 +159,13 @@ def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
     existing_pools, root = read_pools(client), RGW_ROOT_POOL
     owner = str(existing_pools[root].get("owner") or "")
-    ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]
-    is_last_rgw_pool = [
-        name for name, pool in existing_pools.items() if "rgw" in pool["applications"]
-    ] == [root]
-    if ours and is_last_rgw_pool and not any(map(admin.names, ("realm", "zonegroup", "zone"))):
+    was_adopted = "taken" in owner.split("=")[2:]  # the pool's owner tag then ends with `=taken`
+    is_created_by_us = owner.startswith(_OUR_OWNERS) and not was_adopted
+    rgw_pools = [name for name, pool in existing_pools.items() if "rgw" in pool["applications"]]
+    is_last_rgw_pool = rgw_pools == [root]
+    if (
+        is_created_by_us
+        and is_last_rgw_pool
+        and not any(map(admin.names, ("realm", "zonegroup", "zone")))
+    ):
         _remove_pools(admin, client, [root], existing_pools)

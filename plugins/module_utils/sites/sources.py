@@ -27,11 +27,16 @@ _PROBE_SECONDS = 2.0
 
 
 def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str, Any]]:
-    """Return the data sync status for each peer, and the metadata sync status for the master."""
+    """Return the data sync status for each peer, and the metadata sync status for the master.
+
+    If a zone is unreachable, return only the unreachable zones.
+    """
     peers = period.peers(admin.zonegroup, admin.zone)
     # Archive and cloud zones only receive data, so they are not sources.
+    # Each source is a pair: the zone, and whether it sends metadata rather than data.
     sources = [(peer, False) for peer in peers if peer.get("tier_type", "") in ("", "rgw")]
-    sources += [(period.master, True)] if period.master and not period.is_master(admin.zone) else []
+    if period.master and not period.is_master(admin.zone):
+        sources.append((period.master, True))
     if not sources:
         return []
     zones = {zone["name"]: zone for zone, __ in sources}
@@ -39,21 +44,23 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
     with ThreadPoolExecutor(len(zones)) as threads:
         answers = dict(zip(zones, threads.map(lambda zone: _probe(zone, keys), zones.values())))
     local_gateway = answers.pop(admin.zone)
-    unreachable = [
-        {
-            "zone": name,
-            "state": "unreachable",
-            "error": answer,
-            "copied_until": ""
-            if isinstance(local_gateway, str)
-            else _last_change(local_gateway, zones[name]),
-        }
-        for name, answer in answers.items()
-        if isinstance(answer, str)
-    ]
-    return unreachable or _read_sync_status(
-        admin, [(zone["name"], metadata) for zone, metadata in sources]
-    )
+    unreachable = []
+    for name, answer in answers.items():
+        if isinstance(answer, str):  # an error message instead of a client
+            copied_until = (
+                "" if isinstance(local_gateway, str) else _last_change(local_gateway, zones[name])
+            )
+            unreachable.append(
+                {
+                    "zone": name,
+                    "state": "unreachable",
+                    "error": answer,
+                    "copied_until": copied_until,
+                }
+            )
+    if unreachable:
+        return unreachable
+    return _read_sync_status(admin, [(zone["name"], metadata) for zone, metadata in sources])
 
 
 def _probe(zone: Raw, keys: Keys) -> Client | str:
@@ -72,6 +79,7 @@ def _last_change(local_gateway: Client, source: Raw) -> str:
         newest = max(str(shard["val"]["timestamp"]) for shard in shards)
     except (HostError, KeyError, TypeError, ValueError):
         return ""
+    # Without any change, the timestamp is no date of this century.
     return f"{newest.partition('.')[0]}Z" if newest.startswith("2") else ""
 
 

@@ -26,6 +26,7 @@ def ensure(
     """
     existing, layout = object_stores.observe(admin.zone), store["layout"]
     recorder = SiteRecorder(records, STORE_LAYOUT, store)
+    # The recorder notes in the config-key store that we manage the store, and how far we got.
     recorder.claim(exists=admin.zone in existing.realms or recorder.was_finished)
     commands = list(object_stores.commands(store, existing))
     for words in (words for words in commands if words != object_stores.COMMIT):

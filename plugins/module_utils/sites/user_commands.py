@@ -54,31 +54,30 @@ def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
     """Run a `radosgw-admin` command for the user. The output may contain keys."""
     output = _run(user, words)
     options = dict(word.partition("=")[::2] for word in words)
-    asked = options.get("--storage-class")
-    if not asked or object_users.storage_class(object_stores.parse_json(output)) == asked:
+    wanted_class = options.get("--storage-class")
+    if (
+        not wanted_class
+        or object_users.storage_class(object_stores.parse_json(output)) == wanted_class
+    ):
         return output
     # Up to Ceph 19, the admin API accepts a storage class only as `PLACEMENT/CLASS`. Ceph 20
     # rejects that form, so it is only the fallback.
-    rule = f"--placement-id={options['--placement-id']}/{asked}"
+    rule = f"--placement-id={options['--placement-id']}/{wanted_class}"
     return _run(user, ("user", "modify", f"--uid={options['--uid']}", rule))
 
 
 def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
-    asked = as_request(words)
+    """Send the command to an external gateway or a remote master zone, or else run it here."""
+    request = as_request(words)
     try:
-        if asked and user.get("external"):
-            method, resource, parameters = asked
-            return (
-                external.gateway(user["store"])
-                .bucket(method, f"admin/{resource}", parameters)
-                .decode()
-            )
-        if (
-            asked
-            and user.get("zone")
-            and (master := _other_master(user["realm"], user["zonegroup"], user["zone"]))
-        ):
-            return master.request(*asked).decode()
+        if request and user.get("external"):
+            method, resource, parameters = request
+            gateway = external.gateway(user["store"])
+            return gateway.bucket(method, f"admin/{resource}", parameters).decode()
+        if request and user.get("zone"):
+            master = _other_master(user["realm"], user["zonegroup"], user["zone"])
+            if master:
+                return master.request(*request).decode()
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
             raise HostError(f"the RGW has {object_users.UNKNOWN}") from None
@@ -137,15 +136,19 @@ def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
     Return None if the command is not about a user, a bucket or an account.
     """
     options = (word.removeprefix("--").partition("=") for word in words[2:])
-    given = {_PARAMETERS.get(name, name): value if has else "true" for name, has, value in options}
+    parameters = {
+        _PARAMETERS.get(name, name): value if equals_sign else "true"
+        for name, equals_sign, value in options
+    }
     if words[0] == "account":
-        given = {name.removeprefix("account-"): value for name, value in given.items()}
-    known = _REQUESTS.get(tuple(words[:2]))
-    return (
-        (known[0], "bucket" if "bucket" in given else known[1], {**known[2], **given})
-        if known and {"uid", "id", "bucket"} & set(given)
-        else None
-    )
+        parameters = {name.removeprefix("account-"): value for name, value in parameters.items()}
+    template = _REQUESTS.get(tuple(words[:2]))
+    if not template or not {"uid", "id", "bucket"} & set(parameters):
+        return None
+    method, resource, fixed_parameters = template
+    if "bucket" in parameters:  # such as for the quota of a bucket
+        resource = "bucket"
+    return method, resource, {**fixed_parameters, **parameters}
 
 
 @cache

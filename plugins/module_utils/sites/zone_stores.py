@@ -29,23 +29,25 @@ def record_and_check_stores(
     Also check the object stores that the caller wants to remove. Return a failure for each
     one that is still needed. The Ansible module `ceph_object_store` calls this function for
     object stores that refer to a CephObjectZone.
+
+    The entries and secret options of the stores in the parameter `forgotten` are deleted.
     """
     failures: list[Failure] = []
-    for name in () if check else parameters["forgotten"]:
+    deleted_stores = () if check else parameters["forgotten"]
+    for name in deleted_stores:
         with collect_failure(f"object store {name}", failures):
             gateway_options.forget(client, name)
             for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
                 made_objects.delete_record(client, kind, name)
-    wanted, removed = (
-        [store for store in parameters[key] if store["zone"]] for key in ("stores", "removed")
-    )
+    wanted = [store for store in parameters["stores"] if store["zone"]]
+    removed = [store for store in parameters["removed"] if store["zone"]]
     pools = removal.read_pools(client) if wanted or removed else {}
     if RGW_ROOT_POOL not in pools:
         return failures
     records = SiteEntries(client, pools[RGW_ROOT_POOL]["id"], check)
     for store in wanted:
         with collect_failure(f"object store {store['name']}", failures):
-            if records.text(ZONE, store["zone"]):
+            if records.text(ZONE, store["zone"]):  # we manage the zone
                 record = made_objects.OwnerMark(
                     client, ZONE_STORE, store["name"], records.root, check=check
                 )

@@ -1,6 +1,10 @@
 """Creates or changes a zone, and commits the period so that all gateways of the realm know it.
 
 The first zone of a zone group becomes its master. We never change which zone is the master.
+
+`entry` is the zone's settings from the manifest, and its `layout` has the shared pools. `zone` and
+`group` are the documents that Ceph has now. A `recorder` notes in the config-key store that we
+manage the zone, and whether a change is unfinished.
 """
 
 from __future__ import annotations
@@ -23,6 +27,11 @@ if TYPE_CHECKING:
 
 
 def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> None:
+    """Create, restore or update the zone. `given` has the realm's keys, if the user chose them.
+
+    Raise HostError if the zone's name is taken, or if somebody else created the zone with other
+    settings.
+    """
     group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
@@ -56,6 +65,7 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | No
 
 
 def _restore(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> bool:
+    """Restore a deleted zone with its former id, keys and pools. Return whether that worked."""
     keys = given or realm_keys.current(records.client, admin)
     if keys is None or not restoring.zone(admin):
         return False
@@ -79,21 +89,23 @@ def _refuse_name_conflict(admin: Admin, period: Period, zone: Raw | None, group:
     if zone and zone.get("realm_id") != group["realm_id"]:
         raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
     for other in period.groups:
-        known = periods.member(other, admin.zone)
-        if known and other["name"] != admin.zonegroup:
+        zone_in_group = periods.member(other, admin.zone)
+        if zone_in_group and other["name"] != admin.zonegroup:
             raise HostError(f"the realm has it in the zone group {other['name']}, where it stays")
-    known = periods.member(group, admin.zone)
-    if known and known["id"] != (zone or {}).get("id"):
+    zone_in_group = periods.member(group, admin.zone)
+    if zone_in_group and zone_in_group["id"] != (zone or {}).get("id"):
         raise HostError("another cluster has a zone of this name. Choose another name")
 
 
 def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Iterator[str]:
-    known = periods.member(committed_group, entry["name"])
-    if not known or known["id"] != zone.get("id"):
+    """Describe what the manifest wants and the zone lacks."""
+    zone_in_group = periods.member(committed_group, entry["name"])
+    if not zone_in_group or zone_in_group["id"] != zone.get("id"):
         yield f"a place in the zone group {entry['zonegroup']}"
-    elif _needs_endpoints(known, entry["endpoints"]):
-        yield f"endpoints {' '.join(entry['endpoints'])} instead of {' '.join(known['endpoints'])}"
-    if known and zone and _lacks_layout(entry, zone, committed_group):
+    elif _needs_endpoints(zone_in_group, entry["endpoints"]):
+        wanted, current = " ".join(entry["endpoints"]), " ".join(zone_in_group["endpoints"])
+        yield f"endpoints {wanted} instead of {current}"
+    if zone_in_group and zone and _lacks_layout(entry, zone, committed_group):
         yield "more placements or storage classes"
     if realm_keys.parse(zone.get("system_key")) != keys:
         yield "the keys of the realm"
@@ -108,12 +120,12 @@ def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
     return changed != (zone, group)
 
 
-def _needs_endpoints(thing: Raw, endpoints: Sequence[str]) -> bool:
+def _needs_endpoints(zone_or_group: Raw, endpoints: Sequence[str]) -> bool:
     """Return whether a zone or zone group must be updated to have the given endpoints.
 
     An empty `endpoints` means "unknown", and gives False.
     """
-    return bool(endpoints) and set(thing["endpoints"]) != set(endpoints)
+    return bool(endpoints) and set(zone_or_group["endpoints"]) != set(endpoints)
 
 
 def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
@@ -130,6 +142,7 @@ def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
 def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read twice
     admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
 ) -> None:
+    """Add the zone to its group, set its keys and pools, and commit the period."""
     is_master = _is_realm_master(admin, group)
     _join(admin, group, entry["endpoints"], exists=bool(zone))
     used = any(member["id"] == (zone or {}).get("id") for member in period.zones)
@@ -155,14 +168,16 @@ def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
     if wanted != zone:
         admin.change("zone", "set", document=wanted)
     group = admin.query("zonegroup", "get") if layout else None
-    if group and (wanted := layouts.in_group(group, layout, admin.zone)) != group:
-        admin.change("zonegroup", "set", document=wanted)
+    if group:
+        wanted_group = layouts.in_group(group, layout, admin.zone)
+        if wanted_group != group:
+            admin.change("zonegroup", "set", document=wanted_group)
 
 
 def _is_group_master(zone: str, group: Raw) -> bool:
     """Return whether the zone is the master of the zone group, or becomes its master."""
-    known = periods.member(group, zone) or {}
-    return not group["zones"] or group["master_zone"] == known.get("id")
+    zone_in_group = periods.member(group, zone) or {}
+    return not group["zones"] or group["master_zone"] == zone_in_group.get("id")
 
 
 def _is_realm_master(admin: Admin, group: Raw) -> bool:
@@ -184,12 +199,13 @@ def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -
 
     If this zone is the group's master, the zone group gets the same endpoints.
     """
-    known, is_master = periods.member(group, admin.zone), _is_group_master(admin.zone, group)
+    zone_in_group = periods.member(group, admin.zone)
+    is_master = _is_group_master(admin.zone, group)
     endpoint_options = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
-    if not known:
+    if not zone_in_group:
         verb = ("zonegroup", "add") if exists else ("zone", "create")
         admin.change(*verb, *endpoint_options, *(["--master"] if is_master else []))
-    elif _needs_endpoints(known, endpoints):
+    elif _needs_endpoints(zone_in_group, endpoints):
         admin.change("zone", "modify", *endpoint_options)
     if is_master and _needs_endpoints(group, endpoints):
         admin.change("zonegroup", "modify", *endpoint_options)

@@ -65,6 +65,7 @@ class Programs:
     def path_of(self, name: str) -> str:
         folders = (self.root / folder.lstrip("/") for folder in _PATH.split(":"))
         paths = filter(None, (self._in_folder(folder, name) for folder in folders))
+        # Skip a link to our wrapper script, which only runs the program from the image.
         return next((path for path in paths if os.path.realpath(path) != image_view.PROGRAM), "")
 
     def _in_folder(self, folder: Path, name: str) -> str | None:

@@ -42,7 +42,7 @@ class Unit:
     active: str = "inactive"
     sub: str = ""
     enabled: bool = False
-    stale: bool = False
+    stale: bool = False  # its files have changed, so it needs a daemon-reload
     restarts: int = 0
     result: str = ""
     queued: bool = False  # systemd has a job for it, so its state is about to change
@@ -126,8 +126,8 @@ def wait_running(
     only after these commands have finished. The time for stopping the old process does not count
     either, because systemd has its own limit for that.
     """
-    begun, first = time.monotonic(), dict(read_units(units))
-    until, state = begun + timeout, first
+    begun, initial_states = time.monotonic(), dict(read_units(units))
+    until, state = begun + timeout, initial_states
     while True:
         now = time.monotonic()
         waiting = {name: unit for name, unit in state.items() if unit.queued or not unit.running}
@@ -135,7 +135,7 @@ def wait_running(
             unit.sub in _PREPARING or unit.active == "deactivating" for unit in waiting.values()
         ):
             until = min(now, begun + _PREPARING_SECONDS) + timeout
-        all_failed = all(has_failed(unit, first[name]) for name, unit in waiting.items())
+        all_failed = all(has_failed(unit, initial_states[name]) for name, unit in waiting.items())
         if all_failed or now > until:
             return waiting
         time.sleep(_PAUSE)

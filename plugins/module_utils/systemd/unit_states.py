@@ -75,9 +75,11 @@ class Unit:
         """
         if layout.is_container_unit(self.name) and (pids := _in_docker_once().get(self.name)):
             return pids
-        group = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
-        beside = Path("/sys/fs/cgroup", group).parent.glob("libpod-payload-*/**/cgroup.procs")
-        return " ".join(map(layout.text_of, beside)).split() or [self.pid]
+        cgroup = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
+        container_pid_files = Path("/sys/fs/cgroup", cgroup).parent.glob(
+            "libpod-payload-*/**/cgroup.procs"
+        )
+        return " ".join(map(layout.text_of, container_pid_files)).split() or [self.pid]
 
 
 def in_docker() -> dict[str, list[str]]:
@@ -111,7 +113,8 @@ def enabled_names() -> set[str]:
 def show(names: Iterable[str]) -> dict[str, Unit]:
     """Return the states of the given units, and of all Ceph units that systemd has loaded."""
     patterns = [kind.unit(daemon_types.ANY) for kind in daemon_types.TYPES.values()]
-    patterns += [f"ceph-{fsid}@*.service"] if (fsid := layout.fsid()) else []
+    if fsid := layout.fsid():  # this host has containers
+        patterns.append(f"ceph-{fsid}@*.service")
     return parse(_run_systemctl_show([*sorted(names), *patterns]))
 
 

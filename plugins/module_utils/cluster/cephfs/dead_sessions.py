@@ -44,10 +44,12 @@ def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[i
     for filesystem in client.command("fs dump")["filesystems"]:
         ranks = {(mds["rank"], mds["state"]) for mds in filesystem["mdsmap"]["info"].values()}
         mds = f"mds.{filesystem['mdsmap']['fs_name']}:0"
-        for session in _tell(client, mds, "session ls") if (0, "up:active") in ranks else ():
-            about = session.get("client_metadata", {})
-            is_ganesha = about.get("uuid", "").startswith("ganesha-")
-            if is_ganesha and about.get("entity_id", "").startswith(users):
+        if (0, "up:active") not in ranks:
+            continue
+        for session in _tell(client, mds, "session ls"):
+            metadata = session.get("client_metadata", {})
+            is_ganesha = metadata.get("uuid", "").startswith("ganesha-")
+            if is_ganesha and metadata.get("entity_id", "").startswith(users):
                 yield session["id"], mds
 
 
@@ -58,7 +60,8 @@ def _disconnected_clients(client: CephClient, ids: set[int]) -> set[int]:
     """
     quorum = client.command("quorum_status")
     mons = quorum["quorum_names"]
-    if not ids or not (missing := ids - _connected(client, mons)):
+    missing = ids - _connected(client, mons) if ids else set()
+    if not missing:
         return set()
     if len(mons) < len(quorum["monmap"]["mons"]):
         raise CephError(errno.EAGAIN, "a mon is out of quorum")
@@ -82,12 +85,12 @@ def _tell(client: CephClient, mds: str, prefix: str, **arguments: object) -> Any
 def _send(connection: Any, rank: str, command: str) -> Any:  # noqa: ANN401 - rados.Rados
     import cephfs  # noqa: PLC0415 - only in the child process
 
-    files = cephfs.LibCephFS(rados_inst=connection)
-    files.init()  # a mount could wait for the dead session
+    libcephfs = cephfs.LibCephFS(rados_inst=connection)
+    libcephfs.init()  # a mount could wait for the dead session
     try:
-        code, output, message = files.mds_command(rank, command, b"")
+        code, output, message = libcephfs.mds_command(rank, command, b"")
     finally:
-        files.shutdown()
+        libcephfs.shutdown()
     if code:
         raise OSError(abs(code), message)
     return decode_output(output)

@@ -2,6 +2,9 @@
 
 The changes are ordered so that a failure does not remove a working export. An export's "root" is
 the CephFS directory that it serves. We store the root's inode to notice when it is recreated.
+
+An export is known in two places, which can disagree: in the RADOS pool that the NFS servers read
+(`_in_pool`), and in the mgr's cache (`_in_mgr`). Both are indexed by pseudo path.
 """
 
 from __future__ import annotations
@@ -51,7 +54,7 @@ class Exports:
         self._records = made_objects.parse_records(made_objects.dump_records(client))
         self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
         self._last_id = max(self._ids(), default=0)
-        self._has_replaced = self._awaits_restart = False
+        self._has_replaced_export = self._awaits_restart = False
         self.done: list[str] = []
 
     def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
@@ -80,6 +83,11 @@ class Exports:
                 yield export["pseudo_path"], describe(error)
 
     def _ensure(self, export: Export) -> None:
+        """Create or update one export and its directories, and record that we manage it.
+
+        The export is updated in place if it still serves the same directory. Otherwise it is
+        recreated.
+        """
         path, wanted = export["pseudo_path"], exports.document(export)
         stored = self._in_pool.get(path)
         differing = exports.differences(stored, wanted) if stored else []
@@ -87,28 +95,36 @@ class Exports:
         owner_mark = made_objects.OwnerMark(
             self._client, NFS_EXPORT, name, self._pool, check=self._check
         )
+        # This raises if somebody else created the export and we would change it.
         owner_mark.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
-        stays = bool(
+        can_update = bool(
             stored and path in self._in_mgr and not exports.changes_directory(stored, wanted)
         )
-        before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
+        old_root = self._recorded_root(path)
+        root = self._ensure_root(export, follow=can_update)
         self._ensure_mount_points(path, {**self._in_mgr, path: wanted})
-        is_same_root = before is None or self._check or before[:2] == root[:2]
-        if before and is_same_root:
-            root = before
-        is_remade = before is not None and before.filesystem_id != root.filesystem_id
-        if stays and (is_remade or export["new_filesystem"]):
+        is_same_root = (
+            old_root is None
+            or self._check
+            or (old_root.filesystem_id, old_root.inode) == (root.filesystem_id, root.inode)
+        )
+        if old_root and is_same_root:
+            root = old_root
+        is_filesystem_recreated = (
+            old_root is not None and old_root.filesystem_id != root.filesystem_id
+        )
+        if can_update and (is_filesystem_recreated or export["new_filesystem"]):
             self._request_restart()  # nothing else ends the servers' mount of the former filesystem
             is_same_root = True
         if stored and not stored["has_caps"]:
-            stays = False  # the mgr sets the caps only for a new export
+            can_update = False  # the mgr sets the caps only for a new export
             self._request_restart()  # a server's session keeps the caps with which it began
-        if not (stays and is_same_root and self._in_pool[path]["has_key"]):
+        if not (can_update and is_same_root and self._in_pool[path]["has_key"]):
             self._create({**wanted, "export_id": self._free_id(root.export_id)})
         elif differing:
             self._apply({**self._in_mgr[path], "sectype": None, **wanted})
         root = root._replace(export_id=int(self._in_mgr[path]["export_id"]))
-        self._write(ROOT, name, root.format())
+        self._store_record(ROOT, name, root.format())
         owner_mark.write(export["record"])
 
     def _create(self, document: Export) -> None:
@@ -122,7 +138,7 @@ class Exports:
             self._request_restart()  # in a running server, a new export hides those below it
         if former:
             self._delete(document["pseudo"])
-            self._has_replaced = True
+            self._has_replaced_export = True
         if not self._in_pool.get(document["pseudo"], {}).get("has_caps", True):
             with suppress(CephError):  # the mgr treats "updated caps" as an error
                 self._apply(document)
@@ -152,13 +168,17 @@ class Exports:
         return {int(export["export_id"]) for export in self._in_mgr.values()}
 
     def _remove(self, export: Export) -> None:
+        """Delete an export if we created it, and stop managing it in any case."""
         path = export["pseudo_path"]
         record = self._records.get(f"{NFS_EXPORT}/{self._cluster}{path}", "")
-        is_ours = record.rpartition("-")[2] == str(self._pool)
-        if is_ours and not record.startswith(TAKEN_PREFIX) and path in self._in_mgr:
+        # A record ends with the id of the pool.
+        is_managed = record.rpartition("-")[2] == str(self._pool)
+        was_adopted = record.startswith(TAKEN_PREFIX)
+        if is_managed and not was_adopted and path in self._in_mgr:
             self._delete(path)
-        for kind in () if self._check else (ROOT, NFS_EXPORT):
-            made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")
+        if not self._check:
+            for kind in (ROOT, NFS_EXPORT):
+                made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")
 
     # Directories
 
@@ -182,6 +202,7 @@ class Exports:
     def _ensure_directory(
         self, filesystem: str, path: str, *, follow: bool = False
     ) -> tuple[int, bool]:
+        """Create a directory if it is missing. Return its inode, and whether it is new."""
         if self._check:
             return 0, False  # the filesystem may not exist yet
         if filesystem not in self._filesystems:
@@ -196,15 +217,17 @@ class Exports:
     # Servers
 
     def _request_restart(self) -> None:
-        self._write(REMOUNT, self._cluster, uuid.uuid4().hex)
+        """Store a new random value, which makes the orchestrator restart the NFS servers."""
+        self._store_record(REMOUNT, self._cluster, uuid.uuid4().hex)
         self._awaits_restart = True
 
     def _wait_for_servers(self, written: Sequence[Export]) -> Iterator[tuple[str, str]]:
+        """Make the servers reload, and return the path and the reason of each export that fails."""
         waiting = [export for export in written if export["servers"]]
-        if self._has_replaced:
+        if self._has_replaced_export:
             # A server that reads a removal and a creation together refuses the new export.
             time.sleep(_PAUSE_SECONDS)
-        if waiting or self._has_replaced:
+        if waiting or self._has_replaced_export:
             self._with_objects(methodcaller("reload"))
         until = time.monotonic() + _LOAD_SECONDS
         while (waiting := self._exports_not_loaded(waiting)) and time.monotonic() < until:
@@ -261,9 +284,10 @@ class Exports:
             self._client.command(prefix, target="mgr", cluster_id=self._cluster, **more)
         self.done.append(f"{prefix} {self._cluster} {path}")
 
-    def _write(self, kind: str, name: str, text: str) -> None:
+    def _store_record(self, kind: str, name: str, text: str) -> None:
         if not self._check and self._records.get(f"{kind}/{name}") != text:
             made_objects.write_record(self._client, kind, name, text)
 
     def _with_objects(self, work: Callable[[rados_objects.Namespace], Any]) -> Any:  # noqa: ANN401 - what `work` returns
+        """Run `work` on this NFS cluster's RADOS objects, in a child process."""
         return self._client.call(partial(rados_objects.do, work, self._cluster, check=self._check))

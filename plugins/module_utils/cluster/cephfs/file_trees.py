@@ -54,15 +54,15 @@ def ensure_directory(
 def _mounted(connection: Any, filesystem: str) -> Iterator[_Tree]:  # noqa: ANN401 - rados.Rados
     import cephfs  # noqa: PLC0415 - only in the child process
 
-    files = cephfs.LibCephFS(rados_inst=connection)
-    files.conf_set("client_permissions", "false")  # the operator does not run as root
-    files.conf_set("client_mount_uid", "0")
-    files.conf_set("client_mount_gid", "0")
-    files.mount(filesystem_name=filesystem.encode())
+    libcephfs = cephfs.LibCephFS(rados_inst=connection)
+    libcephfs.conf_set("client_permissions", "false")  # the operator does not run as root
+    libcephfs.conf_set("client_mount_uid", "0")
+    libcephfs.conf_set("client_mount_gid", "0")
+    libcephfs.mount(filesystem_name=filesystem.encode())
     try:
-        yield _Tree(files, filesystem)
+        yield _Tree(libcephfs, filesystem)
     finally:
-        files.shutdown()  # otherwise the MDS would keep the session for minutes
+        libcephfs.shutdown()  # otherwise the MDS would keep the session for minutes
 
 
 @contextlib.contextmanager
@@ -75,14 +75,14 @@ def _ignoring(*numbers: int) -> Iterator[None]:
 
 
 class _Tree:
-    def __init__(self, files: Any, name: str) -> None:  # noqa: ANN401 - cephfs.LibCephFS
-        self._files, self._name = files, name
+    def __init__(self, libcephfs: Any, name: str) -> None:  # noqa: ANN401 - cephfs.LibCephFS
+        self._libcephfs, self._name = libcephfs, name
 
     def ensure(self, path: str, *, follow: bool) -> tuple[int, bool]:
         if inode := self._inode(path, follow=follow):
             return inode, False
         with _ignoring(errno.EEXIST, errno.ENOTDIR):
-            self._files.mkdirs(path.encode(), 0o755)
+            self._libcephfs.mkdirs(path.encode(), 0o755)
         if inode := self._inode(path, follow=follow):
             return inode, True
         raise NotADirectoryError(
@@ -96,20 +96,21 @@ class _Tree:
         return {"inode": inode, "is_empty": self._attribute(path, "ceph.dir.entries") == "0"}
 
     def group(self, name: str) -> dict[str, Any] | None:
+        """Return a subvolume group's quota, data pool and pins, or None if it is missing."""
         path = f"/volumes/{name}"
         if not self._inode(path):
             return None
-        pins = {way: self._attribute(path, attribute) for way, attribute in _PINS.items()}
+        pins = {pin_type: self._attribute(path, attribute) for pin_type, attribute in _PINS.items()}
         return {
             "quota": int(self._attribute(path, "ceph.quota.max_bytes") or 0),
             "pool": self._attribute(path, "ceph.dir.layout.pool"),
-            "pins": {way: float(value) for way, value in pins.items() if value},
+            "pins": {pin_type: float(value) for pin_type, value in pins.items() if value},
         }
 
     def mounts(self) -> dict[str, int] | None:
         """Count the sessions of each user at rank 0, where every client opens one."""
         command = json.dumps({"prefix": "session ls", "format": "json"})
-        code, output, __ = self._files.mds_command(f"{self._name}:0", command, b"")
+        code, output, __ = self._libcephfs.mds_command(f"{self._name}:0", command, b"")
         if code:
             return None
         users = (
@@ -120,17 +121,18 @@ class _Tree:
         return dict(Counter(f"client.{user}" for user in users if user))
 
     def sender(self) -> str:
+        """Return the fsid of the cluster that mirrors to this filesystem, or ""."""
         # The attribute has the form `cluster_id=FSID fs_id=NUMBER`.
         return self._attribute("/", "ceph.mirror.info").partition(" ")[0].partition("=")[2]
 
     def _inode(self, path: str, *, follow: bool = True) -> int:
         """Return the inode of a directory, or 0 if there is no directory."""
         with _ignoring(errno.ENOENT, errno.ENOTDIR):
-            entry = self._files.stat(path.encode(), follow_symlink=follow)
+            entry = self._libcephfs.stat(path.encode(), follow_symlink=follow)
             return int(entry.st_ino) if stat.S_ISDIR(entry.st_mode) else 0
         return 0
 
     def _attribute(self, path: str, name: str) -> str:
         with _ignoring(errno.ENODATA, errno.EOPNOTSUPP):
-            return str(self._files.getxattr(path.encode(), name).decode())
+            return str(self._libcephfs.getxattr(path.encode(), name).decode())
         return ""

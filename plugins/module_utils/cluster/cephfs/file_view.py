@@ -41,6 +41,10 @@ class _FactGatherer:
         self._until = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
 
     def section(self) -> dict[str, Any]:
+        """Return the facts: `nfs` by NFS cluster, and `trees` (directories) by filesystem.
+
+        Errors are in `nfs_error` and `tree_errors`. Empty parts are left out.
+        """
         section: dict[str, Any] = {"nfs": {}, "trees": {}, "tree_errors": {}}
         try:
             section["nfs"] = self._nfs_clusters()
@@ -49,7 +53,7 @@ class _FactGatherer:
         needed = set(_needed_directories(section["nfs"]))
         for filesystem in self._answers["fs dump"]["filesystems"]:
             name = filesystem["mdsmap"]["fs_name"]
-            paths = sorted(path for owner, path in needed if owner == name)
+            paths = sorted(path for filesystem_name, path in needed if filesystem_name == name)
             groups = self._managed_names(f"CephFilesystemSubVolumeGroup/{name}/")
             if not (paths or groups or "mirror_info" in filesystem):
                 continue
@@ -104,6 +108,7 @@ def _read_nfs_clusters(
 
 
 def _needed_directories(clusters: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the filesystem and the path of each exported directory and each mount point."""
     for listed in (cluster["exports"] for cluster in clusters.values()):
         for export in listed.values():
             yield export["filesystem"], export["path"]

@@ -1,6 +1,9 @@
 """Lists the commands that create or update a subvolume group.
 
 The functions are pure: they run no command.
+
+`group` is the wanted group, and `existing` is what Ceph reports. `pinning` is the type of the pin,
+and `pinned` its value. With `exact`, other pins and a quota that the manifest lacks are removed.
 """
 
 from __future__ import annotations
@@ -49,22 +52,22 @@ def commands(group: Mapping[str, Any], existing: Mapping[str, Any] | None) -> It
 
     Ceph may refuse a pin or a quota. Pins come first, because no client notices them.
     """
-    place = {"vol_name": group["filesystem"], "group_name": group["name"]}
+    group_id = {"vol_name": group["filesystem"], "group_name": group["name"]}
     pool = {"pool_layout": group["pool"]} if group["pool"] else {}
     if existing is None:
         size = {"size": group["size"]} if group["size"] else {}
-        yield Command("fs subvolumegroup create", {**place, **size, **pool})
-    yield Command(_PIN, {**place, "pin_type": group["pinning"], "pin_setting": group["pinned"]})
+        yield Command("fs subvolumegroup create", {**group_id, **size, **pool})
+    yield Command(_PIN, {**group_id, "pin_type": group["pinning"], "pin_setting": group["pinned"]})
     if existing is None:
         return
-    for pin_type, value in _UNPINNED.items() if group["exact"] else ():
-        if pin_type != group["pinning"]:
-            yield Command(_PIN, {**place, "pin_type": pin_type, "pin_setting": value})
+    for pin_type, value in _UNPINNED.items():
+        if group["exact"] and pin_type != group["pinning"]:
+            yield Command(_PIN, {**group_id, "pin_type": pin_type, "pin_setting": value})
     if group["size"] != quota_bytes(existing) and (group["size"] or group["exact"]):
         limit = {"new_size": str(group["size"] or "infinite"), "no_shrink": bool(group["size"])}
-        yield Command("fs subvolumegroup resize", {**place, **limit})
+        yield Command("fs subvolumegroup resize", {**group_id, **limit})
     if changes_pool(group, existing):
         # Only `create` sets the pool. It also sets owner and mode, to root and 755 by default.
         owner = {name: existing[name] for name in ("uid", "gid")}
         mode = f"{stat.S_IMODE(existing['mode']):o}"
-        yield Command("fs subvolumegroup create", {**place, **pool, **owner, "mode": mode})
+        yield Command("fs subvolumegroup create", {**group_id, **pool, **owner, "mode": mode})

@@ -37,6 +37,7 @@ class PeerError(HostError):
 
 
 def binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no types
+    """Import and return one of Ceph's Python bindings: `rados`, `rbd` or `cephfs`."""
     try:
         return importlib.import_module(name)
     except ImportError:
@@ -57,6 +58,10 @@ def own_cluster() -> Iterator[Any]:
 
 @contextmanager
 def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Iterator[Any]:
+    """Connect to a peer. Raise PeerError if it is unreachable or refuses the credentials.
+
+    `knock_seconds` limits the first test, whether a mon accepts a TCP connection.
+    """
     mons = access["mon_host"]
     if not mirror_tokens.is_reachable(mons, knock_seconds):
         text = f"no mon of the peer answers at {mons}. Check the peer, the network and the token"
@@ -75,24 +80,25 @@ def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Itera
 @contextmanager
 def mounted(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 - no types
     cephfs = binding("cephfs")
-    files = cephfs.LibCephFS(rados_inst=connection)
+    mount = cephfs.LibCephFS(rados_inst=connection)
     try:
         for option, value in _AS_ROOT.items():
-            files.conf_set(option, value)
-        files.init()
-        files.mount(filesystem_name=filesystem.encode())
-        yield files
+            mount.conf_set(option, value)
+        mount.init()
+        mount.mount(filesystem_name=filesystem.encode())
+        yield mount
     except cephfs.Error as error:
         raise HostError(f"the filesystem {filesystem} cannot be used ({error})") from None
     finally:
-        files.shutdown()
+        mount.shutdown()
 
 
 def peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
     """Return the filesystem from the peer's `fs dump`. Raise PeerError if it cannot be mounted."""
     command = json.dumps({"prefix": "fs dump", "format": "json"})
     failed, output, _why = connection.mon_command(command, b"")
-    for filesystem in () if failed else json.loads(output)["filesystems"]:
+    filesystems = [] if failed else json.loads(output)["filesystems"]
+    for filesystem in filesystems:
         if filesystem["mdsmap"]["fs_name"] == name:
             if not filesystem["mdsmap"]["up"]:
                 raise PeerError(UNREACHABLE, f"the peer's filesystem {name} has no MDS. Start one")

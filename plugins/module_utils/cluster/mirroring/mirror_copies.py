@@ -115,6 +115,7 @@ def group_images(statuses: Sequence[Entry]) -> list[Entry]:
         for remote in image["remote_statuses"] or [{}]
     ]
     rows.sort(key=lambda row: (row["copied"], row["name"]), reverse=True)
+    # In each group the last row wins, which is the one that was copied longest ago.
     return list({(row["here"], row["there"]): row for row in rows}.values())
 
 
@@ -141,61 +142,73 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
         mirror_access.peer_filesystem(peer, access["filesystem"])
         # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
-        with mirror_access.own_cluster() as here, mirror_access.mounted(here, filesystem) as files:
-            own_identity = mirror_source.identity(here.get_fsid(), files.get_fscid())
-            taken = {path: _snapshot_times(files, path) for path in paths}
+        with mirror_access.own_cluster() as own, mirror_access.mounted(own, filesystem) as mount:
+            own_identity = mirror_source.identity(own.get_fsid(), mount.get_fscid())
+            local_snapshots = {path: _snapshot_times(mount, path) for path in paths}
             missing = [
-                path for path in paths if not taken[path] and _is_directory_missing(files, path)
+                path
+                for path in paths
+                if not local_snapshots[path] and _is_directory_missing(mount, path)
             ]
-        with mirror_access.mounted(peer, access["filesystem"]) as files:
-            if mirror_source.source_of(files) != own_identity:
+        with mirror_access.mounted(peer, access["filesystem"]) as mount:
+            if mirror_source.source_of(mount) != own_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)
-            copies = [_compare(files, path, taken[path]) for path in paths]
+            copies = [_compare(mount, path, local_snapshots[path]) for path in paths]
     return {"directories": [{**copy, "is_missing": copy["path"] in missing} for copy in copies]}
 
 
-def _is_directory_missing(files: Any, path: str) -> bool:  # noqa: ANN401 - no types
+def _is_directory_missing(mount: Any, path: str) -> bool:  # noqa: ANN401 - no types
     cephfs = mirror_access.binding("cephfs")
     try:
-        files.closedir(files.opendir(path))
+        mount.closedir(mount.opendir(path))
     except (cephfs.ObjectNotFound, cephfs.NotDirectory):
         return True
     return False
 
 
-def _compare(peer: Any, path: str, taken: Mapping[bytes, float]) -> Entry:  # noqa: ANN401 - no types
-    arrived = _snapshots(peer, path)
-    foreign = [name for name in arrived if not peer.snap_info(name)["metadata"]]
-    copied = max((taken[name] for name in taken.keys() & arrived if name not in foreign), default=0)
-    written = 0.0
+def _compare(peer_mount: Any, path: str, local_snapshots: Mapping[bytes, float]) -> Entry:  # noqa: ANN401 - no types
+    """Compare one directory with its copy. `local_snapshots` maps each snapshot to its time.
+
+    - `copied`: the time of the newest snapshot that has reached the peer
+    - `waiting`: the time of the oldest snapshot after that one
+    - `written`: the time of the last write to the copy
+    - `foreign`: a snapshot at the peer that no mirror daemon created, and so has no metadata
+    """
+    peer_snapshots = _snapshots(peer_mount, path)
+    foreign = [name for name in peer_snapshots if not peer_mount.snap_info(name)["metadata"]]
+    replicated = [name for name in local_snapshots.keys() & peer_snapshots if name not in foreign]
+    copied = max((local_snapshots[name] for name in replicated), default=0)
+    last_write = 0.0
     with suppress(mirror_access.binding("cephfs").ObjectNotFound):
-        written = float(peer.getxattr(path, "ceph.dir.rctime"))
+        last_write = float(peer_mount.getxattr(path, "ceph.dir.rctime"))
     return {
         "path": path,
         "copied": stamp(copied),
-        "waiting": stamp(min((when for when in taken.values() if when > copied), default=0)),
-        "written": stamp(min(written, time.time())),
+        "waiting": stamp(
+            min((when for when in local_snapshots.values() if when > copied), default=0)
+        ),
+        "written": stamp(min(last_write, time.time())),
         "foreign": child.decode_output(min(foreign, default=b"")),
     }
 
 
-def _snapshot_times(files: Any, path: str) -> dict[bytes, float]:  # noqa: ANN401 - no types
+def _snapshot_times(mount: Any, path: str) -> dict[bytes, float]:  # noqa: ANN401 - no types
     return {
-        name: float(files.getxattr(name, "ceph.snap.btime")) for name in _snapshots(files, path)
+        name: float(mount.getxattr(name, "ceph.snap.btime")) for name in _snapshots(mount, path)
     }
 
 
-def _snapshots(files: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
+def _snapshots(mount: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
     """Return the paths of a directory's snapshots, without inherited ones (named `_...`)."""
-    folder = f"{path.rstrip('/')}/{files.conf_get('client_snapdir')}/".encode()
+    folder = f"{path.rstrip('/')}/{mount.conf_get('client_snapdir')}/".encode()
     cephfs = mirror_access.binding("cephfs")
     try:
-        handle = files.opendir(folder)
+        handle = mount.opendir(folder)
     except (cephfs.ObjectNotFound, cephfs.NotDirectory):
         return []
-    names = [entry.d_name for entry in iter(partial(files.readdir, handle), None)]
-    files.closedir(handle)
+    names = [entry.d_name for entry in iter(partial(mount.readdir, handle), None)]
+    mount.closedir(handle)
     return [folder + name for name in names if name not in (b".", b"..") and name[:1] != b"_"]
 
 

@@ -1,4 +1,8 @@
-"""Turns the mirroring of a filesystem on and off, with its peers, directories and schedules."""
+"""Turns the mirroring of a filesystem on and off, with its peers, directories and schedules.
+
+`record` is a config-key entry that lists what we have set up, so that we undo nothing of an
+admin's. `session` sends the commands, or only lists them in check mode.
+"""
 
 from __future__ import annotations
 
@@ -73,6 +77,7 @@ class Mirroring:
         self._schedules = snapshot_schedules.Schedules(session, name)
 
     def turn_on(self, wanted: Entry, filesystem_id: int) -> None:
+        """Enable mirroring, and make directories, schedules and peers match `wanted`."""
         session, record = self._session, self._record
         enabled = self._is_enabled()
         lacks_caps = mirror_tokens.lacks_filesystem_caps(session.client, self._name)
@@ -116,10 +121,12 @@ class Mirroring:
         New ones are added before old ones are removed, unless they overlap, which Ceph refuses.
         """
         leaving = [path for path in self._record.listed("directories") if path not in wanted]
-        late = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
-        for path in (*(path for path in wanted if path not in late), *leaving, *late):
-            if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
-                verb = "add" if path in wanted else "remove"
+        overlapping = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
+        independent = [path for path in wanted if path not in overlapping]
+        for path in (*independent, *leaving, *overlapping):
+            is_wanted = path in wanted
+            if is_directory_mirrored(self._session.ask_mgr, self._name, path) != is_wanted:
+                verb = "add" if is_wanted else "remove"
                 self._session.change_via_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
 
 
@@ -129,6 +136,8 @@ def _are_nested(first: str, second: str) -> bool:
 
 
 class _Peers(mirror_steps.Peers):
+    """The peers of one filesystem. The base class decides which to add and remove."""
+
     def parse(self, wanted: Entry) -> dict[str, str]:
         token = mirror_tokens.parse(
             wanted["secret"], wanted["token"], mirror_tokens.FILESYSTEM_FIELDS
@@ -139,6 +148,7 @@ class _Peers(mirror_steps.Peers):
         return list(self._by_site().values())
 
     def usable_uuids(self) -> list[str]:
+        """List the peers for which Ceph has stored a key and mon addresses."""
         return list(self._accesses())
 
     def _listed(self) -> dict[str, Entry]:
@@ -154,6 +164,7 @@ class _Peers(mirror_steps.Peers):
         }
 
     def try_token(self, token: Mapping[str, str]) -> None:
+        """Test a token by marking the peer's filesystem as our mirror target."""
         mirror_access.call(partial(mirror_source.mark, self.name, token))
 
     def remove(self, uuid: str) -> None:

@@ -1,6 +1,9 @@
 """Turns the mirroring of a pool or RADOS namespace on and off, with its schedules and peers.
 
 A "place" is `images` for a pool, or `images/team` for one of its namespaces.
+
+`record` is a config-key entry that lists what we have set up, so that we undo nothing of an
+admin's. `session` sends the commands, or only lists them in check mode.
 """
 
 from __future__ import annotations
@@ -69,6 +72,7 @@ def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
 
 
 def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
+    """Return whether mirroring is active, but with another remote namespace than is wanted."""
     remote_namespace = info.get("remote_namespace", place.partition("/")[2])
     return (
         info["mode"] not in (DISABLED, INIT_ONLY) and remote_namespace != wanted["remote_namespace"]
@@ -115,6 +119,7 @@ class Mirroring:
         self._is_pool = "/" not in place
 
     def turn_on(self, wanted: Entry, pool_id: int) -> None:
+        """Enable mirroring, and make the mode, the schedules and the peers match `wanted`."""
         info = query(self._place, "info")
         enabled, differing = info["mode"] != DISABLED, list(differences(self._place, wanted, info))
         if enabled and differing and not (self._record.values or wanted["take_over"]):
@@ -122,18 +127,19 @@ class Mirroring:
                 f"somebody else has set it up, and {differing[0]}. Make the manifest agree, or "
                 "add the annotation `ceph-orchestrator/take-over: yes-change-its-settings`"
             )
-        interrupts = _has_other_remote(self._place, wanted, info) or (
-            enabled and bool(differing) and wanted["mode"] == INIT_ONLY
-        )
-        if interrupts:
+        goes_back_to_init_only = enabled and bool(differing) and wanted["mode"] == INIT_ONLY
+        must_stop_mirroring = _has_other_remote(self._place, wanted, info) or goes_back_to_init_only
+        if must_stop_mirroring:
             self._refuse_if_images_are_mirrored()
-        before = self._record.listed("schedules")
-        sure = [] if self._record.values.get("unfinished") else before
+        recorded_schedules = self._record.listed("schedules")
+        surely_added = [] if self._record.values.get("unfinished") else recorded_schedules
         self._record.begin(wanted, pool_id, enabled=enabled)
         if differing:
-            self._set_mode(wanted, stop_first=interrupts)
-        self._add_schedules(wanted["schedules"], sure)
-        if leaving := [schedule for schedule in before if schedule not in wanted["schedules"]]:
+            self._set_mode(wanted, stop_first=must_stop_mirroring)
+        self._add_schedules(wanted["schedules"], surely_added)
+        if leaving := [
+            schedule for schedule in recorded_schedules if schedule not in wanted["schedules"]
+        ]:
             self._remove_schedules(leaving)
             self._add_schedules(wanted["schedules"], ())  # removing 24h has also removed 1d
         self._record.finish(wanted)
@@ -154,9 +160,9 @@ class Mirroring:
         if stop_first and mode != INIT_ONLY:  # a remote namespace cannot change while it is used
             words = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
             _run(self._session, *words)
-        differs = remote != place.partition("/")[2]
-        other = arguments.option("--remote-namespace", remote) if differs else ()
-        _run(self._session, "enable", place, mode, *other)
+        is_renamed_at_peer = remote != place.partition("/")[2]
+        remote_option = arguments.option("--remote-namespace", remote) if is_renamed_at_peer else ()
+        _run(self._session, "enable", place, mode, *remote_option)
 
     def _refuse_if_images_are_mirrored(self) -> None:
         if count := sum(query(self._place, "status")["summary"].get("states", {}).values()):
@@ -187,6 +193,7 @@ class Mirroring:
                     raise
 
     def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
+        """Add the wanted schedules, except those that we added before and that Ceph still has."""
         listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
         missing = missing_schedules(wanted, own_schedules(self._place, listing))
         for schedule in wanted:
@@ -199,7 +206,7 @@ class Mirroring:
         Ceph 21 refuses a start time without a date, and gives already stored start times the date
         1970-01-01.
         """
-        tell = partial(
+        send = partial(
             self._session.change_via_mgr,
             f"{SCHEDULE} {verb}",
             level_spec=f"{self._place}/",
@@ -207,11 +214,11 @@ class Mirroring:
         )
         start = schedule["start"]
         try:
-            tell(start_time=start)
+            send(start_time=start)
         except CephError as error:
             if error.errno != errno.EINVAL or not _TIME_WITHOUT_DATE.match(start):
                 raise
-            tell(start_time=f"1970-01-01T{start}")
+            send(start_time=f"1970-01-01T{start}")
 
 
 def _run(session: mirror_steps.Session, *words: str) -> None:
@@ -220,6 +227,8 @@ def _run(session: mirror_steps.Session, *words: str) -> None:
 
 
 class _Peers(mirror_steps.Peers):
+    """The peers of one pool. The base class decides which to add and remove."""
+
     def parse(self, wanted: Entry) -> dict[str, str]:
         secret = wanted["secret"]
         token = mirror_tokens.parse(secret, wanted["token"], mirror_tokens.POOL_FIELDS)
@@ -237,13 +246,18 @@ class _Peers(mirror_steps.Peers):
 
         The check is skipped if somebody else has already added a peer that sends images here.
         """
-        ours = self.record.listed("peers")
-        known = {self.record.values.get("last_site"), *(peer["site"] for peer in ours)}
+        recorded_peers = self.record.listed("peers")
+        known_sites = {
+            self.record.values.get("last_site"),
+            *(peer["site"] for peer in recorded_peers),
+        }
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
-        sending = {peer["uuid"] for peer in self._listed() if peer.get("direction") != "tx-only"}
-        if sites <= known or sending - {peer["uuid"] for peer in ours}:
+        sending_uuids = {
+            peer["uuid"] for peer in self._listed() if peer.get("direction") != "tx-only"
+        }
+        if sites <= known_sites or sending_uuids - {peer["uuid"] for peer in recorded_peers}:
             return  # beside a peer of somebody else, Ceph imports only that peer's token
-        if copy := next(_copies(self.name), None):
+        if copy := next(_non_primary_images(self.name), None):
             raise HostError(
                 f"the token is from a new peer, and Ceph would delete copies such as {copy} that "
                 "this peer lacks. Run `rbd mirror image promote --force` for each copy first"
@@ -269,6 +283,7 @@ class _Peers(mirror_steps.Peers):
         _run(self.session, "peer", "remove", self.name, uuid)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        """Import the peer's token, correct the peer's user and direction, and return its uuid."""
         direction = token["direction"]
         argv = ["rbd", "mirror", "pool", "peer", "bootstrap", "import", self.name, "-"]
         argv += ["--direction", direction]
@@ -307,7 +322,7 @@ def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None
         )
 
 
-def _copies(pool: str) -> Iterator[str]:
+def _non_primary_images(pool: str) -> Iterator[str]:
     """Yield the images of a pool and its namespaces that are mirrored and not primary."""
     for place in (pool, *(f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool))):
         if query(place, "info")["mode"] not in (DISABLED, INIT_ONLY):

@@ -76,14 +76,16 @@ class MirrorRecord:
 
         If this run is interrupted, a later run can then undo its changes.
         """
-        both = {
-            part: [*old, *(entry for entry in wanted.get(part, ()) if entry not in old)]
-            for part in LISTS
-            for old in [self.listed(part)]
-        }
-        self.write(id=parent_id, taken=self.values.get("taken", enabled), unfinished=True, **both)
+        old_and_new = {}
+        for part in LISTS:
+            old = self.listed(part)
+            new = [entry for entry in wanted.get(part, ()) if entry not in old]
+            old_and_new[part] = [*old, *new]
+        was_enabled_by_others = self.values.get("taken", enabled)
+        self.write(id=parent_id, taken=was_enabled_by_others, unfinished=True, **old_and_new)
 
     def finish(self, wanted: Mapping[str, Any]) -> None:
+        """Store exactly the `wanted` settings, after all of them were applied."""
         lists = {part: list(wanted.get(part, ())) for part in LISTS}
         self.write(unfinished=False, **lists, **{name: wanted.get(name, "") for name in _SETTINGS})
 

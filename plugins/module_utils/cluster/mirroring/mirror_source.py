@@ -4,6 +4,10 @@ After that, no other source filesystem can write to the target.
 
 The mgr could set this mark too. But we would have to pass the peer's secret token as a
 command argument, and Ceph would write the token to its audit log.
+
+The mark is the extended attribute `ceph.mirror.info` on the target's root. Its value is the
+source's identity: fsid and filesystem id. `access` has the peer's credentials and the name of its
+filesystem.
 """
 
 from __future__ import annotations
@@ -24,10 +28,10 @@ def identity(fsid: str, filesystem_id: int) -> str:
     return f"cluster_id={fsid} fs_id={filesystem_id}"
 
 
-def source_of(files: Any) -> str:  # noqa: ANN401 - no types
-    """Return the identity of the source that mirrors to the mounted filesystem `files`, or ""."""
+def source_of(mount: Any) -> str:  # noqa: ANN401 - no types
+    """Return the identity of the source that mirrors to the mounted filesystem `mount`, or ""."""
     try:
-        return str(files.getxattr("/", _MARK).decode())
+        return str(mount.getxattr("/", _MARK).decode())
     except mirror_access.binding("cephfs").NoData:
         return ""
 
@@ -35,24 +39,26 @@ def source_of(files: Any) -> str:  # noqa: ANN401 - no types
 def mark(filesystem: str, access: Mapping[str, str]) -> None:
     """Mark the peer's filesystem as the mirror target of `filesystem`, or raise HostError."""
     with mirror_access.peer_cluster(access) as remote, mirror_access.own_cluster() as local:
-        listed = mirror_access.peer_filesystem(remote, access["filesystem"])
-        peer = identity(remote.get_fsid(), listed["id"])
-        with mirror_access.mounted(local, filesystem) as files:
-            own_identity = identity(local.get_fsid(), files.get_fscid())
-            if peer == own_identity:
+        peer_fs_map = mirror_access.peer_filesystem(remote, access["filesystem"])
+        peer_identity = identity(remote.get_fsid(), peer_fs_map["id"])
+        with mirror_access.mounted(local, filesystem) as local_fs:
+            own_identity = identity(local.get_fsid(), local_fs.get_fscid())
+            if peer_identity == own_identity:
                 raise HostError("the token is this filesystem's own. Use the peer's")
-            if source_of(files) == peer:
-                _refuse_if_peer_mirrors_to_us(listed, filesystem)
-                files.removexattr("/", _MARK)  # the peer was locked out, and could not do that
-        with mirror_access.mounted(remote, access["filesystem"]) as files:
-            source = source_of(files)
+            if source_of(local_fs) == peer_identity:
+                # The direction is being reversed: remove the peer's old mark from our filesystem.
+                # The peer could not remove it itself if it had lost access to us.
+                _refuse_if_peer_mirrors_to_us(peer_fs_map, filesystem)
+                local_fs.removexattr("/", _MARK)
+        with mirror_access.mounted(remote, access["filesystem"]) as peer_fs:
+            source = source_of(peer_fs)
             if source not in ("", own_identity):
                 raise HostError(
                     f"the peer is the copy of another filesystem ({source}). If that one sends no "
                     f"more, run `setfattr -x {_MARK}` on the root of the peer's filesystem"
                 )
             if not source:
-                files.setxattr("/", _MARK, own_identity.encode(), os.XATTR_CREATE)
+                peer_fs.setxattr("/", _MARK, own_identity.encode(), os.XATTR_CREATE)
 
 
 def _refuse_if_peer_mirrors_to_us(peer: Mapping[str, Any], filesystem: str) -> None:
@@ -70,6 +76,6 @@ def unmark(own_identity: str, access: Mapping[str, str]) -> None:
     """
     with mirror_access.peer_cluster(access) as remote:
         mirror_access.peer_filesystem(remote, access["filesystem"])
-        with mirror_access.mounted(remote, access["filesystem"]) as files:
-            if source_of(files) == own_identity:
-                files.removexattr("/", _MARK)
+        with mirror_access.mounted(remote, access["filesystem"]) as peer_fs:
+            if source_of(peer_fs) == own_identity:
+                peer_fs.removexattr("/", _MARK)

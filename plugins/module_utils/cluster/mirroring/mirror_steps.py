@@ -34,6 +34,7 @@ class Session:
         self._until = 0.0
 
     def do(self, text: str, action: Callable[[], object]) -> None:
+        """Run `action`, except in check mode, and add its description `text` to `done`."""
         if not self.check:
             action()
         self.done.append(text)
@@ -76,6 +77,7 @@ class Peers(ABC):
     - `digest`: the digest of the imported token
     - `site`: the remote site that the token describes
     - `uuid`: the peer's uuid in Ceph
+    - `kept`: whether the peer remains in Ceph after it is deleted from the manifest
     """
 
     def __init__(self, session: Session, name: str, record: mirror_records.MirrorRecord) -> None:
@@ -121,20 +123,22 @@ class Peers(ABC):
         tokens = {peer["secret"]: self.parse(peer) for peer in wanted if peer["token"]}
         sites = {token["site"] for token in tokens.values()}
         self.check_sites(sites)
-        new = [
+        new_peers = [
             peer
             for peer in wanted
             if peer["token"] and not self._is_imported(peer, tokens[peer["secret"]])
         ]
-        for peer in () if self.session.check else new:
-            self._test_token(peer["secret"], tokens[peer["secret"]])
-        if len(tokens) == len(wanted):
+        if not self.session.check:
+            for peer in new_peers:
+                self._test_token(peer["secret"], tokens[peer["secret"]])
+        has_all_tokens = len(tokens) == len(wanted)
+        if has_all_tokens:
             self._remove_others(sites)
-        for peer in new:
+        for peer in new_peers:
             self._import(peer, tokens[peer["secret"]])
-        named = [peer for peer in self.record.listed("peers") if peer["secret"] in tokens]
-        if len(tokens) == len(wanted) and named != self.record.listed("peers"):
-            self.record.write(peers=named)
+        still_wanted = [peer for peer in self.record.listed("peers") if peer["secret"] in tokens]
+        if has_all_tokens and still_wanted != self.record.listed("peers"):
+            self.record.write(peers=still_wanted)
 
     def remove_all(self) -> None:
         for uuid in self.uuids():
@@ -142,9 +146,8 @@ class Peers(ABC):
 
     def _remove_others(self, sites: set[str]) -> None:
         leaving = (peer for peer in self.record.listed("peers") if peer["site"] not in sites)
-        for uuid in sorted(
-            {peer["uuid"] for peer in leaving if not peer["kept"]} & set(self.uuids())
-        ):
+        removable_uuids = {peer["uuid"] for peer in leaving if not peer["kept"]}
+        for uuid in sorted(removable_uuids & set(self.uuids())):
             self.remove(uuid)
 
     def _test_token(self, secret: str, token: Mapping[str, str]) -> None:
@@ -164,7 +167,8 @@ class Peers(ABC):
         others = [
             peer for peer in self.record.listed("peers") if peer["secret"] != wanted["secret"]
         ]
-        peers = [*others, _stored_peer(wanted, token, self.add(wanted, token))]
+        uuid = self.add(wanted, token)
+        peers = [*others, _stored_peer(wanted, token, uuid)]
         self.record.write(peers=peers, last_site=token["site"])
 
 

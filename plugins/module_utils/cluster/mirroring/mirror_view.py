@@ -1,6 +1,10 @@
 """Gathers facts about the mirroring that we have set up.
 
 If we have set up no mirroring, Ceph is not queried.
+
+A `record` is the config-key entry with the settings that we applied. Its name is `pool/PLACE` or
+`filesystem/NAME`, where a "place" is a pool or `pool/namespace`. In the facts, `drifted` lists how
+Ceph differs from the record.
 """
 
 from __future__ import annotations
@@ -51,7 +55,7 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
             for name, record in stored.items()
             if mirror_records.is_current(name, record, ids)
         }
-        return _FactGatherer(client, answers, seconds).at(records) if records else {}
+        return _FactGatherer(client, answers, seconds).gather(records) if records else {}
     except _MALFORMED_ANSWER:
         return {}  # the sections of these answers report the problem
 
@@ -64,14 +68,14 @@ class _FactGatherer:
         self._caps = {
             user["entity"]: user.get("caps", {}) for user in answers["auth ls"]["auth_dump"]
         }
-        self._copies = _ReplicationProbes()
+        self._probes = _ReplicationProbes()
         self._mons = client.command("mon dump")
         self._mgr_answer_cache: dict[str, Any] = {}
 
-    def at(self, records: Mapping[str, Entry]) -> dict[str, Any]:
+    def gather(self, records: Mapping[str, Entry]) -> dict[str, Any]:
         states = {}
         with ThreadPoolExecutor(_MAX_THREADS) as threads:
-            pools = {
+            rbd_queries = {
                 name: threads.submit(self._ask_rbd, name.partition("/")[2])
                 for name in records
                 if name.startswith(mirror_records.POOL)
@@ -79,17 +83,18 @@ class _FactGatherer:
             for name, record in records.items():
                 ceph_name = name.partition("/")[2]
                 read = (
-                    partial(self._pool, ceph_name, pools[name].result)
-                    if name in pools
+                    partial(self._pool, ceph_name, rbd_queries[name].result)
+                    if name in rbd_queries
                     else partial(self._filesystem, ceph_name)
                 )
-                token = self._token_digest("" if name in pools else ceph_name, record)
+                token = self._token_digest("" if name in rbd_queries else ceph_name, record)
                 checked = mirror_copies.stamp(time.time())
                 states[name] = {"checked": checked, "token": token, **_or_error(read, record)}
-        self._copies.add_to(states)
+        self._probes.run_and_store_in(states)
         return states
 
     def _token_digest(self, filesystem: str, record: Entry) -> str:
+        """Return the digest of our own bootstrap token. `filesystem` is "" for the pools' token."""
         key = self._keys.get(FS_MIRROR_USER if filesystem else RBD_PEER_USER)
         namespace = record.get("cluster_namespace", "")
         return (
@@ -118,9 +123,9 @@ class _FactGatherer:
         return self._mgr_answer_cache[key]
 
     def _pool(
-        self, place: str, answer: Callable[[], tuple[Entry, Entry]], record: Entry
+        self, place: str, wait_for_rbd: Callable[[], tuple[Entry, Entry]], record: Entry
     ) -> dict[str, Any]:
-        info, summary = answer()
+        info, summary = wait_for_rbd()
         listing = {}
         if "rbd_support" not in failed_modules.load_errors(self._answers["mgr dump"]):
             listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
@@ -131,7 +136,7 @@ class _FactGatherer:
             *(f"the schedule {schedule['interval']} is missing" for schedule in missing),
         ]
         accesses = mirror_pools.accesses(self._client, record["id"], info.get("peers") or ())
-        self._copies.ask_for_images(place, accesses, has_images=bool(summary.get("states")))
+        self._probes.add_pool_probes(place, accesses, has_images=bool(summary.get("states")))
         return {
             "drifted": drifted,
             "lost_peers": list(_lost_peers(record, accesses)),
@@ -148,16 +153,20 @@ class _FactGatherer:
         listed = {
             path: snapshot_schedules.query(self._ask_mgr, name, path) for path in sorted(paths)
         }
-        ours = record.get("directories") or ()
-        directories = self._directories(name, ours)
+        recorded_paths = record.get("directories") or ()
+        directories = self._directories(name, recorded_paths)
         drifted = [
-            *(f"the directory {path} is not mirrored" for path in ours if path not in directories),
+            *(
+                f"the directory {path} is not mirrored"
+                for path in recorded_paths
+                if path not in directories
+            ),
             *snapshot_schedules.drift(record, listed),
             *self._missing_caps(name),
         ]
         daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
         accesses = mirror_filesystems.accesses(self._client, name, peers)
-        self._copies.ask_for_directories(name, directories, accesses)
+        self._probes.add_filesystem_probes(name, directories, accesses)
         return {
             "drifted": drifted,
             "lost_peers": list(_lost_peers(record, accesses)),
@@ -167,14 +176,14 @@ class _FactGatherer:
             "schedules": [schedule for schedules in listed.values() for schedule in schedules],
         }
 
-    def _directories(self, name: str, ours: Sequence[str]) -> list[str]:
+    def _directories(self, name: str, recorded_paths: Sequence[str]) -> list[str]:
         try:
             return sorted(self._ask_mgr(f"{mirror_filesystems.MIRROR} ls", fs_name=name))
         except CephError as error:  # older releases have no such list
             if error.errno not in (errno.EINVAL, errno.EOPNOTSUPP):
                 raise
         is_mirrored = partial(mirror_filesystems.is_directory_mirrored, self._ask_mgr, name)
-        return list(filter(is_mirrored, ours))
+        return list(filter(is_mirrored, recorded_paths))
 
     def _missing_caps(self, name: str) -> Iterator[str]:
         caps = self._caps.get(FS_MIRROR_USER)
@@ -191,7 +200,7 @@ class _ReplicationProbes:
         self._peer_pools: dict[frozenset[tuple[str, str]], dict[str, str]] = {}
         self._filesystems: dict[tuple[str, str], mirror_copies.Probe] = {}
 
-    def ask_for_images(
+    def add_pool_probes(
         self, place: str, accesses: Mapping[str, Entry], *, has_images: bool
     ) -> None:
         if has_images:
@@ -199,13 +208,14 @@ class _ReplicationProbes:
         for uuid, access in accesses.items():  # pools with the same peer share one connection
             self._peer_pools.setdefault(frozenset(access.items()), {})[place] = uuid
 
-    def ask_for_directories(
+    def add_filesystem_probes(
         self, name: str, paths: Sequence[str], accesses: Mapping[str, Entry]
     ) -> None:
         for uuid, access in accesses.items():
             self._filesystems[name, uuid] = partial(mirror_copies.directories, name, paths, access)
 
-    def add_to(self, states: Mapping[str, dict[str, Any]]) -> None:
+    def run_and_store_in(self, states: Mapping[str, dict[str, Any]]) -> None:
+        """Run all probes, and add their results to `states` as `peers` and `copies`."""
         probes: dict[Any, mirror_copies.Probe] = dict(self._filesystems)
         for access, pools in self._peer_pools.items():
             probes[access] = partial(mirror_copies.pools_at_peer, dict(access), list(pools))
@@ -231,6 +241,7 @@ def _result_for(answer: Entry, place: str) -> Entry:
 
 
 def _lost_peers(record: Entry, uuids: Collection[str]) -> Iterator[str]:
+    """Return the Secrets of the peers that we added and that are no longer among `uuids`."""
     return (peer["secret"] for peer in record.get("peers") or () if peer["uuid"] not in uuids)
 
 

@@ -80,13 +80,15 @@ class Schedules:
     def __init__(self, session: mirror_steps.Session, filesystem: str) -> None:
         self._session, self._filesystem = session, filesystem
 
-    def refuse_other_retention(self, wanted: Sequence[Entry], ours: Sequence[Entry]) -> None:
+    def refuse_other_retention(
+        self, wanted: Sequence[Entry], recorded_rules: Sequence[Entry]
+    ) -> None:
         """Raise HostError if somebody else has set a different retention on a directory.
 
         If we shortened that retention, Ceph would delete snapshots that somebody wants to keep.
         """
         for rule in wanted:
-            count = 0 if _has_rule(ours, rule) else count_of(rule, self._listed(rule))
+            count = 0 if _has_rule(recorded_rules, rule) else count_of(rule, self._listed(rule))
             if count not in (0, rule["count"]):
                 raise HostError(
                     f"somebody else has given {rule['path']} the retention "
@@ -115,15 +117,16 @@ class Schedules:
                 )
 
     def _add(self, schedule: Entry) -> None:
+        """Add a schedule if it is missing, or activate it if Ceph has stopped it."""
         matches, interval = matching(schedule, self._listed(schedule)), schedule["interval"]
         if not matches:
             self._send_command("add", schedule, snap_schedule=interval, start=schedule["start"])
         elif not any(match["active"] for match in matches):
             self._send_command("activate", schedule, repeat=interval, start=matches[0]["start"])
 
-    def _remove(self, schedule: Entry, staying: Sequence[Entry]) -> None:
+    def _remove(self, schedule: Entry, wanted_schedules: Sequence[Entry]) -> None:
         for existing in matching(schedule, self._listed(schedule)):
-            if not any(matching(other, [existing]) for other in staying):
+            if not any(matching(other, [existing]) for other in wanted_schedules):
                 self._send_command(
                     "remove", schedule, repeat=existing["schedule"], start=existing["start"]
                 )
@@ -136,9 +139,8 @@ class Schedules:
         try:
             self._send_retention_command("add", rule, count)
         except CephError:
-            self._send_retention_command(
-                "add", rule, before
-            )  # or Ceph prunes the snapshots that it kept
+            # Restore the old rule. Without it, Ceph would prune the snapshots that it retained.
+            self._send_retention_command("add", rule, before)
             raise
 
     def _send_retention_command(self, verb: str, rule: Entry, count: int) -> None:

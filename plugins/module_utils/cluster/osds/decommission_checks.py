@@ -46,14 +46,16 @@ class Checks:
         Return None if this OSD is already destroyed or purged. A new OSD with the same id does
         not count.
         """
-        osd = self.osds.get(request.get("id"))
-        same = osd and osd["uuid"] == request.get("uuid") and "destroyed" not in osd["state"]
-        return osd if same else None
+        osd: Mapping[str, Any] | None = self.osds.get(request.get("id"))
+        if not osd or osd["uuid"] != request.get("uuid") or "destroyed" in osd["state"]:
+            return None
+        return osd
 
     def has_noout(self, bucket: str) -> bool:
         return "noout" in (self.dump.get("crush_node_flags") or {}).get(bucket, ())
 
     def objection_to_destroying(self, request: Request) -> str:
+        """Return why the request's OSD must not be destroyed now, or "" if that is safe."""
         if self.osds[request["id"]]["in"]:
             return "it is not out"
         safe = request["id"] in self._safe_to_destroy
@@ -63,9 +65,9 @@ class Checks:
             return self._forced_removal_blocker or self._blocker_during_recovery(request)
         if safe:
             return f"placement groups are {self._incomplete_states[0]}, and may need its replicas"
-        left = self._placement_groups.get(request["id"])
-        if left:
-            return f"{left} placement group{'' if left == 1 else 's'} left"
+        pgs_left = self._pg_count_by_osd.get(request["id"])
+        if pgs_left:
+            return f"{pgs_left} placement group{'' if pgs_left == 1 else 's'} left"
         return "not safe to destroy until all placement groups are active and clean"
 
     @cached_property
@@ -102,13 +104,15 @@ class Checks:
         have the last copy of an object. Ceph would report that object as unfound only after the
         OSD stops.
         """
-        for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
+        if not self.osds[request["id"]]["up"]:
+            return ""
+        for state in self._incomplete_states:
             if "recover" in state or _is_inactive(state):
                 return f"placement groups are {state}, and it may have their last replica"
         return ""
 
     @cached_property
-    def _placement_groups(self) -> dict[int, int]:
+    def _pg_count_by_osd(self) -> dict[int, int]:
         nodes = self._client.command("osd df", target="mgr")["nodes"]
         return {osd["id"]: osd.get("pgs", 0) for osd in nodes}
 

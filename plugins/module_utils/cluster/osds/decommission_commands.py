@@ -4,6 +4,11 @@ Each such task is stored as a "request" in the config-key store, and takes sever
 
 The request and the OSD map are read again before each step, so that no OSD is destroyed by
 mistake. For example, the user may have cancelled the request, or a new OSD may have reused the id.
+
+A request's `goal` is `remove`, `replace` or `keep` (cancel the removal) for an OSD, and
+`maintenance`, `return` or `drain` for a host. `_old_osd` is the OSD that the request names, or None
+once it is destroyed. The module's argument `order` has the request's `key` and the details of the
+step.
 """
 
 from __future__ import annotations
@@ -43,9 +48,10 @@ class DecommissionCommand:
         if self._request.get("goal") not in _DESTROYING or not self._old_osd:
             return f"{self._key}: the request or its OSD is gone"
         why = self._checks.objection_to_destroying(self._request)
-        return why and f"osd.{self._request['id']}: {why}"
+        return f"osd.{self._request['id']}: {why}" if why else ""
 
     def store(self) -> None:
+        """Store a new or changed request. Raise RefusedError if it is unsafe or comes too late."""
         request = self._order["request"]
         if request["goal"] == "maintenance":
             self._begin_maintenance(request)
@@ -59,22 +65,24 @@ class DecommissionCommand:
             self._put(request)
 
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
+        """Check that the host's daemons may stop, store the request, and set `noout`."""
         why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
         if why:
-            others = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
-            others -= {request.get("host"), ""}
+            other_hosts = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
+            other_hosts -= {request.get("host"), ""}
             remedy = (
-                f"First end the maintenance of {', '.join(sorted(others))}"
-                if others
+                f"First end the maintenance of {', '.join(sorted(other_hosts))}"
+                if other_hosts
                 else "Wait until the cluster has recovered, add the daemons that it lacks "
                 "(for an MDS: activeStandby), or use --force"
             )
             raise RefusedError(f"{why}. {remedy}")
-        ours = bool(self._request.get("noout"))
-        self._put({**request, "epoch": self._checks.dump["epoch"], "noout": ours})
+        is_noout_set_by_us = bool(self._request.get("noout"))
+        self._put({**request, "epoch": self._checks.dump["epoch"], "noout": is_noout_set_by_us})
         self.set_noout()
 
     def forget(self) -> None:
+        """Delete the stored request."""
         if self._request:
             self._send("config-key rm", key=f"{intents.PREFIX}{self._key}")
 
@@ -85,6 +93,7 @@ class DecommissionCommand:
                 self._send("osd out", ids=[str(self._request["id"])])
 
     def restore(self) -> None:
+        """Undo a cancelled removal: restore the OSD's weight and `in` state. Delete the request."""
         if self._old_osd and self._request["goal"] != "keep":
             return
         if self._old_osd:
@@ -117,16 +126,17 @@ class DecommissionCommand:
             self._send("osd purge-actual", id=osd, yes_i_really_mean_it=True)
         if self._request["source"] == "node gone":
             self._remove_empty_bucket()
-        self._set_flag("done")
+        self._set_request_field("done")
 
     def note_wipe(self) -> None:
-        self._set_flag("wiped")
+        self._set_request_field("wiped")
 
     def finish_replacement(self) -> None:
+        """Once the new OSD is up, set its weight and mark the request as done."""
         new = self._checks.osds.get(self._request.get("id"))
         if new and new["up"] and not self._old_osd and not self._request["done"]:
             self._set_weight()
-            self._set_flag("done")
+            self._set_request_field("done")
 
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.
@@ -137,25 +147,28 @@ class DecommissionCommand:
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):
-            self._set_flag("noout")
+            self._set_request_field("noout")
             self._send("osd set-group", flags="noout", who=[bucket])
 
     def hand_over(self) -> None:
+        """Fail over the host's active mgr and MDS daemons to standbys on other hosts."""
         for command in hand_over.commands(self._client, self._users):
             self._send(command.prefix, **command.arguments)
 
     def return_host(self) -> None:
+        """End a maintenance: remove our `noout`, and delete the request."""
         if self._request.get("goal") in ("maintenance", "return"):
             self._unset_noout()
             self.forget()
 
     def finish_drain(self) -> None:
+        """Remove a drained host's `noout`, CRUSH bucket and Ceph users. Mark the request done."""
         if self._request.get("goal") == "drain" and not self._request["done"]:
             self._unset_noout()
             self._remove_empty_bucket()
             for user in self._users:
                 self._send("auth rm", entity=user)
-            self._set_flag("done")
+            self._set_request_field("done")
 
     def _unset_noout(self) -> None:
         if self._request["noout"] and self._checks.has_noout(self._request["bucket"]):
@@ -171,7 +184,7 @@ class DecommissionCommand:
         if weight is not None:
             self._send("osd crush reweight", name=f"osd.{self._request['id']}", weight=weight)
 
-    def _set_flag(self, field: str) -> None:
+    def _set_request_field(self, field: str) -> None:
         if self._request:
             self._put({**self._request, field: True})
 

@@ -43,14 +43,20 @@ def parse(nodes: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, int]]:
     Ceph reports 0 bytes for an OSD that is out. We estimate its remaining data as its number of
     placement groups times the mean size of a placement group in its device class.
     """
-    kib: Counter[str] = Counter()
-    groups: Counter[str] = Counter()
+    used_kib_by_class: Counter[str] = Counter()
+    pgs_by_class: Counter[str] = Counter()
     for node in (node for node in nodes if node["kb"]):
-        kib[node.get("device_class", "")] += node["kb_used"]
-        groups[node.get("device_class", "")] += node["pgs"]
+        used_kib_by_class[node.get("device_class", "")] += node["kb_used"]
+        pgs_by_class[node.get("device_class", "")] += node["pgs"]
 
-    def used(node: Mapping[str, Any]) -> int:
-        kind = node.get("device_class", "")
-        return int(node["kb_used"] if node["kb"] else node["pgs"] * kib[kind] / (groups[kind] or 1))
+    def used_kib(node: Mapping[str, Any]) -> int:
+        device_class = node.get("device_class", "")
+        if node["kb"]:
+            return int(node["kb_used"])
+        return int(
+            node["pgs"] * used_kib_by_class[device_class] / (pgs_by_class[device_class] or 1)
+        )
 
-    return {str(node["id"]): {"size": node["kb"] << 10, "used": used(node) << 10} for node in nodes}
+    return {
+        str(node["id"]): {"size": node["kb"] << 10, "used": used_kib(node) << 10} for node in nodes
+    }

@@ -63,43 +63,45 @@ class Copies:
             pool["pool"]: erasure_codes.of_pool(pool, osd_map) for pool in osd_map["pools"]
         }
         self._crush = crush
-        self._groups_on: dict[int, dict[str, _PlacementGroup]] = defaultdict(dict)
+        self._pgs_by_osd: dict[int, dict[str, _PlacementGroup]] = defaultdict(dict)
 
     def add(self, reports: Iterable[Mapping[str, Any]]) -> None:
         """Add PGs, as `ceph pg ls` lists them."""
         for report in reports:
-            group = _parse(report)
+            pg = _parse(report)
             for osd in self.up_since.keys() & report["acting"]:
-                self._groups_on[osd][report["pgid"]] = group
+                self._pgs_by_osd[osd][report["pgid"]] = pg
 
     def failure_domain(self, osd: int) -> frozenset[int]:
         """Return the OSDs that may fail together with `osd`, by the rules of its pools."""
-        pools = {group.pool for group in self._groups_on[osd].values()} & self._pools.keys()
+        pools = {pg.pool for pg in self._pgs_by_osd[osd].values()} & self._pools.keys()
         return self._crush.domain(osd, {self._pools[pool]["crush_rule"] for pool in pools})
 
     def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, Danger]:
         """Return the PGs that make it unsafe to stop `osd` together with the OSDs in `stopping`."""
         stopped = {osd, *stopping}
-        groups = self._groups_on[osd].items()
-        return {name: danger for name, group in groups if (danger := self._danger(group, stopped))}
+        groups = self._pgs_by_osd[osd].items()
+        return {name: danger for name, pg in groups if (danger := self._danger(pg, stopped))}
 
-    def _danger(self, group: _PlacementGroup, stopped: Collection[int]) -> Danger | None:
-        if group.pool not in self._pools:
+    def _danger(self, pg: _PlacementGroup, stopped: Collection[int]) -> Danger | None:
+        if pg.pool not in self._pools:
             return Danger.NO_POOL
-        if group.states & {"stale", "unknown"}:
+        if pg.states & {"stale", "unknown"}:
             return Danger.UNKNOWN
-        if "active" not in group.states:
+        if "active" not in pg.states:
             return Danger.INACTIVE
-        pool = self._pools[group.pool]
-        staying = [osd for osd in group.copies if osd in self.up_since and osd not in stopped]
+        pool = self._pools[pg.pool]
+        remaining_copies = [osd for osd in pg.copies if osd in self.up_since and osd not in stopped]
         # A report can be seconds old. An OSD that has restarted since may have missed writes.
-        certain = [osd for osd in staying if self.up_since[osd] <= group.epoch]
-        if self._shortage(pool, certain):
-            return self._shortage(pool, staying) or Danger.OLD_REPORT
+        current_copies = [osd for osd in remaining_copies if self.up_since[osd] <= pg.epoch]
+        if self._shortage(pool, current_copies):
+            return self._shortage(pool, remaining_copies) or Danger.OLD_REPORT
         return None
 
     def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> Danger | None:
-        if len(copies) < max(pool["min_size"], self._codes[pool["pool"]].enough):
+        """Return why a PG of the pool would be inactive with only these `copies`, or None."""
+        shards_to_decode = self._codes[pool["pool"]].enough
+        if len(copies) < max(pool["min_size"], shards_to_decode):
             return Danger.TOO_FEW_COPIES
         if pool.get("peering_crush_bucket_count") and not self._spans_sites(pool, copies):
             return Danger.TOO_FEW_SITES

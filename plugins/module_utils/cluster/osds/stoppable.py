@@ -77,12 +77,14 @@ def check_until_ok(
     """
     answers: dict[int, Answer] = {}
     until = time.monotonic() + timeout
+    if not osds:
+        return []
     try:
-        for answer in _Check(client, osd_map).search(osds, max_osds, until) if osds else ():
+        for answer in _Check(client, osd_map).search(osds, max_osds, until):
             answers[answer.osd] = answer
     except _NO_ANSWER as error:
-        open_osd = next((osd for osd in osds if osd not in answers), osds[-1])
-        answers[open_osd] = _unanswered(open_osd, error)
+        unanswered_osd = next((osd for osd in osds if osd not in answers), osds[-1])
+        answers[unanswered_osd] = _unanswered(unanswered_osd, error)
     return [answer.result() for answer in answers.values()]
 
 
@@ -94,11 +96,13 @@ def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
     """
     try:
         check = _Check(client)
-        away = [osd for osd in _osds_in_maintenance(client) if osd not in osds and check.is_up(osd)]
-        answer = check.check_copies_and_ask_ceph([*osds, *away])
+        in_maintenance = [
+            osd for osd in _osds_in_maintenance(client) if osd not in osds and check.is_up(osd)
+        ]
+        answer = check.check_copies_and_ask_ceph([*osds, *in_maintenance])
     except _NO_ANSWER as error:
         return _unanswered(osds[0], error)
-    if away and not answer.ok:
+    if in_maintenance and not answer.ok:
         return replace(answer, reason=f"{answer.reason} (a host in maintenance counts as off)")
     return answer
 
@@ -131,11 +135,12 @@ class _Check:
     def check_copies_and_ask_ceph(self, osds: Sequence[int]) -> Answer:
         dangers: dict[str, Danger] = {}
         for osd in osds:
-            self._read(osd)
+            self._read_pgs_of(osd)
             dangers.update(self._copies.dangers(osd, osds))
         return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
     def search(self, waiting: Sequence[int], max_osds: int, until: float) -> Iterator[Answer]:
+        """Yield an answer for each OSD in `waiting`, until a batch may stop or the time is up."""
         self._read_undersized()
         for index, osd in enumerate(waiting):
             if dangers := self._dangers(osd, ()):
@@ -174,10 +179,10 @@ class _Check:
         Skip reading the OSD's PGs if a PG that was read earlier already blocks the stop.
         """
         if not self._copies.dangers(osd, stopping):
-            self._read(osd)
+            self._read_pgs_of(osd)
         return self._copies.dangers(osd, stopping)
 
-    def _read(self, osd: int) -> None:
+    def _read_pgs_of(self, osd: int) -> None:
         if osd in self._unread:
             self._copies.add(reports_of(self._client, osd))
             self._unread.remove(osd)
@@ -206,6 +211,7 @@ def _osds_in_maintenance(client: CephClient) -> list[int]:
 
 
 def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
+    """Run `osd ok-to-stop`. If Ceph refuses, the answer names the PGs that are in danger."""
     try:
         report = client.command("osd ok-to-stop", target="mgr", ids=[str(osd) for osd in osds])
     except CephError as error:

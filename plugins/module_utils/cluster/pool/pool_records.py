@@ -37,11 +37,14 @@ def before_changes(
     """Return the records to store before the `wanted` pools are created or changed."""
     records = dict(stored)
     for pool in wanted:
-        present = existing.get(pool["name"])
+        existing_pool = existing.get(pool["name"])
+        record: Mapping[str, Any] = {}
+        current_settings: dict[str, object] = {}
+        if existing_pool:
+            record = _valid_record(stored, existing_pool)
+            current_settings = {**_settings(existing_pool), "crush_rule": existing_pool["rule"]}
         records[_scope(pool["name"])] = earlier_values.with_changes(
-            _valid_record(stored, present) if present else {},
-            {**_settings(present), "crush_rule": present["rule"]} if present else {},
-            _settings(pool),
+            record, current_settings, _settings(pool)
         )
     return records
 
@@ -50,6 +53,8 @@ def after_changes(stored: Records, done: Iterable[Pool], existing: Mapping[str, 
     """Return the records to store after the changes.
 
     They cover the pools that were set up (`done`), and all other pools that have an owner tag.
+
+    A pool's `released` settings are no longer in the manifest, and are dropped from its record.
     """
     released = {pool["name"]: pool["released"] for pool in done}
     return {
@@ -67,6 +72,7 @@ def _scope(pool: str) -> str:
 
 
 def _valid_record(stored: Records, pool: Pool) -> Mapping[str, Any]:
+    """Return the pool's record, or {} if it belongs to an earlier pool with the same name."""
     record = stored.get(_scope(pool["name"]), {})
     return record if record.get("id", pool["id"]) == pool["id"] else {}
 

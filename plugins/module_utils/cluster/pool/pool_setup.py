@@ -51,28 +51,32 @@ def commands(
     - `existing_rules`: the names of all CRUSH rules in the cluster
     - `creation_markers`: the config-key names that mark incomplete pools
     """
-    key = f"{NEW_POOL}{wanted['name']}"
-    new = existing is None or (key in creation_markers and _has_our_rule_or_profile(existing))
+    marker_key = f"{NEW_POOL}{wanted['name']}"
+    # A pool also counts as new if an interrupted run has begun to create it.
+    new = existing is None or (
+        marker_key in creation_markers and _has_our_rule_or_profile(existing)
+    )
     if existing is None:
         *preparation, creation = _creation_commands(wanted, existing_rules)
         yield from preparation
         if wanted["owner"]:
-            yield Command("config-key set", {"key": key, "val": wanted["owner"]})
+            yield Command("config-key set", {"key": marker_key, "val": wanted["owner"]})
         yield creation
-    if new and (existing["erasure_coded"] if existing else wanted["data_chunks"]):
+    is_erasure_coded = existing["erasure_coded"] if existing else wanted["data_chunks"]
+    if new and is_erasure_coded:
         yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
-    set_before = {} if existing else _initial_parameters(wanted["parameters"])
+    set_at_creation = {} if existing else _initial_parameters(wanted["parameters"])
     settings = (
         *_size_commands(wanted, existing),
         *_rule_commands(wanted, existing, existing_rules),
-        *_parameter_commands(wanted, existing or {"parameters": set_before}),
+        *_parameter_commands(wanted, existing or {"parameters": set_at_creation}),
     )
     yield from sorted(settings, key=_sort_key)
     yield from _application_commands(wanted, existing or {})
     yield from _quota_commands(wanted, existing or {})
     yield from _owner_tag_commands(wanted, existing or {}, new=new)
-    if key in creation_markers or (new and wanted["owner"]):
-        yield Command("config-key rm", {"key": key})
+    if marker_key in creation_markers or (new and wanted["owner"]):
+        yield Command("config-key rm", {"key": marker_key})
 
 
 def _sort_key(command: Command) -> int:
@@ -86,7 +90,7 @@ def _sort_key(command: Command) -> int:
         return 0
     if config_value.are_equivalent("0", command.arguments["val"]):
         return -1
-    return int(name in {"nosizechange", "nopgchange"})
+    return 1 if name in {"nosizechange", "nopgchange"} else 0
 
 
 def _has_our_rule_or_profile(existing: Pool) -> bool:
@@ -216,13 +220,13 @@ def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[
     The tag is stored in the pool's application metadata. A pool that somebody else created gets
     a tag only when we adopt the pool. That tag contains `=taken`.
     """
-    tag, present = wanted["owner"], existing.get("owner")
-    taken = "taken" in tag.split("=")[2:]
-    if new and taken:  # planning could not read the record of the creation
+    tag, current_tag = wanted["owner"], existing.get("owner")
+    is_adoption = "taken" in tag.split("=")[2:]
+    if new and is_adoption:  # the planner missed our creation marker; the pool is ours after all
         tag = tag.removesuffix("=taken")
-    if tag and tag != present and (new or present or taken):
-        place = {"pool": wanted["name"], "app": wanted["application"]}
-        yield Command("osd pool application set", {**place, "key": OWNER, "value": tag})
+    if tag and tag != current_tag and (new or current_tag or is_adoption):
+        application = {"pool": wanted["name"], "app": wanted["application"]}
+        yield Command("osd pool application set", {**application, "key": OWNER, "value": tag})
 
 
 def _quota_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:

@@ -32,13 +32,13 @@ def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command
     because somebody has added them by hand.
     """
     enabled = {pool for pool in re.split(r"[\s,;]+", current_value.strip('"')) if pool}
-    off = {name for name, on in wanted.items() if not on}
-    after = (enabled | wanted.keys()) - off
+    unwanted = {name for name, on in wanted.items() if not on}
+    after = (enabled | wanted.keys()) - unwanted
     if after == enabled:
         return
-    place = {"who": "mgr", "name": RBD_STATS_OPTION}
+    option = {"who": "mgr", "name": RBD_STATS_OPTION}
     # Set the option even if the list is empty, because a running mgr does not notice when an option
     # is removed.
-    yield Command("config set", {**place, "value": ",".join(sorted(after))})
+    yield Command("config set", {**option, "value": ",".join(sorted(after))})
     if not after:
-        yield Command("config rm", place)
+        yield Command("config rm", option)

@@ -68,6 +68,11 @@ def pools(
 
 
 def _data_chunks(pool: Mapping[str, Any], dump: Mapping[str, Any]) -> dict[str, int]:
+    """Return the chunk counts of an erasure-coded pool, or {} for a replicated pool.
+
+    `sure_chunks` is how many chunks always suffice to read the data. It is given only if it exceeds
+    `data_chunks`, as with LRC and SHEC.
+    """
     code = erasure_codes.of_pool(pool, dump)
     if code.enough > code.data > 0:
         return {"data_chunks": code.data, "sure_chunks": code.enough}
@@ -79,7 +84,9 @@ def owner(applications: Mapping[str, Any]) -> str:
 
     Return "" if we did not create the pool.
     """
-    return next((str(kept[OWNER]) for kept in applications.values() if OWNER in kept), "")
+    return next(
+        (str(metadata[OWNER]) for metadata in applications.values() if OWNER in metadata), ""
+    )
 
 
 def _stored_bytes(df: Mapping[str, Any]) -> dict[int, int]:
@@ -123,19 +130,20 @@ def rules(dump: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
 
 def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
     steps = named_steps(rule)
-    taken = next((str(step["item_name"]) for step in steps if step["op"] == "take"), "")
-    chosen = [str(step["type"]) for step in steps if str(step["op"]).startswith("choose")]
-    root, __, device_class = taken.partition("~")
+    take_target = next((str(step["item_name"]) for step in steps if step["op"] == "take"), "")
+    bucket_types = [str(step["type"]) for step in steps if str(step["op"]).startswith("choose")]
+    root, __, device_class = take_target.partition("~")
     return {
         "name": str(rule["rule_name"]),
         "root": root,
         "device_class": device_class,
-        "failure_domain": chosen[0] if chosen else "",
-        **({"steps": [_step(step) for step in steps]} if len(chosen) > 1 else {}),
+        "failure_domain": bucket_types[0] if bucket_types else "",
+        **({"steps": [_step(step) for step in steps]} if len(bucket_types) > 1 else {}),
     }
 
 
 def _step(step: Mapping[str, Any]) -> str:
+    """Return a step of a rule in the syntax of a decompiled CRUSH map."""
     verb, __, way = str(step["op"]).partition("_")
     if verb == "take":
         root, tilde, device_class = str(step["item_name"]).partition("~")

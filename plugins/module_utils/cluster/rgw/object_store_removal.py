@@ -36,14 +36,16 @@ def describe_buckets(
 
     Only one page of results is requested, because a store may have very many buckets.
     """
-    if shared_pool in pools and (left := buckets_from_rados(shared_pool, f"{name}.meta.root")):
-        return pool_removal.abbreviate_names(left)
+    if shared_pool in pools and (
+        shared_pool_buckets := buckets_from_rados(shared_pool, f"{name}.meta.root")
+    ):
+        return pool_removal.abbreviate_names(shared_pool_buckets)
     if f"{name}.rgw.meta" not in pools:
         return ""
     if name not in existing.zones:
         return pool_removal.abbreviate_names(buckets_from_rados(f"{name}.rgw.meta", "root"))
-    asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
-    answer = object_stores.query_admin(name, asked)
+    command = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
+    answer = object_stores.query_admin(name, command)
     listed = answer.get("keys") if isinstance(answer, dict) else answer
     return pool_removal.abbreviate_names([str(bucket) for bucket in listed or ()])
 
@@ -85,15 +87,11 @@ def pool_commands(
     """
     to_remove = list(store["pools"])
     others = [pool for name, pool in existing_pools.items() if name not in to_remove]
-    if (
-        last
-        and to_remove
-        and [pool["name"] for pool in others if _APPLICATION in pool["applications"]]
-        == [RGW_ROOT_POOL]
-    ):
+    other_rgw_pools = [pool["name"] for pool in others if _APPLICATION in pool["applications"]]
+    if last and to_remove and other_rgw_pools == [RGW_ROOT_POOL]:
         to_remove.append(RGW_ROOT_POOL)
     for name in to_remove:
-        used = {
+        rules_in_use = {
             str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in to_remove
         }
-        yield from pool_removal.commands(name, existing_pools.get(name), used)
+        yield from pool_removal.commands(name, existing_pools.get(name), rules_in_use)

@@ -81,10 +81,14 @@ def _restore_commands(
 
 
 def observe(name: str) -> ExistingSites:
+    """Read which realms, zone groups and zones exist, and the state of the store `name`."""
     realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
     committed = _committed_group(name) if name in realms else None
-    parts = () if committed else (("zonegroup", groups), ("zone", zones))
-    orphans = (noun for noun, names in parts if name in names and _is_orphan(name, noun, realms))
+    orphans = set()
+    if not committed:
+        for noun, names in (("zonegroup", groups), ("zone", zones)):
+            if name in names and _is_orphan(name, noun, realms):
+                orphans.add(noun)
     return ExistingSites(realms, groups, zones, committed, frozenset(orphans))
 
 
@@ -111,6 +115,7 @@ def _names(store: str, noun: str) -> frozenset[str]:
 
 
 def _committed_group(name: str) -> Mapping[str, Any] | None:
+    """Return the zone group that has the store's zone in the current period, or None."""
     groups = (query_admin(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
     store_groups = (
         group for group in groups for zone in group.get("zones") or () if zone["name"] == name
@@ -159,9 +164,11 @@ def run_admin(
     the store's name. Pass "" to use Ceph's default realm or zone group.
     """
     names = {"realm": realm, "zonegroup": zonegroup, "zone": store}
-    of_store = [f"--rgw-{part}={name or store}" for part, name in names.items() if name != ""]
+    selection_options = [
+        f"--rgw-{part}={name or store}" for part, name in names.items() if name != ""
+    ]
     try:
-        return program.run(["radosgw-admin", *arguments, *of_store], seconds)
+        return program.run(["radosgw-admin", *arguments, *selection_options], seconds)
     except HostError as error:
         if tuple(arguments) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
             return run_admin(store, ("realm", "delete"), realm, zonegroup)  # its name in Ceph 16

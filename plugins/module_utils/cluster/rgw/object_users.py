@@ -56,7 +56,8 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
             for name, value in basic_options.items()
             if _current_value(existing, name) != value
         ]
-        if changed := [*changed, *_placement_options(wanted, existing)]:
+        changed += _placement_options(wanted, existing)
+        if changed:
             yield ("user", "modify", uid, *changed)
     yield from _caps_commands("rm", uid, _caps(existing), wanted["caps"])
     yield from _quota_commands(uid, wanted, (existing or {}).get("user_quota") or {})
@@ -103,13 +104,13 @@ def _placement_options(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -
 
     Ceph sets the two only together. As in Rook, a value that the manifest omits is kept.
     """
-    placement, asked = wanted.get("placement"), wanted.get("storage_class")
-    if not placement or (
-        placement == existing.get("default_placement")
-        and asked in {None, "", storage_class(existing)}
-    ):
+    placement, wanted_class = wanted.get("placement"), wanted.get("storage_class")
+    if not placement:
         return ()
-    return f"--placement-id={placement}", f"--storage-class={asked or STANDARD}"
+    is_class_right = wanted_class in {None, "", storage_class(existing)}
+    if placement == existing.get("default_placement") and is_class_right:
+        return ()
+    return f"--placement-id={placement}", f"--storage-class={wanted_class or STANDARD}"
 
 
 def _current_value(existing: Mapping[str, Any], name: str) -> str:
@@ -144,10 +145,8 @@ def _quota_commands(
     """List the commands that set the user's quota. The value -1 means "no limit"."""
     scope = (uid, "--quota-scope=user")
     limits = {name: wanted[name] for name in ("max_size", "max_objects")}
-    limited, enabled = (
-        any(value >= 0 for value in limits.values()),
-        bool(current_quota.get("enabled")),
-    )
+    limited = any(value >= 0 for value in limits.values())
+    enabled = bool(current_quota.get("enabled"))
     if limited and {name: current_quota.get(name) for name in limits} != limits:
         values = (f"--{name.replace('_', '-')}={value}" for name, value in limits.items())
         yield ("quota", "set", *scope, *values)

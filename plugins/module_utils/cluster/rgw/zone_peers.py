@@ -20,7 +20,8 @@ def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict
     runs a version that no OSD runs. At other times, return None.
     """
     listed = versions if isinstance(versions, dict) else {}
-    if not set(listed.get("rgw") or ()) - set(listed.get("osd") or ()):
+    versions_only_on_gateways = set(listed.get("rgw") or ()) - set(listed.get("osd") or ())
+    if not versions_only_on_gateways:
         return None
 
     def ask(*words: str) -> Any:  # noqa: ANN401 - JSON
@@ -37,13 +38,15 @@ def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict
 def gateways_with_peers(
     periods: Iterable[Mapping[str, Any]], service_dump: Mapping[str, Any]
 ) -> dict[str, str]:
-    realms = (
+    zone_ids_per_realm = (
         [zone["id"] for group in period["period_map"]["zonegroups"] for zone in group["zones"]]
         for period in periods
     )
-    synced = {zone for zones in realms if len(zones) > 1 for zone in zones}
+    syncing_zone_ids = {zone for zones in zone_ids_per_realm if len(zones) > 1 for zone in zones}
     daemons = service_dump["services"].get("rgw", {}).get("daemons", {}).values()
     gateways = (daemon["metadata"] for daemon in daemons if isinstance(daemon, dict))
     return {
-        gateway["id"]: gateway["zone_name"] for gateway in gateways if gateway["zone_id"] in synced
+        gateway["id"]: gateway["zone_name"]
+        for gateway in gateways
+        if gateway["zone_id"] in syncing_zone_ids
     }

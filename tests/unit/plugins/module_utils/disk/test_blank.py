@@ -257,7 +257,7 @@ def test_devices_are_examined_at_the_same_time(
 
 def test_each_device_that_hangs_names_the_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(blank, "_inspect_device", lambda _path: time.sleep(60.0))
-    monkeypatch.setattr(blank, "_LOOK_SECONDS", 2.0)
+    monkeypatch.setattr(blank, "_INSPECTION_SECONDS", 2.0)
     found = blank.inspect_devices([f"/dev/hangs{number}" for number in range(4)])
     problems = [one.problem for one in found.values()]
     assert problems == ["it cannot be read: no answer within 2 s"] * 4

@@ -186,7 +186,7 @@ def test_the_admins_own_bootstrap_key_is_restored(host: Host) -> None:
 
 
 def test_the_bootstrap_key_of_an_interrupted_run_is_not_restored(host: Host) -> None:
-    host.keyring.write_text(osd_prepare._OURS + "[client.bootstrap-osd]\n")
+    host.keyring.write_text(osd_prepare._TEMPORARY_KEYRING_HEADER + "[client.bootstrap-osd]\n")
     host.run()
     assert not host.keyring.exists()
 
@@ -194,7 +194,10 @@ def test_the_bootstrap_key_of_an_interrupted_run_is_not_restored(host: Host) -> 
 def test_left_secrets_are_removed(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     swept: list[bool] = []
     monkeypatch.setattr(ceph_volume_run, "move_temporary_logs", lambda: swept.append(True))
-    for text, stays in (("[client.bootstrap-osd]\n", True), (osd_prepare._OURS, False)):
+    for text, stays in (
+        ("[client.bootstrap-osd]\n", True),
+        (osd_prepare._TEMPORARY_KEYRING_HEADER, False),
+    ):
         host.keyring.write_text(text)
         osd_prepare.remove_leftover_secrets()
         assert host.keyring.exists() is stays

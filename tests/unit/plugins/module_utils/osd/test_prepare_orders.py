@@ -72,8 +72,12 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
 def test_plain_devices_are_prepared_raw(host: Host) -> None:
     plan = host.plan({"path": "/dev/sdb", "device_class": "ssd"})
     assert (plan.mode, plan.count, plan.environment) == ("raw", 1, {})
-    assert (plan.order.device, plan.order.device_class, plan.shares) == ("/dev/sdb", "ssd", ())
-    assert [one.device for one in plan.seen] == ["/dev/sdb"]
+    assert (plan.settings.device, plan.settings.device_class, plan.shares) == (
+        "/dev/sdb",
+        "ssd",
+        (),
+    )
+    assert [one.device for one in plan.inspections] == ["/dev/sdb"]
 
 
 def test_another_device_with_the_same_name_is_refused(host: Host) -> None:
@@ -89,7 +93,7 @@ def test_two_disks_with_two_osds_each_share_a_metadata_device(host: Host) -> Non
     ]
     plan = host.plan(*both)
     assert (plan.mode, plan.count) == ("volume", 2)
-    assert [one.device for one in plan.seen] == ["/dev/sdc", FAST]
+    assert [one.device for one in plan.inspections] == ["/dev/sdc", FAST]
     assert plan.shares == (Share("block", "/dev/sdc", 2), Share("db", FAST, 4))
 
 
@@ -125,7 +129,7 @@ def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
 def test_a_wal_device_gives_each_osd_a_volume_of_one_size(host: Host) -> None:
     plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": "sdc"})
     assert plan.shares[2] == Share("wal", "/dev/sdc", 1, 2 << 30)
-    assert [one.device for one in plan.seen] == ["/dev/sdb", FAST, "/dev/sdc"]
+    assert [one.device for one in plan.inspections] == ["/dev/sdb", FAST, "/dev/sdc"]
 
 
 def test_a_wal_device_serves_no_other_purpose(host: Host) -> None:
@@ -187,7 +191,7 @@ def test_a_metadata_partition_serves_only_one_osd(host: Host) -> None:
     host.add("/dev/nvme0n1p2", type="part")
     plan = host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2"})
     assert plan.shares[1] == Share("db", "/dev/nvme0n1p2", 1)
-    assert [one.device for one in plan.seen] == ["/dev/sdb", "/dev/nvme0n1p2"]
+    assert [one.device for one in plan.inspections] == ["/dev/sdb", "/dev/nvme0n1p2"]
     with pytest.raises(HostError, match="can serve one OSD only"):
         host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2", "osds_per_device": 2})
     with pytest.raises(HostError, match="can serve one OSD only"):
@@ -214,10 +218,10 @@ def test_a_multipath_device_is_named_as_ceph_volume_knows_it(
 ) -> None:
     monkeypatch.setattr(blank, "mapper_path", {"/dev/dm-3": "/dev/mapper/mpatha"}.get)
     host.add("/dev/dm-3", type="mpath")
-    assert host.plan({"path": "/dev/dm-3"}).order.device == "/dev/mapper/mpatha"
+    assert host.plan({"path": "/dev/dm-3"}).settings.device == "/dev/mapper/mpatha"
     plan = host.plan({"path": "/dev/dm-3", "encrypted": True})
     assert plan.shares[0].device == "/dev/mapper/mpatha"
-    assert [one.device for one in plan.seen] == ["/dev/dm-3"]
+    assert [one.device for one in plan.inspections] == ["/dev/dm-3"]
 
 
 def test_ceph_volume_is_told_to_accept_a_loop_device(host: Host) -> None:
