@@ -1,4 +1,4 @@
-"""Finds risks that Ceph does not report even with HEALTH_OK, for `orchestrator audit`.
+"""Finds what is broken, and the risks that HEALTH_OK hides, for `orchestrator audit`.
 
 The checks are listed in `table.py`. Many of them simulate a "loss": the failure of one OSD, host,
 rack or other CRUSH bucket. "Healing" is Ceph's recovery after such a loss.
@@ -6,8 +6,10 @@ rack or other CRUSH bucket. "Healing" is Ceph's recovery after such a loss.
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from operator import attrgetter
 
 from orchestrator.audit.findings import CheckInputs, Finding, Severity
+from orchestrator.audit.remedy_review import RemedyReview
 from orchestrator.audit.table import CHECKS
 from orchestrator.model.daemons import survival
 from orchestrator.model.derived import grouped
@@ -35,10 +37,17 @@ class Audit:
     unknown: tuple[str, ...]
 
 
-def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKED) -> Audit:
+def audit(
+    facts: Facts,
+    cluster: Cluster,
+    ask: Ask = lambda _question: _NOT_ASKED,
+    *,
+    advises_hints: bool = True,
+) -> Audit:
     """Run all checks.
 
-    `ask` queries the PGs, and is called only if the CRUSH rules are not enough to decide.
+    `ask` queries the PGs, and is called only if the CRUSH rules are not enough to decide, or
+    a remedy moves data. Without `advises_hints`, hints get no commands, which saves forecasts.
     """
     evaluator, levels, forecast = (
         LossEvaluator(facts, cluster),
@@ -56,10 +65,12 @@ def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKE
         forecast = ask({"each": levels, "healings": _RECOVERIES_PER_LEVEL * may_fill})
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast, ask) for level in levels}
+    if not all(osd.up for osd in cluster.osds) or today.damage.may_stop:
+        today = evaluator.lose([], ask)[0]
     inputs = CheckInputs(
         facts=facts, cluster=cluster, evaluator=evaluator, today=today, losses=losses
     )
-    findings = sorted(_findings(inputs), key=lambda finding: -finding.severity)
+    findings = list(_findings(inputs, ask, advises_hints=advises_hints))
     all_results = [result for results in losses.values() for result in results]
     return Audit(
         findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(all_results, forecast)))
@@ -93,26 +104,31 @@ def _may_fill(cluster: Cluster) -> bool:
     return sum(osd.used for osd in usage) >= limit
 
 
-def _findings(inputs: CheckInputs) -> Iterator[Finding]:
+def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator[Finding]:
+    """Yield the findings, the worst first. Their remedies get the free capacity in that order."""
     # If we manage the cluster, omit `ceph orch` commands: the user edits the manifest instead.
     is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
-    foreign = ("ceph orch ",) if is_ours else ()
-    for check in CHECKS:
-        for severity, problems in grouped(
-            check.find(inputs), lambda problem: problem.severity
-        ).items():
-            commands = dict.fromkeys(
-                command for problem in problems for command in problem.commands
-            )
-            yield Finding(
-                check=check,
-                severity=Severity(severity),
-                evidence=tuple(dict.fromkeys(problem.evidence for problem in problems)),
-                commands=tuple(command for command in commands if not command.startswith(foreign)),
-                affected=tuple(
-                    dict.fromkeys(name for problem in problems for name in problem.affected)
-                ),
-            )
+    allows_cephadm = not is_ours and inputs.cluster.details.has_cephadm is not False
+    review = RemedyReview(inputs.cluster, ask, allows_cephadm=allows_cephadm)
+    groups = [
+        (check, severity, problems)
+        for check in CHECKS
+        for severity, problems in grouped(check.find(inputs), attrgetter("severity")).items()
+    ]
+    for check, severity, problems in sorted(groups, key=lambda group: -group[1]):
+        suggestions = [command for problem in problems for command in problem.commands]
+        advice = review.advise(suggestions if advises_hints or severity > Severity.HINT else ())
+        yield Finding(
+            check=check,
+            severity=severity,
+            evidence=tuple(dict.fromkeys(problem.evidence for problem in problems)),
+            affected=tuple(
+                dict.fromkeys(name for problem in problems for name in problem.affected)
+            ),
+            commands=tuple(advice.commands),
+            effects=tuple(advice.effects),
+            first=tuple(advice.first),
+        )
 
 
 def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:

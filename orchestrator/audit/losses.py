@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.audit import remedies
-from orchestrator.audit.findings import CheckInputs, Problem, Severity
+from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks.forecast import Damage
 from orchestrator.planning.moves.what_if import LossResult
@@ -176,7 +176,7 @@ def _pools(names: Sequence[str]) -> str:
     return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MAX_NAMES)}"
 
 
-def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> list[str]:
+def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> Sequence[str | Remedy]:
     pools = (pool for pool in inputs.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in inputs.cluster.osds):
         return ["ceph osd tree down"]

@@ -4,36 +4,33 @@ Each public function is one check of `table.py`. `inputs.evaluator.rules.alike` 
 whose CRUSH rules place data in the same way.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from orchestrator.audit import remedies
-from orchestrator.audit.findings import CheckInputs, Problem, Severity
+from orchestrator.audit import crush, remedies, state
+from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
 from orchestrator.model.applications import redundancy
-from orchestrator.model.derived import grouped
 from orchestrator.model.disks import rule_places
+from orchestrator.model.facts import Pool
 from orchestrator.planning.osds import pg_counts
 from orchestrator.shared.wording import format_bytes, pluralize
 
 _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
-_FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
-_LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 
 
 def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
     for pool in inputs.cluster.pools or ():
         present = redundancy.of_pool(pool, inputs.cluster)
         if (fatal_losses := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
-            has_data = redundancy.has_data(pool, inputs.cluster)
+            has_data = redundancy.has_data(pool, inputs.cluster) and not state.is_mgr_pool(
+                pool.name
+            )
             severity = Severity.CRITICAL if fatal_losses == 1 and has_data else Severity.WARNING
             shape = f"m={fatal_losses - 1}" if pool.erasure_coded else f"size {pool.size}"
             text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
+            more_copies = list(remedies.more_copies(pool, inputs))
             yield Problem(
-                severity, text, [*remedies.more_copies(pool)] or [_new_profile(pool.data_chunks)]
+                severity, text, more_copies or [remedies.new_profile(pool, inputs.cluster)]
             )
-
-
-def _new_profile(chunks: int) -> str:
-    return remedies.ceph("osd", "erasure-code-profile", "set", f"k{chunks}m2", f"k={chunks}", "m=2")
 
 
 def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
@@ -45,13 +42,15 @@ def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
         needed = pool.data_chunks or 1
         if pool.min_size <= needed < pool.size:
             text = f"pool {pool.name}: {redundancy.of_pool(pool, inputs.cluster).new_writes_text()}"
-            has_one_coding_chunk = pool.erasure_coded and pool.size == needed + 1
-            remedy = (
-                _new_profile(needed)
-                if has_one_coding_chunk
-                else remedies.set_pool(pool, "min_size", needed + 1)
-            )
-            yield Problem(Severity.WARNING, text, [*remedies.more_copies(pool), remedy])
+            yield Problem(Severity.WARNING, text, _require_spare_replica(pool, inputs))
+
+
+def _require_spare_replica(pool: Pool, inputs: CheckInputs) -> Sequence[str | Remedy]:
+    """Return the remedies that raise `min_size`, but keep it below `size`."""
+    min_size = (pool.data_chunks or 1) + 1
+    if min_size < pool.size:
+        return [remedies.set_min_size(pool, min_size, inputs.cluster)]
+    return list(remedies.more_copies(pool, inputs)) or [remedies.new_profile(pool, inputs.cluster)]
 
 
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
@@ -68,8 +67,8 @@ def too_many_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     if replicas // osds > (limit := pg_counts.usual_limit(inputs.cluster)):
         text = f"each OSD has {replicas // osds} PGs, and Ceph's default limit is {limit}"
         pools = sorted(inputs.cluster.pools or (), key=lambda pool: -pool.pg_num)
-        fixed = (pool for pool in pools if pool.parameters.get("pg_autoscale_mode") != "on")
-        commands = [remedies.set_pool(pool, "pg_autoscale_mode", "on") for pool in fixed]
+        fixed = (pool for pool in pools if not remedies.is_autoscaled(pool))
+        commands = [remedies.autoscale(pool, inputs.cluster) for pool in fixed]
         yield Problem(Severity.WARNING, text, commands or ["ceph osd pool autoscale-status"])
 
 
@@ -80,6 +79,7 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     """
     cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
     osds, weights = rule_places.weighted(cluster), cluster.crush_weights
+    skipped_by_autoscaler = crush.pools_with_overlapping_roots(inputs)
     for pool_group in inputs.evaluator.rules.alike if total and any(weights.values()) else ():
         pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]
         size = total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
@@ -91,30 +91,12 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
                 wanted = 1 << int(ideal).bit_length() - 1
                 has = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
                 text = f"pool {pool.name} has {has}, and needs {wanted}"
-                is_autoscaled = pool.parameters.get("pg_autoscale_mode") == "on"
+                is_autoscaled = remedies.is_autoscaled(pool) and pool not in skipped_by_autoscaler
                 severity = Severity.HINT if is_autoscaled else Severity.WARNING
-                yield Problem(severity, text, [remedies.set_pool(pool, "pg_num", wanted)])
+                yield Problem(severity, text, [remedies.more_pgs(pool, wanted, cluster)])
 
 
-def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the device classes whose uneven usage wastes capacity.
-
-    Writes stop as soon as the fullest OSD is full.
-    """
-    cluster, usage = inputs.cluster, inputs.cluster.osd_usage or {}
-    osds = (osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size)
-    for (_, kind), class_osds in grouped(
-        osds, lambda osd: (osd.location.get("root"), osd.device_class)
-    ).items():
-        shares = {osd.id: usage[osd.id].used / usage[osd.id].size for osd in class_osds}
-        fullest, size = max(shares, key=shares.__getitem__), sum(usage[osd].size for osd in shares)
-        mean, most = sum(usage[osd].used for osd in shares) / size, shares[fullest]
-        if most >= _FILL_FOR_HINT and (lost := 1 - mean / most) >= _LOSS_FOR_HINT:
-            raw = format_bytes(lost * size * cluster.full_ratios.get("full", 1))
-            text = (
-                f"osd.{fullest} is {most:.0%} full, the {kind or 'other'} OSDs {mean:.0%} on "
-                f"average: {raw} of raw capacity cannot be used"
-            )
-            is_serious = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
-            commands = ["ceph balancer mode upmap", "ceph balancer on"]
-            yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, commands)
+def cache_tiers(inputs: CheckInputs) -> Iterator[Problem]:
+    for pool in (pool for pool in inputs.cluster.details.pools if pool.cache_of):
+        text = f"pool {pool.name} is a cache tier of pool {pool.cache_of}"
+        yield Problem(Severity.WARNING, text, ["ceph osd pool ls detail"], [pool.name])

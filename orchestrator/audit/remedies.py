@@ -1,14 +1,27 @@
-"""Builds the Ceph commands that `orchestrator audit` suggests to make a pool safer."""
+"""Builds the remedies that change a pool, each with what must come first in this cluster.
 
+This file knows what Ceph refuses, and what stops clients at once. `remedy_review.py` asks the
+forecast whether the data fits.
+"""
+
+import re
 import shlex
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from itertools import count
 
-from orchestrator.audit.findings import CheckInputs
+from orchestrator.audit import state, upgrades
+from orchestrator.audit.findings import CheckInputs, Remedy
 from orchestrator.model.applications import redundancy
+from orchestrator.model.daemons import survival
 from orchestrator.model.disks import rule_places
-from orchestrator.model.facts import Pool
+from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.planning.upgrades import known_versions, releases
 
 COPIES = 3
+_MOST_PGS = 65_536  # mon_max_pool_pg_num
+_WAITING_FOR_OSDS = frozenset({"active", "undersized", "degraded"})
+_NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9_.-]")
 
 
 def ceph(*words: object) -> str:
@@ -17,6 +30,95 @@ def ceph(*words: object) -> str:
 
 def set_pool(pool: Pool, name: str, value: object) -> str:
     return ceph("osd", "pool", "set", pool.name, name, value)
+
+
+def is_autoscaled(pool: Pool) -> bool:
+    return pool.parameters.get("pg_autoscale_mode") == "on"
+
+
+def broken_pgs_obstacle(cluster: Cluster) -> str:
+    """Return what must be repaired before more data is moved, or ""."""
+    if down := state.down_osds(cluster):
+        return f"bring back or remove {state.list_osds(down)}"
+    is_broken = state.count_pgs(cluster, "down", "incomplete", "stale", "peered", "unknown")
+    return "have all PGs active" if is_broken else ""
+
+
+def _flag_obstacle(pool: Pool, flag: str) -> str:
+    is_set = pool.parameters.get(flag) == "1"
+    return f"unset the pool's flag {flag}, or Ceph refuses the change" if is_set else ""
+
+
+def _stretch_obstacle(cluster: Cluster) -> str:
+    return "leave stretch mode, in which the mons set this" if cluster.tiebreaker else ""
+
+
+def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:
+    """Return what must come first if some PG may have fewer whole replicas than `min_size` now."""
+    if min_size <= pool.min_size:
+        return ""
+    rules = survival.Rules(replace(cluster, pools=(replace(pool, min_size=min_size),)))
+    down = state.down_osds(cluster)
+    # Down OSDs explain missing replicas, unless some are being restored elsewhere.
+    has_unexplained_gaps = any(
+        words & {"undersized", "degraded"} and (not down or words - _WAITING_FOR_OSDS)
+        for words in state.pgs_by_state(cluster)
+    )
+    is_unsure = rules.damage_today or state.count_pgs(cluster, "unknown") or has_unexplained_gaps
+    if not (rules.damage(()).may_stop or is_unsure):
+        return ""
+    repair = f"bring back {state.list_osds(down)}" if down else "let all PGs get their replicas"
+    return f"{repair}, or the pool's clients can stop at once"
+
+
+def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
+    """Yield the remedy that gives a replicated pool three replicas, or the next step towards it.
+
+    Ceph sets `min_size` anew with each `size`. A PG with fewer whole replicas than that stops until
+    its backfill ends. So a pool with a single replica must get two before it gets three.
+    """
+    if pool.erasure_coded or pool.size >= COPIES:
+        return
+    cluster = inputs.cluster
+    size = pool.size + 1 if redundancy.has_data(pool, cluster) else COPIES
+    min_size = size - 1
+    commands = [set_pool(pool, "size", size)]
+    if pool.min_size == 1:  # `osd_pool_default_min_size` could make Ceph choose another value
+        commands.append(set_pool(pool, "min_size", min_size))
+    later = f"pool {pool.name} can get its third replica when all PGs are clean; audit again then"
+    yield Remedy(
+        goal=f"more replicas for pool {pool.name}",
+        commands=tuple(commands),
+        edits=({"pool": pool.name, "copies": size},),
+        added_pg_replicas=pool.pg_num * (size - pool.size),
+        effect="" if size == COPIES else later,
+        obstacle=_flag_obstacle(pool, "nosizechange")
+        or _stretch_obstacle(cluster)
+        or broken_pgs_obstacle(cluster)
+        or (_min_size_obstacle(pool, min_size, cluster) if pool.size > 1 else ""),
+    )
+
+
+def set_min_size(pool: Pool, min_size: int, cluster: Cluster) -> Remedy:
+    return Remedy(
+        goal=f"another min_size for pool {pool.name}",
+        commands=(set_pool(pool, "min_size", min_size),),
+        obstacle=_flag_obstacle(pool, "nosizechange")
+        or _stretch_obstacle(cluster)
+        or _min_size_obstacle(pool, min_size, cluster),
+    )
+
+
+def new_profile(pool: Pool, cluster: Cluster) -> str:
+    """Return the command that creates a profile with two coding chunks, for a new pool."""
+    name = _free_name(f"k{pool.data_chunks}m2", cluster.details.erasure_profiles)
+    return ceph("osd", "erasure-code-profile", "set", name, f"k={pool.data_chunks}", "m=2")
+
+
+def _free_name(wanted: str, taken: Collection[str]) -> str:
+    wanted = _NOT_IN_NAMES.sub("_", wanted)
+    names = (f"{wanted}_{number}" if number > 1 else wanted for number in count(1))
+    return next(name for name in names if name not in taken)
 
 
 def wider_level(pool: Pool, inputs: CheckInputs) -> str:
@@ -39,12 +141,26 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
     return ""
 
 
-def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[str]:
-    """Yield the commands that give the pool a CRUSH rule with the failure domain `level`."""
-    if not (rule := redundancy.find_rule(pool.rule, inputs.cluster)):
+def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[Remedy]:
+    """Yield the remedy that gives the pool a new CRUSH rule with the failure domain `level`."""
+    cluster = inputs.cluster
+    if not (rule := redundancy.find_rule(pool.rule, cluster)):
         return
     classes = [rule.device_class] if rule.device_class else []
-    name = "_".join((pool.name if pool.erasure_coded else rule.root, level, *classes))
+    # Ceph answers the creation of a rule whose name exists with success, whatever that rule does.
+    taken = {*(other.name for other in cluster.crush_rules), *cluster.details.erasure_profiles}
+    prefix = pool.name if pool.erasure_coded else rule.root
+    name = _free_name("_".join((prefix, level, *classes)), taken)
+    yield Remedy(
+        goal=f"a wider rule for pool {pool.name}",
+        commands=(*_create_rule(name, pool, rule, level), set_pool(pool, "crush_rule", name)),
+        edits=({"pool": pool.name, "rule": name, "steps": _rule_steps(pool, rule, level)},),
+        obstacle=_stretch_obstacle(cluster) or broken_pgs_obstacle(cluster),
+    )
+
+
+def _create_rule(name: str, pool: Pool, rule: CrushRule, level: str) -> Iterator[str]:
+    classes = [rule.device_class] if rule.device_class else []
     if pool.erasure_coded:
         chunks = (f"k={pool.data_chunks}", f"m={pool.size - pool.data_chunks}")
         place = (f"crush-root={rule.root}", f"crush-failure-domain={level}")
@@ -53,18 +169,64 @@ def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[str]:
         yield ceph("osd", "crush", "rule", "create-erasure", name, name)
     else:
         yield ceph("osd", "crush", "rule", "create-replicated", name, rule.root, level, *classes)
-    yield set_pool(pool, "crush_rule", name)
 
 
-def more_copies(pool: Pool) -> Iterator[str]:
-    if not pool.erasure_coded and pool.size < COPIES:
-        yield set_pool(pool, "size", COPIES)
+def _rule_steps(pool: Pool, rule: CrushRule, level: str) -> list[str]:
+    """Return the steps of the rule that the commands of `_create_rule` create."""
+    take = f"take {rule.root}{rule.device_class and ' class '}{rule.device_class}"
+    if pool.erasure_coded:
+        tries = ("set_chooseleaf_tries 5", "set_choose_tries 100")
+        return [*tries, take, f"chooseleaf indep 0 type {level}", "emit"]
+    return [take, f"chooseleaf firstn 0 type {level}", "emit"]
 
 
-def survive(pool: Pool, inputs: CheckInputs) -> Iterator[str]:
-    """Yield the commands that let a pool survive the loss of one OSD, host or rack."""
+def survive(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
+    """Yield the remedies that let a pool survive the loss of one OSD, host or rack."""
     if level := wider_level(pool, inputs):
         yield from spread(pool, level, inputs)
-    yield from more_copies(pool)
+    yield from more_copies(pool, inputs)
     if pool.size == pool.min_size > (pool.data_chunks or 1) + 1:
-        yield set_pool(pool, "min_size", pool.size - 1)
+        yield set_min_size(pool, pool.size - 1, inputs.cluster)
+
+
+def pg_log_obstacle(cluster: Cluster) -> str:
+    """Return the upgrade that must come before any PG splits or merges, or ""."""
+    for version in upgrades.running_versions(cluster):
+        for fault in (fault for fault in known_versions.PG_LOG_DUPS if version in fault):
+            fixed, running = map(releases.format_version, (fault.fixed, version))
+            return f"upgrade to {fixed} or later, as {running} {fault.effect}"
+    return ""
+
+
+def _pg_num_obstacle(pool: Pool, cluster: Cluster) -> str:
+    if any(details.cache_of for details in cluster.details.pools if details.name == pool.name):
+        return "remove the cache tier, whose PGs Ceph splits only by force"
+    return (
+        pg_log_obstacle(cluster)
+        or _flag_obstacle(pool, "nopgchange")
+        or broken_pgs_obstacle(cluster)
+    )
+
+
+def more_pgs(pool: Pool, pg_num: int, cluster: Cluster) -> Remedy:
+    pg_num = min(pg_num, _MOST_PGS)
+    limit = int(pool.parameters.get("pg_num_max", 0))
+    is_limited = 0 < limit < pg_num
+    return Remedy(
+        goal=f"more PGs for pool {pool.name}",
+        commands=(set_pool(pool, "pg_num", pg_num),),
+        edits=({"pool": pool.name, "pg_num": pg_num},),
+        added_pg_replicas=(pg_num - pool.pg_num) * pool.size,
+        obstacle=_pg_num_obstacle(pool, cluster)
+        or (f"raise the pool's pg_num_max, which is {limit}" if is_limited else ""),
+    )
+
+
+def autoscale(pool: Pool, cluster: Cluster) -> Remedy:
+    return Remedy(
+        goal=f"the autoscaler for pool {pool.name}",
+        commands=(set_pool(pool, "pg_autoscale_mode", "on"),),
+        effect="how much data moves depends on the autoscaler's choice, which "
+        "`ceph osd pool autoscale-status` shows",
+        obstacle=_pg_num_obstacle(pool, cluster),
+    )

@@ -1,19 +1,20 @@
-"""Checks flags, versions, memory and cephx. Each public function is one check of `table.py`."""
+"""Checks flags, memory and cephx. Each public function is one check of `table.py`."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from dataclasses import replace
 
-from orchestrator.audit.findings import CheckInputs, Problem, Severity
-from orchestrator.audit.remedies import ceph, set_pool
+from orchestrator.audit import state, upgrades
+from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
+from orchestrator.audit.remedies import ceph, pg_log_obstacle, set_pool
 from orchestrator.model.applications import redundancy
-from orchestrator.model.disks import decommissioning
-from orchestrator.model.formats.raw import mapping_at, text_at
-from orchestrator.planning.config import osd_release
+from orchestrator.model.disks import decommissioning, rule_places
+from orchestrator.model.facts import Cluster
 from orchestrator.planning.options import option_values
 from orchestrator.planning.osds import osd_memory
-from orchestrator.planning.upgrades import autoscaler, insecure_keys, releases, version_warnings
+from orchestrator.planning.upgrades import autoscaler, insecure_keys, known_versions
+from orchestrator.shared.wording import format_bytes, pluralize
 
 _FLAGS = {
-    "pauserd": "clients cannot read or write",
     "noout": "the replicas of a dead OSD are not restored",
     "norecover": "missing replicas are not restored",
     "nobackfill": "the replicas of a dead OSD are not restored",
@@ -27,9 +28,12 @@ _FLAGS = {
 }
 _MILD_FLAGS = frozenset({"noin", "noautoscale"})
 _RECLAIM = "auth_allow_insecure_global_id_reclaim"
+_RECLAIM_USED = "AUTH_INSECURE_GLOBAL_ID_RECLAIM"
+_RECLAIM_ALLOWED = "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED"
+_LEAST_MEMORY_PER_OSD = 2 << 30
 _INSECURE_CHECKS = {
-    "AUTH_INSECURE_GLOBAL_ID_RECLAIM": "ceph health detail",
-    "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED": f"ceph config set mon {_RECLAIM} false",
+    _RECLAIM_USED: "ceph health detail",
+    _RECLAIM_ALLOWED: f"ceph config set mon {_RECLAIM} false",
     insecure_keys.KEYS: "ceph health detail",
     insecure_keys.TICKETS: f"ceph mon set auth_service_cipher {insecure_keys.SECURE}",
 }
@@ -51,12 +55,10 @@ def flags(inputs: CheckInputs) -> Iterator[Problem]:
     planned |= {("", autoscaler.FLAG)} if autoscaler.is_paused_by_us(inputs.cluster) else set()
     for who, names in inputs.cluster.osd_flags.items():
         for flag in (flag for flag in names if flag in _FLAGS and (who, flag) not in planned):
-            name = "pause" if flag == "pauserd" else flag
-            command = ceph("osd", "unset-group", name, who) if who else ceph("osd", "unset", name)
             yield Problem(
                 Severity.HINT if flag in _MILD_FLAGS else Severity.WARNING,
-                f"{name} is set{who and ' for '}{who}: {_FLAGS[flag]}",
-                ["ceph osd pool unset noautoscale" if flag == "noautoscale" else command],
+                f"{flag} is set{who and ' for '}{who}: {_FLAGS[flag]}",
+                [_unset(flag, who, inputs.cluster)],
             )
     for pool in inputs.cluster.pools or ():
         for name, (off, text) in redundancy.UNCHECKED.items():
@@ -67,49 +69,64 @@ def flags(inputs: CheckInputs) -> Iterator[Problem]:
                 )
 
 
-def faulty_version(inputs: CheckInputs) -> Iterator[Problem]:
-    for version in sorted(releases.count_daemons_by_version(inputs.cluster, "overall")):
-        for text, fixed in version_warnings.faults(version):
-            yield Problem(Severity.WARNING, text, [_upgrade(fixed)])
-
-
-def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:
-    versions = sorted(releases.count_daemons_by_version(inputs.cluster, "overall"))
-    if versions[1:]:
-        names = list(map(releases.format_version, versions))
-        severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
-        yield Problem(severity, f"daemons run {', '.join(names)}", [_upgrade(names[-1])])
-
-
-def _upgrade(version: str) -> str:
-    return f"ceph orch upgrade start --ceph-version {version}"
-
-
-def unfinished_upgrade(inputs: CheckInputs) -> Iterator[Problem]:
-    release = osd_release.release_to_require(inputs.cluster)
-    if releases.major_version(release):
-        text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"
-        yield Problem(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
+def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
+    """Return the remedy that unsets a flag. Without `noout`, Ceph marks the down OSDs out."""
+    command = ceph("osd", "unset-group", flag, who) if who else ceph("osd", "unset", flag)
+    down = [osd for osd in cluster.osds if osd.in_ and not osd.up and flag == "noout"]
+    leaves = [rule_places.leaf(osd, cluster) for osd in down]
+    held_in = [leaf for leaf in leaves if who in {"", leaf.device_class, *leaf.location.values()}]
+    return Remedy(
+        goal=f"unsetting {flag}{who and ' for '}{who}",
+        commands=("ceph osd pool unset noautoscale" if flag == "noautoscale" else command,),
+        edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in held_in),
+        obstacle=pg_log_obstacle(cluster) if flag == "noautoscale" else "",
+    )
 
 
 def memory(inputs: CheckInputs) -> Iterator[Problem]:
-    for host in () if "config" in inputs.cluster.unanswered else inputs.facts.hosts.values():
-        if (budget := osd_memory.memory_targets(host, inputs.cluster)).is_tight:
-            mask = osd_memory.mask_of(host)
-            command = ceph("config", "set", mask, osd_memory.OPTION, budget.largest_safe_target)
-            yield Problem(
-                Severity.WARNING if budget.exceeds_host_memory else Severity.HINT,
-                str(budget),
-                [command],
+    """Yield the hosts with too little memory for their OSDs.
+
+    If the options are unknown, Ceph's default target is assumed, and exceeding it is only a hint.
+    """
+    cluster = inputs.cluster
+    is_assumed = "config" in cluster.unanswered
+    retired = {f"osd.{osd.id}" for osd in cluster.osds if not (osd.up or osd.in_)}
+    for host in inputs.facts.hosts.values():
+        daemons = tuple(daemon for daemon in host.daemons if daemon.name not in retired)
+        demand = osd_memory.memory_targets(replace(host, daemons=daemons), cluster)
+        osds = len(demand.targets)
+        if 0 < host.memory_bytes < osds * _LEAST_MEMORY_PER_OSD:
+            text = (
+                f"{host.name} has {format_bytes(host.memory_bytes)} of memory for "
+                f"{pluralize(osds, 'OSD')}: under 2 GiB each is too little, whatever their target"
             )
+            yield Problem(Severity.WARNING, text, [], [host.name])
+        elif demand.is_tight and is_assumed:
+            text = f"{demand}, if {osd_memory.OPTION} has its default"
+            yield Problem(Severity.HINT, text, ["ceph config dump"], [host.name])
+        elif demand.is_tight:
+            mask = osd_memory.mask_of(host)
+            command = ceph("config", "set", mask, osd_memory.OPTION, demand.largest_safe_target)
+            severity = Severity.WARNING if demand.exceeds_host_memory else Severity.HINT
+            yield Problem(severity, str(demand), [command], [host.name])
 
 
 def insecure_cephx(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the insecure cephx options and health checks. Muted checks count too."""
-    checks = mapping_at(inputs.cluster.status, "health", "checks")
+    """Yield the insecure versions, cephx options and health checks. Muted checks count too."""
+    cluster = inputs.cluster
+    # Only mended mons list ciphers. That also covers a distribution's backport of the fix.
+    for version in () if cluster.ciphers else upgrades.running_versions(cluster):
+        for fault in (fault for fault in known_versions.FORGED_TICKETS if version in fault):
+            text = upgrades.describe_fault(version, fault)
+            yield Problem(Severity.WARNING, text, [upgrades.upgrade(cluster)])
+    checks = state.health_checks(cluster)
     for code in (code for code in _INSECURE_CHECKS if code in checks):
-        text = text_at(checks, code, "summary", "message") or code
-        yield Problem(Severity.WARNING, text, [_INSECURE_CHECKS[code]])
+        remedy = _secure(code, _INSECURE_CHECKS[code], checks)
+        yield Problem(Severity.WARNING, checks[code].message, [remedy])
+    yield from _insecure_options(inputs)
+
+
+def _insecure_options(inputs: CheckInputs) -> Iterator[Problem]:
     stored = {(entry.who, entry.name, entry.value) for entry in inputs.cluster.config}
     sections = (pair for host in inputs.facts.hosts.values() for pair in host.conf.sections.items())
     in_files = {("", *option) for _, options in sections for option in options.items()}
@@ -119,6 +136,18 @@ def insecure_cephx(inputs: CheckInputs) -> Iterator[Problem]:
         insecure, secure = _INSECURE_OPTIONS[name]
         if option_values.are_equivalent(value, insecure):
             text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
-            yield Problem(
-                Severity.WARNING, text, [ceph("config", "set", who or "global", name, secure)]
-            )
+            command = ceph("config", "set", who or "global", name, secure)
+            remedy = _secure(name, command, state.health_checks(inputs.cluster))
+            yield Problem(Severity.WARNING, text, [remedy])
+
+
+def _secure(name: str, command: str, raised: Collection[str]) -> Remedy:
+    """Return the remedy for an option or a health check, unless it would lock somebody out."""
+    goal, obstacle = f"securing {name}", ""
+    if name in {_RECLAIM, _RECLAIM_ALLOWED} and _RECLAIM_USED in raised:
+        obstacle = "upgrade the clients that `ceph health detail` lists, or they are locked out"
+    elif name == insecure_keys.TICKETS and insecure_keys.KEYS in raised:
+        obstacle = f"give all daemons keys of the type {insecure_keys.SECURE}"
+    elif name.endswith("_required"):
+        obstacle = "give each daemon and client a key, and plan a restart of the whole cluster"
+    return Remedy(goal=goal, commands=(command,), obstacle=obstacle)

@@ -13,6 +13,7 @@ from orchestrator.model.applications.store_contents import ObjectStores
 from orchestrator.model.daemons.containers import Cephadm
 from orchestrator.model.derived import derived
 from orchestrator.model.disks.forecast import Forecast, Move
+from orchestrator.model.facts.details import Details
 from orchestrator.model.facts.host import (
     Lock,
 )
@@ -314,6 +315,7 @@ class Cluster:
       unknown. Ceph is asked only near the end of an upgrade.
     - `files`: NFS exports, their directories, and subvolume groups
     - `mirroring`: the state of everything that we mirror, by names such as `pool/images`
+    - `details`: gathered only for `orchestrator audit`
     """
 
     fsid: Fsid
@@ -356,6 +358,7 @@ class Cluster:
     cephadm: Cephadm | None = None
     files: Files = field(default_factory=Files)
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
+    details: Details = field(default_factory=Details)
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)
     df: Mapping[str, Any] = field(default_factory=dict)

@@ -1,11 +1,15 @@
 """The table of what is known about versions of Ceph, for hosts and Kubernetes alike.
 
-Bring it up to date with each release of Ceph, from its release notes.
+Bring it up to date with each release of Ceph, from its release notes, and then set `CHECKED_ON`.
 """
 
 from dataclasses import dataclass
+from datetime import date
 
 from orchestrator.planning.upgrades.releases import Version
+
+CHECKED_ON = date(2026, 11, 18)
+"""The day as of which this table is complete."""
 
 NEWEST = 21
 """The newest supported release. A newer one needs `spec.cephVersion.allowUnsupported`."""
@@ -23,6 +27,7 @@ class Fault:
     first: Version
     fixed: Version
     effect: str
+    source: str = ""
 
     def __contains__(self, version: Version | None) -> bool:
         return version is not None and self.first <= version < self.fixed
@@ -44,12 +49,69 @@ class Since:
         )
 
 
+@dataclass(frozen=True, slots=True)
+class Release:
+    """The last version of a release, and its end of life. That is planned unless it `has_ended`."""
+
+    latest: Version
+    end_of_life: date
+    has_ended: bool = True
+
+
+RELEASES_SOURCE = "https://docs.ceph.com/en/latest/releases/"
+RELEASES = {
+    10: Release((10, 2, 11), date(2018, 7, 1)),
+    11: Release((11, 2, 1), date(2017, 8, 1)),
+    12: Release((12, 2, 13), date(2020, 3, 1)),
+    13: Release((13, 2, 10), date(2020, 7, 22)),
+    14: Release((14, 2, 22), date(2021, 6, 30)),
+    15: Release((15, 2, 17), date(2022, 8, 9)),
+    16: Release((16, 2, 15), date(2024, 3, 4)),
+    17: Release((17, 2, 9), date(2025, 1, 13)),
+    18: Release((18, 2, 8), date(2026, 3, 20)),
+    19: Release((19, 2, 7), date(2026, 10, 31), has_ended=False),
+    20: Release((20, 2, 5), date(2027, 6, 1), has_ended=False),
+    21: Release((21, 2, 0), date(2028, 10, 28), has_ended=False),
+}
+
+_TRACKER = "https://tracker.ceph.com/issues/"
+
 BAD_VERSIONS = (
-    Fault((17, 2, 8), (17, 2, 9), "has a critical bug in BlueStore"),
-    Fault((18, 2, 5), (18, 2, 7), "has a critical bug in BlueStore"),
-    Fault((19, 2, 1), (19, 2, 2), "can lose the data of an S3 object that is copied onto itself"),
+    Fault((17, 2, 8), (17, 2, 9), "has a critical bug in BlueStore", f"{_TRACKER}69764"),
+    Fault((18, 2, 5), (18, 2, 7), "has a critical bug in BlueStore", f"{_TRACKER}69764"),
+    Fault(
+        (19, 2, 1),
+        (19, 2, 2),
+        "can lose the data of an S3 object that is copied onto itself",
+        f"{RELEASES_SOURCE}squid/",
+    ),
 )
 """The bugs that have no workaround except another version."""
+
+PG_LOG_DUPS = tuple(
+    Fault(first, fixed, "can run OSDs out of memory after PGs split or merge", f"{_TRACKER}53729")
+    for first, fixed in (((15, 2, 0), (16, 2, 11)), ((17, 2, 0), (17, 2, 4)))
+)
+"""Duplicate entries of the PG logs are no longer trimmed, and a restart loads them all again."""
+
+OMAP_CONVERSION = Fault(
+    (16, 2, 0),
+    (16, 2, 7),
+    "can corrupt OSDs of an older release when it repairs or converts them",
+    f"{_TRACKER}53062",
+)
+
+SLOW_ACTIVATION = Fault((16, 2, 11), (16, 2, 12), "activates OSDs very slowly", f"{_TRACKER}57627")
+
+FORGED_TICKETS = tuple(
+    Fault(first, fixed, "lets the owner of any key forge an admin's tickets", "CVE-2025-30156")
+    for first, fixed in (((0, 0, 0), (19, 2, 6)), ((19, 3, 0), (20, 2, 4)))
+)
+
+LAST_WITH_FILESTORE = 17
+FIRST_WITH_CEPHADM = 15
+LONGEST_JUMP = 2
+"""Ceph allows an upgrade over this many releases."""
 
 BAD_JUMPS = {
     (16, 18): "OSDs of 16 claim a feature of 18, so Ceph can call the upgrade finished too early",
@@ -57,7 +119,9 @@ BAD_JUMPS = {
 """The upgrades from one release to another that Ceph allows, but advises against."""
 
 # The bugs for which the plan has a workaround.
-ELASTIC_SHARED_BLOBS = Fault((19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools")
+ELASTIC_SHARED_BLOBS = Fault(
+    (19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools", f"{_TRACKER}70390"
+)
 READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
 
 BAD_FOR_GATEWAYS = (

@@ -17,7 +17,9 @@ case $(timeout 60 $ceph mgr stat --format=json < /dev/null) in
   *'"available":true'*)
     ask 'pg ls' pg ls --format=plain
     ask 'osd df' osd df --format=json
-    ask 'orch ps' orch ps --format=json
+    for name in 'orch ps' 'device ls' 'balancer status'; do
+      ask "$name" $name --format=json
+    done
     osd=$(timeout 60 $ceph osd dump < /dev/null | sed -n 's/^\(osd\.[0-9]*\) up .*/\1/p' | head -n 1)
     ask 'config show' config show "$osd" --format=json
     ;;

@@ -1,0 +1,208 @@
+"""Checks how much capacity is left, or wasted. Each public function is one check of `table.py`."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from orchestrator.audit import remedies, state
+from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import rule_places
+from orchestrator.model.facts import Cluster, OsdUsage
+from orchestrator.model.names import OsdId
+from orchestrator.shared.wording import format_bytes, join_limited
+
+_NEARLY_FULL = 0.8
+_FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
+_LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
+_DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+_RATIO_MARGIN = 0.02
+"""How far below a ratio each OSD must be before the ratio is lowered."""
+_WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 1 << 30
+
+
+def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
+    """Group the OSDs' usage by CRUSH root and device class. The keys are names for messages."""
+    usage = cluster.osd_usage or {}
+    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size]
+    has_several_roots = len({osd.location.get("root") for osd in osds}) > 1
+
+    def name(osd: rule_places.Leaf) -> str:
+        root = f" in {osd.location.get('root')}" if has_several_roots else ""
+        return f"the {osd.device_class or 'other'} OSDs{root}"
+
+    return {
+        group: {osd.id: usage[osd.id] for osd in members}
+        for group, members in grouped(osds, name).items()
+    }
+
+
+def _fill(osds: Iterable[OsdUsage]) -> float:
+    used, sizes = zip(*((osd.used, osd.size) for osd in osds), strict=True)
+    return float(sum(used) / sum(sizes))
+
+
+def nearly_full(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster = inputs.cluster
+    fills = {name: _fill(usage.values()) for name, usage in _usage_by_class(cluster).items()}
+    if len(fills) == 1:  # the total says the same, and is no estimate
+        fills = {}
+    if total := cluster.df.get("total_bytes"):
+        fills = {"all OSDs": cluster.df.get("total_used_raw_bytes", 0) / total, **fills}
+    for name, fill in fills.items():
+        if fill >= _NEARLY_FULL:
+            limit = cluster.full_ratios.get("full", _DEFAULT_RATIOS["full"])
+            text = f"{name} are {fill:.0%} full on average, and writes stop at {limit:.0%} on one"
+            yield Problem(Severity.WARNING, text, ["ceph df"])
+
+
+def raised_ratios(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the full ratios that are above Ceph's defaults.
+
+    It is a warning if recovery or clients may fill an OSD beyond the default of `full`.
+    """
+    ratios = {name: round(ratio, 3) for name, ratio in inputs.cluster.full_ratios.items()}
+    raised = [name for name, default in _DEFAULT_RATIOS.items() if ratios.get(name, 0) > default]
+    if raised:
+        full = _DEFAULT_RATIOS["full"]
+        is_serious = "full" in raised or ratios.get("backfillfull", 0) >= full
+        texts = (f"{name} is {ratios[name]} instead of {_DEFAULT_RATIOS[name]}" for name in raised)
+        yield Problem(
+            Severity.WARNING if is_serious else Severity.HINT,
+            f"the ratio {', '.join(texts)}",
+            _lower_ratios(raised, inputs.cluster),
+        )
+
+
+def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
+    """Return the remedies that reset the ratios, or what must come first.
+
+    The ratios must stay in their order. So if one cannot be lowered, the higher ones stay above it.
+    """
+    fills = [osd.used / osd.size for osd in (cluster.osd_usage or {}).values() if osd.size]
+    is_known = bool(fills) or cluster.osd_usage is None  # None: the pools are nearly empty
+    checks = state.health_checks(cluster)
+    is_over_a_ratio = bool(checks.keys() & {"OSD_NEARFULL", "OSD_BACKFILLFULL", "OSD_FULL"})
+    lowest_allowed, suggestions = 0.0, []
+    for name in names:
+        default = _DEFAULT_RATIOS[name]
+        most = default - _RATIO_MARGIN
+        has_room = is_known and max(fills, default=0) < most and not is_over_a_ratio
+        # `nearfull` only raises a warning, and stops nothing.
+        is_safe = (has_room or name == "nearfull") and default > lowest_allowed
+        lowest_allowed = default if is_safe else cluster.full_ratios[name]
+        obstacle = f"add disks or delete data, until `ceph osd df` has all OSDs under {most:.0%}"
+        suggestions.append(
+            Remedy(
+                goal=f"a lower ratio {name}",
+                commands=(remedies.ceph("osd", f"set-{name}-ratio", default),),
+                obstacle="" if is_safe else obstacle,
+            )
+        )
+    return suggestions
+
+
+def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the device classes whose uneven usage wastes capacity.
+
+    Writes stop as soon as the fullest OSD is full.
+    """
+    cluster = inputs.cluster
+    for name, usage in _usage_by_class(cluster).items():
+        fills = {osd: usage[osd].used / usage[osd].size for osd in usage}
+        fullest = max(fills, key=fills.__getitem__)
+        mean, most = _fill(usage.values()), fills[fullest]
+        if most >= _FILL_FOR_HINT and (lost := 1 - mean / most) >= _LOSS_FOR_HINT:
+            size = sum(osd.size for osd in usage.values())
+            raw = format_bytes(lost * size * cluster.full_ratios.get("full", 1))
+            text = (
+                f"osd.{fullest} is {most:.0%} full, {name} {mean:.0%} on "
+                f"average: {raw} of raw capacity cannot be used"
+            )
+            is_serious = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
+            excess = sum(max(0.0, osd.used - mean * osd.size) for osd in usage.values())
+            effect = f"up to {format_bytes(excess)} move, until {name} are near {mean:.0%} full"
+            yield Problem(
+                Severity.WARNING if is_serious else Severity.HINT, text, [_balance(cluster, effect)]
+            )
+
+
+def _balance(cluster: Cluster, effect: str) -> Remedy:
+    details, goal = cluster.details, "balancing"
+    if details.is_balancer_on is None and details.upmap_entries:
+        effect = (
+            f"there are {details.upmap_entries} upmap entries, so the balancer has run. If it is "
+            "still on, it needs more PGs, or a lower mgr/balancer/upmap_max_deviation"
+        )
+        return Remedy(goal=goal, commands=("ceph balancer status",), effect=effect)
+    commands = ["ceph balancer mode upmap", "ceph balancer on"]
+    if details.is_balancer_on:
+        commands[1] = "ceph config set mgr mgr/balancer/upmap_max_deviation 1"
+    obstacle = remedies.broken_pgs_obstacle(cluster)
+    # Release names sort alphabetically.
+    if details.oldest_client == "unknown" or "" < details.oldest_client < "luminous":
+        obstacle = (
+            f"the cluster admits clients as old as {details.oldest_client}, which do not know "
+            "upmaps. If `ceph features` lists none, raise require_min_compat_client to luminous"
+        )
+    return Remedy(goal=goal, commands=tuple(commands), obstacle=obstacle, effect=effect)
+
+
+def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the rules whose failure domains differ so much that the largest cannot be filled."""
+    cluster, seen = inputs.cluster, set()
+    osds, usage = rule_places.weighted(cluster), cluster.osd_usage or {}
+    for group in inputs.evaluator.rules.alike:
+        names = [pool.name for pool in group.pools if not state.is_mgr_pool(pool.name)]
+        if len(group.takes) != 1 or not names or group.takes[0] in seen:
+            continue
+        take = group.takes[0]
+        seen.add(take)
+        (count, level), members = take.levels[0], [osd for osd in osds if take.reaches(osd)]
+        weights: dict[str, float] = defaultdict(float)
+        for osd in (osd for osd in members if level in osd.location):
+            weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)
+        usable = _usable_share(weights, min(count, take.copies))
+        if usable <= 1 - _LOSS_FOR_HINT:
+            smallest, *_, largest = sorted(weights, key=weights.__getitem__)
+            least, most = weights[smallest], weights[largest]
+            text = (
+                f"{level} {largest} weighs {most:.1f}, and {smallest} {least:.1f}: "
+                f"{join_limited(names, state.MAX_NAMES)} cannot use {1 - usable:.0%} of the disks"
+            )
+            measured = [usage[osd.id] for osd in members if osd.id in usage and usage[osd.id].size]
+            is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
+            is_serious = is_filling and usable <= 1 - _LOSS_FOR_WARNING
+            severity = Severity.WARNING if is_serious else Severity.HINT
+            yield Problem(severity, text, ["ceph osd df tree"], [largest, smallest, *names])
+
+
+def _usable_share(weights: Mapping[str, float], domains_per_pg: int) -> float:
+    """Return the share of the total weight that can be filled, however well PGs are balanced.
+
+    A failure domain has at most one part of each PG. So none takes more than that share of the
+    data, and the rest of a heavier domain stays empty.
+    """
+    descending = sorted(weights.values(), reverse=True)
+    if len(descending) < domains_per_pg or not sum(descending):
+        return 1.0
+    per_domain = min(
+        sum(descending[capped:]) / (domains_per_pg - capped) for capped in range(domains_per_pg)
+    )
+    return per_domain * domains_per_pg / sum(descending)
+
+
+def wasteful_pools(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster = inputs.cluster
+    pools = {pool.name: pool for pool in cluster.pools or ()}
+    for usage in (usage for usage in cluster.details.pools if usage.name in pools):
+        pool = pools[usage.name]
+        expected = usage.data_bytes * pool.size / (pool.data_chunks or 1)
+        waste = usage.allocated_bytes - expected
+        if waste >= _NOTABLE_WASTE and usage.allocated_bytes >= _WASTEFUL_FACTOR * expected > 0:
+            text = (
+                f"pool {pool.name} takes {format_bytes(usage.allocated_bytes)} on disk, where its "
+                f"data and redundancy need {format_bytes(expected)}"
+            )
+            is_serious = waste >= _LOSS_FOR_HINT * cluster.df.get("total_bytes", 0)
+            severity = Severity.WARNING if is_serious else Severity.HINT
+            yield Problem(severity, text, ["ceph df detail"], [pool.name])

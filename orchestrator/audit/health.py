@@ -1,0 +1,232 @@
+"""Checks what is broken today. Each public function is one check of `table.py`.
+
+The checks of losses skip what is broken already. So each such state must be a finding here, at
+least as severe as the risk that came true.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.audit import state
+from orchestrator.audit.findings import CheckInputs, Problem, Severity
+from orchestrator.audit.remedies import ceph
+from orchestrator.model.facts import Cluster, DaemonType, Filesystem
+from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.shared.wording import join_limited, pluralize
+
+_DETAIL = "ceph health detail"
+_STOPPED_STATES = ("down", "incomplete", "stale", "peered")
+_OF_DAMAGE = (
+    *("OBJECT_UNFOUND", "PG_DAMAGED", "OSD_SCRUB_ERRORS"),
+    *("MDS_DAMAGE", "MDS_DAMAGED", "MDS_READ_ONLY"),
+)
+_OF_STOPPED_FILESYSTEMS = ("MDS_ALL_DOWN", "FS_DEGRADED", "FS_WITH_FAILED_MDS")
+_OF_MISSING_REPLICAS = ("OSD_DOWN", "OSD_HOST_DOWN", "PG_DEGRADED", "MON_DOWN", "MGR_DOWN")
+_OF_NEAR_FAILURES = (
+    *("OSD_NEARFULL", "OSD_BACKFILLFULL", "PG_BACKFILL_FULL", "PG_RECOVERY_FULL", "POOL_FULL"),
+    *("POOL_NEARFULL", "POOL_BACKFILLFULL", "MON_DISK_CRIT", "MON_CLOCK_SKEW", "MON_NETSPLIT"),
+    *("DEVICE_HEALTH", "DEVICE_HEALTH_TOOMANY", "OSD_TOO_MANY_REPAIRS", "BLUEFS_LOW_SPACE"),
+)
+_SERIOUS = frozenset(
+    {"OSD_FULL", "PG_AVAILABILITY"}.union(
+        _OF_DAMAGE, _OF_STOPPED_FILESYSTEMS, _OF_MISSING_REPLICAS, _OF_NEAR_FAILURES
+    )
+)
+"""The health checks that mean a present or near outage or loss of data."""
+_ERRORS_WITHOUT_OUTAGE = ("MGR_MODULE_ERROR", "DAEMON_OLD_VERSION", "OSD_UNREACHABLE", "AUTH_")
+"""Clients keep working despite the errors whose codes begin like this."""
+
+
+def stopped_cluster(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield what stops the clients of all pools: no quorum, the flag `pause`, or full OSDs."""
+    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    if 2 * len(cluster.quorum_names) <= len(cluster.mons):
+        text = f"only {len(cluster.quorum_names)} of {len(cluster.mons)} mons are in the quorum"
+        yield Problem(Severity.CRITICAL, text, ["ceph mon stat"])
+    if {"pauserd", "pausewr"} & {*cluster.osd_flags.get("", ())}:
+        text = "pause is set: clients cannot read or write"
+        yield Problem(Severity.CRITICAL, text, ["ceph osd unset pause"])
+    if full := [osd.id for osd in cluster.osds if osd.full and osd.in_]:
+        text = f"writes stop, as there is no capacity on {state.list_osds(full)}"
+        yield Problem(Severity.CRITICAL, text, ["ceph osd df"], state.osd_names(full))
+    elif "OSD_FULL" in checks:
+        yield Problem(Severity.CRITICAL, f"writes stop. {checks['OSD_FULL']}", ["ceph osd df"])
+
+
+def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
+    commands = ["ceph pg dump_stuck inactive stale", *_tree_if_down(cluster)]
+    pg_nums = {pool.name: pool.pg_num for pool in cluster.pools or ()}
+    for name in sorted(stopped, key=lambda name: -stopped[name]):
+        severity = Severity.WARNING if state.is_mgr_pool(name) else Severity.CRITICAL
+        text = f"pool {name} is stopped: {stopped[name]} of {pg_nums[name]} PGs have too few OSDs"
+        yield Problem(severity, text, commands, [name])
+    reported, of_mgr = state.count_pgs(cluster, *_STOPPED_STATES), _count_mgr_pgs(cluster)
+    if reported and all(map(state.is_mgr_pool, stopped)) and reported > sum(stopped.values()):
+        words = [word for word in _STOPPED_STATES if state.count_pgs(cluster, word)]
+        text = f"Ceph reports {pluralize(reported, 'PG')} as {' or '.join(words)}"
+        has_other_pools = sum(pg_nums.values()) > of_mgr
+        severity = Severity.CRITICAL if has_other_pools else Severity.WARNING
+        yield Problem(severity, f"{text}, so their clients are stopped", commands)
+    elif not stopped:
+        yield from _possibly_stopped_pools(cluster)
+    has_full_osd = "OSD_FULL" in state.health_checks(cluster)
+    for pool in (pool for pool in cluster.details.pools if pool.is_full and not has_full_osd):
+        text = f"pool {pool.name} takes no writes, as it has reached its quota or is full"
+        yield Problem(Severity.WARNING, text, ["ceph df detail"], [pool.name])
+
+
+def _count_mgr_pgs(cluster: Cluster) -> int:
+    return sum(pool.pg_num for pool in cluster.pools or () if state.is_mgr_pool(pool.name))
+
+
+def _possibly_stopped_pools(cluster: Cluster) -> Iterator[Problem]:
+    """Yield a warning if PGs have been peering or unknown for so long that Ceph reports it."""
+    if check := state.health_checks(cluster).get("PG_AVAILABILITY"):
+        yield Problem(Severity.WARNING, str(check), [_DETAIL])
+
+
+def _stopped_pgs_by_pool(inputs: CheckInputs) -> Mapping[str, int]:
+    """Count each pool's PGs that are certain to be stopped, because their OSDs are down.
+
+    Without the placement of PGs, that is certain only if too few OSDs are up for any PG.
+    """
+    stopped = dict(inputs.today.damage.inactive_pgs)
+    cluster = inputs.cluster
+    up = {osd.id for osd in cluster.osds if osd.up}
+    if len(up) < len(cluster.osds) and not cluster.tiebreaker:
+        for pool in cluster.pools or ():
+            if len(up) < pool.min_size:
+                stopped[pool.name] = pool.pg_num
+    return stopped
+
+
+def _tree_if_down(cluster: Cluster) -> list[str]:
+    return ["ceph osd tree down"] if any(not osd.up for osd in cluster.osds) else []
+
+
+def stopped_filesystems(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster, stopped_pool_names = inputs.cluster, _stopped_pgs_by_pool(inputs)
+    causes = {
+        filesystem.name: cause
+        for filesystem in cluster.filesystems or ()
+        if (cause := _why_stopped(filesystem, stopped_pool_names))
+    }
+    for name, cause in causes.items():
+        text = f"filesystem {name} is stopped: {cause}"
+        yield Problem(Severity.CRITICAL, text, [ceph("fs", "status", name)], [name])
+    checks = state.health_checks(cluster)
+    for code in () if causes else _OF_STOPPED_FILESYSTEMS:
+        if code in checks:
+            yield Problem(Severity.CRITICAL, str(checks[code]), ["ceph fs status"])
+
+
+def _why_stopped(filesystem: Filesystem, stopped_pool_names: Mapping[str, int]) -> str:
+    states = filesystem.mds_states or {}
+    active = sum(states.get(name) != "laggy" for name in filesystem.active)
+    # An MDS that hands over its rank, after `max_mds` was lowered, still serves it.
+    handing_over = [*states.values()].count("up:stopping") if active else 0
+    if not active:
+        return "no MDS is active"
+    if active + handing_over < filesystem.ranks:
+        return f"only {active} of its {filesystem.ranks} ranks have an active MDS"
+    pools = (filesystem.metadata_pool, *filesystem.data_pools)
+    return next((f"so is its pool {pool}" for pool in pools if pool in stopped_pool_names), "")
+
+
+def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the object stores that have a stopped pool, or no RGW.
+
+    The latter is only a warning, because the pools may be left over from a store that is gone.
+    """
+    cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
+    pools = [pool for pool in cluster.pools or () if "rgw" in pool.applications]
+    zone_of = {pool.name: pool.name.partition(".rgw.")[0] for pool in pools if ".rgw." in pool.name}
+    gateways = mapping_at(cluster.status, "servicemap", "services", "rgw", "daemons")
+    served = {text_at(gateways, name, "metadata", "zone_name") for name in gateways} - {""}
+    for zone in sorted({*zone_of.values()} - {""}):
+        zone_pools = [pool for pool in pools if zone_of.get(pool.name) == zone]
+        has_objects = any(pool.stored and ".buckets." in pool.name for pool in zone_pools)
+        if names := [pool.name for pool in zone_pools if pool.name in stopped]:
+            text = f"object store {zone} is stopped: so is its pool {names[0]}"
+            yield Problem(Severity.CRITICAL, text, ["ceph pg dump_stuck inactive stale"], [zone])
+        elif zone not in served and (has_objects or not served) and _knows_gateways(inputs):
+            text = f"object store {zone} has pools, but no RGW runs for it"
+            yield Problem(Severity.WARNING, text, ["ceph service dump"], [zone])
+
+
+def _knows_gateways(inputs: CheckInputs) -> bool:
+    """Return whether the service map can be trusted. An RGW that has just started is not in it."""
+    services = mapping_at(inputs.cluster.status, "servicemap")
+    hosts = inputs.facts.hosts.values()
+    has_running_gateway = any(
+        daemon.running for host in hosts for daemon in host.daemons_of(DaemonType.RGW)
+    )
+    is_registered = "rgw" in mapping_at(services, "services")
+    return bool(services) and (is_registered or not has_running_gateway)
+
+
+def damaged_data(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    unfound = [pool for pool in cluster.details.pools if pool.unfound_objects > 0]
+    for pool in unfound:
+        text = f"pool {pool.name} has {pluralize(pool.unfound_objects, 'unfound object')}"
+        yield Problem(Severity.CRITICAL, text, [_DETAIL], [pool.name])
+    for code in (code for code in _OF_DAMAGE if code in checks):
+        yield Problem(Severity.CRITICAL, str(checks[code]), [_DETAIL])
+    # The PG states are ahead of the health checks by some seconds.
+    damaged = state.count_pgs(cluster, "inconsistent", "recovery_unfound", "backfill_unfound")
+    if damaged and "PG_DAMAGED" not in checks:
+        text = f"objects are inconsistent or unfound in {pluralize(damaged, 'PG')}"
+        yield Problem(Severity.CRITICAL, text, [_DETAIL])
+
+
+def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
+    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    if down := state.down_osds(cluster):
+        text = f"{len(down)} of {len(cluster.osds)} OSDs are down: {state.list_osds(down)}"
+        yield Problem(Severity.WARNING, text, _tree_if_down(cluster), state.osd_names(down))
+    if degraded := state.count_pgs(cluster, "degraded", "undersized"):
+        text = f"replicas are missing in {pluralize(degraded, 'PG')}"
+        yield Problem(Severity.WARNING, text, ["ceph pg dump_stuck undersized degraded"])
+    if absent := [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]:
+        text = f"the quorum lacks {join_limited([f'mon.{name}' for name in absent])}"
+        yield Problem(Severity.WARNING, text, ["ceph mon stat"])
+    explained = {
+        "OSD_DOWN": down,
+        "OSD_HOST_DOWN": down,
+        "PG_DEGRADED": degraded,
+        "MON_DOWN": absent,
+    }
+    for code in (code for code in _OF_MISSING_REPLICAS if code in checks):
+        if checks[code].is_muted or not explained.get(code):
+            yield Problem(Severity.WARNING, str(checks[code]), [_DETAIL])
+
+
+def other_health_checks(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the health checks that no other finding covers. A muted check counts if it is serious.
+
+    Ceph's ordinary warnings are hints, because `ceph status` shows them too.
+    """
+    covered = {"OSDMAP_FLAGS", "OSD_FLAGS", *(_SERIOUS - {*_OF_NEAR_FAILURES})}
+    checks = state.health_checks(inputs.cluster)
+    for check in (check for check in checks.values() if check.code not in covered):
+        if check.is_error and not check.code.startswith(_ERRORS_WITHOUT_OUTAGE):
+            yield Problem(Severity.CRITICAL, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
+        elif check.is_error:
+            yield Problem(Severity.WARNING, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
+        elif check.code in _SERIOUS:
+            yield Problem(Severity.WARNING, str(check), [_DETAIL], [check.code])
+        elif not check.is_muted:
+            yield Problem(Severity.HINT, str(check), [_DETAIL], [check.code])
+    is_error = text_at(inputs.cluster.status, "health", "status") == "HEALTH_ERR"
+    if is_error and not any(check.is_error for check in checks.values()):
+        yield Problem(Severity.CRITICAL, "Ceph reports HEALTH_ERR", [_DETAIL])
+
+
+def muted_checks(inputs: CheckInputs) -> Iterator[Problem]:
+    checks = state.health_checks(inputs.cluster)
+    muted = {mute.code for mute in inputs.cluster.mutes}
+    muted |= {code for code, check in checks.items() if check.is_muted}
+    for code in sorted(muted & _SERIOUS):
+        text = f"{code} is muted, so HEALTH_OK does not rule it out"
+        yield Problem(Severity.WARNING, text, [ceph("health", "unmute", code)], [code])

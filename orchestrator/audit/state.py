@@ -1,0 +1,80 @@
+"""Reads the cluster's present state for the checks: health checks, PG states, and down OSDs."""
+
+from collections import Counter
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from orchestrator.model.disks import rule_places
+from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.formats.raw import items_at, mapping_at, number_at, text_at
+from orchestrator.model.names import OsdId
+from orchestrator.planning.moves.what_if import LossEvaluator
+from orchestrator.shared.wording import join_limited
+
+MAX_NAMES = 3
+_MGR_POOLS = frozenset({".mgr", "device_health_metrics"})
+
+
+class HealthCheck(NamedTuple):
+    """One of Ceph's health checks that is raised now."""
+
+    code: str
+    is_error: bool
+    is_muted: bool
+    message: str
+
+    def __str__(self) -> str:
+        return f"{self.code}{' (muted)' if self.is_muted else ''}: {self.message}"
+
+
+def health_checks(cluster: Cluster) -> dict[str, HealthCheck]:
+    """Return the raised health checks by code, including the muted ones."""
+    checks = mapping_at(cluster.status, "health", "checks")
+    muted_codes = {mute.code for mute in cluster.mutes}
+    return {
+        code: HealthCheck(
+            code=code,
+            is_error=text_at(checks, code, "severity") == "HEALTH_ERR",
+            is_muted=code in muted_codes or bool(mapping_at(checks, code).get("muted")),
+            message=text_at(checks, code, "summary", "message") or "raised",
+        )
+        for code in checks
+    }
+
+
+def pgs_by_state(cluster: Cluster) -> Counter[frozenset[str]]:
+    """Count the PGs by the words of their state, such as `active` and `clean`."""
+    counts: Counter[frozenset[str]] = Counter()
+    for entry in items_at(mapping_at(cluster.status, "pgmap"), "pgs_by_state", dict):
+        words = frozenset(text_at(entry, "state_name").split("+"))
+        counts[words] += int(number_at(entry, "count") or 0)
+    return +counts
+
+
+def count_pgs(cluster: Cluster, *words: str) -> int:
+    """Count the PGs that have any of these words in their state."""
+    return sum(count for state, count in pgs_by_state(cluster).items() if state & {*words})
+
+
+def down_osds(cluster: Cluster) -> list[OsdId]:
+    """Return the OSDs that are down, and to which CRUSH still assigns data."""
+    weighted = {osd.id for osd in rule_places.weighted(cluster)}
+    return [osd.id for osd in cluster.osds if osd.id in weighted and not osd.up]
+
+
+def osds_of(pool: Pool, cluster: Cluster, evaluator: LossEvaluator) -> list[rule_places.Leaf]:
+    """Return the OSDs that the pool's CRUSH rule can choose."""
+    takes = next(group.takes for group in evaluator.rules.alike if pool in group.pools)
+    return [osd for osd in rule_places.weighted(cluster) if any(t.reaches(osd) for t in takes)]
+
+
+def is_mgr_pool(name: str) -> bool:
+    return name in _MGR_POOLS
+
+
+def osd_names(osds: Iterable[int]) -> list[str]:
+    return [f"osd.{osd}" for osd in osds]
+
+
+def list_osds(osds: Iterable[int]) -> str:
+    return join_limited(osd_names(osds), MAX_NAMES)

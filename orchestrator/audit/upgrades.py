@@ -1,0 +1,73 @@
+"""Chooses the one upgrade that all findings about versions suggest, and what must come first."""
+
+from orchestrator.audit import state
+from orchestrator.audit.findings import Remedy
+from orchestrator.model.facts import Cluster
+from orchestrator.planning.upgrades import health_checks, known_versions, releases
+from orchestrator.planning.upgrades.known_versions import RELEASES, Fault
+from orchestrator.planning.upgrades.releases import Version, format_version
+
+
+def running_versions(cluster: Cluster) -> list[Version]:
+    """Return the versions that daemons run, the oldest first."""
+    return sorted(releases.count_daemons_by_version(cluster, "overall"))
+
+
+def describe_fault(version: Version, fault: Fault) -> str:
+    fixed = format_version(fault.fixed)
+    return f"Ceph {format_version(version)} {fault.effect}; fixed in {fixed} ({fault.source})"
+
+
+def upgrade(cluster: Cluster) -> Remedy:
+    """Return the next upgrade as a remedy. Only a cluster of cephadm has a command for it."""
+    versions = running_versions(cluster)
+    target = _target(versions[0], versions[-1], cluster)
+    name = format_version(target)
+    has_cephadm = versions[0][0] >= known_versions.FIRST_WITH_CEPHADM
+    return Remedy(
+        goal=f"the upgrade to {name}",
+        commands=(f"ceph orch upgrade start --ceph-version {name}",) if has_cephadm else (),
+        obstacle=_obstacle(target, cluster),
+        effect=f"the next version to take is {name}; an upgrade moves no data",
+    )
+
+
+def _target(oldest: Version, newest: Version, cluster: Cluster) -> Version:
+    """Return the last version of the release to take next.
+
+    An upgrade that has begun is finished first. FileStore limits the release.
+    """
+    major = newest[0]
+    if major not in RELEASES:
+        return newest
+    is_outdated = RELEASES[major].end_of_life <= known_versions.CHECKED_ON
+    is_development = newest > RELEASES[major].latest and newest[1] != RELEASES[major].latest[1]
+    if oldest[0] == major and (is_outdated or is_development):
+        required = releases.major_version(cluster.required_osd_release) or major
+        next_major = min(min(required, major) + known_versions.LONGEST_JUMP, known_versions.DEFAULT)
+        next_major -= (major, next_major) in known_versions.BAD_JUMPS
+        if _filestore_osds(cluster) and major < known_versions.LAST_WITH_FILESTORE:
+            next_major = min(next_major, known_versions.LAST_WITH_FILESTORE)
+        major = max(major, next_major)
+    return max(newest, RELEASES[major].latest)
+
+
+def _filestore_osds(cluster: Cluster) -> list[int]:
+    return [osd.id for osd in cluster.details.osds if osd.store == "filestore"]
+
+
+def _obstacle(target: Version, cluster: Cluster) -> str:
+    if target[0] > known_versions.LAST_WITH_FILESTORE and (osds := _filestore_osds(cluster)):
+        return f"create {state.list_osds(osds)} again with BlueStore"
+    if down := state.down_osds(cluster):
+        return f"bring back or remove {state.list_osds(down)}"
+    blocking = {*health_checks.OF_CLUSTER, *health_checks.OF_FILESYSTEMS}
+    codes = [
+        check.code
+        for check in state.health_checks(cluster).values()
+        if check.code in blocking or (check.is_error and not check.code.startswith("AUTH_"))
+    ]
+    if codes:
+        return f"end {', '.join(codes)}"
+    is_degraded = state.count_pgs(cluster, "degraded", "undersized", "down", "incomplete", "stale")
+    return "let all PGs recover" if is_degraded else ""

@@ -1,0 +1,88 @@
+"""Checks the versions of Ceph. Each public function is one check of `table.py`."""
+
+from collections.abc import Iterator
+
+from orchestrator.audit import state, upgrades
+from orchestrator.audit.findings import CheckInputs, Problem, Severity
+from orchestrator.audit.remedies import ceph
+from orchestrator.planning.config import osd_faults, osd_release
+from orchestrator.planning.options import option_values
+from orchestrator.planning.upgrades import known_versions, releases
+
+_SERIOUS_FAULTS = (
+    *known_versions.BAD_VERSIONS,
+    *known_versions.PG_LOG_DUPS,
+    known_versions.OMAP_CONVERSION,
+)
+
+
+def faulty_version(inputs: CheckInputs) -> Iterator[Problem]:
+    for version in upgrades.running_versions(inputs.cluster):
+        for fault in (*_SERIOUS_FAULTS, known_versions.SLOW_ACTIVATION):
+            if version in fault:
+                severity = Severity.WARNING if fault in _SERIOUS_FAULTS else Severity.HINT
+                text = upgrades.describe_fault(version, fault)
+                yield Problem(severity, text, [upgrades.upgrade(inputs.cluster)])
+    yield from _osds_with_elastic_shared_blobs(inputs)
+
+
+def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the OSDs that a faulty version has created. An upgrade does not cure them.
+
+    An OSD does not record whether the faulty feature was turned off when it was created.
+    """
+    cluster, fault = inputs.cluster, known_versions.ELASTIC_SHARED_BLOBS
+    coded_pools = [pool for pool in cluster.pools or () if pool.erasure_coded]
+    with_chunks = {
+        osd.id for pool in coded_pools for osd in state.osds_of(pool, cluster, inputs.evaluator)
+    }
+    running = releases.count_daemons_by_version(cluster, "osd")
+    runs_fault = any(version in fault for version in running)
+    creators = {osd.id: releases.parse_version(osd.created_by) for osd in cluster.details.osds}
+    faulty = [osd for osd in sorted(with_chunks) if creators.get(osd) in fault]
+    is_off = any(
+        option.name == osd_faults.OPTION and option_values.are_equivalent(option.value, "false")
+        for option in cluster.config
+    )
+    if faulty:
+        text = (
+            f"Ceph 19.2.0 to 19.2.3 has created {state.list_osds(faulty)}. Unless "
+            f"{osd_faults.OPTION} was off then, such an OSD {fault.effect}, also after an "
+            f"upgrade, until it is created again ({fault.source})"
+        )
+        severity = Severity.HINT if is_off else Severity.WARNING
+        yield Problem(severity, text, [], state.osd_names(faulty))
+    if runs_fault and coded_pools and not is_off:
+        version = min(version for version in running if version in fault)
+        text = f"each OSD that is created by {upgrades.describe_fault(version, fault)}"
+        yield Problem(Severity.WARNING, text, [ceph("config", "set", "osd", osd_faults.OPTION, 0)])
+
+
+def end_of_life(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the releases that get no more fixes. A planned end may move, so it is only a hint."""
+    today = max(known_versions.CHECKED_ON.isoformat(), inputs.cluster.details.date)
+    for major in sorted({version[0] for version in upgrades.running_versions(inputs.cluster)}):
+        release = known_versions.RELEASES.get(major)
+        if release and release.end_of_life.isoformat() <= today:
+            verb = "reached" if release.has_ended else "was planned to reach"
+            yield Problem(
+                Severity.WARNING if release.has_ended else Severity.HINT,
+                f"Ceph {releases.format_release(major)} {verb} its end of life on "
+                f"{release.end_of_life} ({known_versions.RELEASES_SOURCE})",
+                [upgrades.upgrade(inputs.cluster)],
+            )
+
+
+def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:
+    versions = upgrades.running_versions(inputs.cluster)
+    if versions[1:]:
+        severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
+        text = f"daemons run {', '.join(map(releases.format_version, versions))}"
+        yield Problem(severity, text, [upgrades.upgrade(inputs.cluster)])
+
+
+def unfinished_upgrade(inputs: CheckInputs) -> Iterator[Problem]:
+    release = osd_release.release_to_require(inputs.cluster)
+    if releases.major_version(release):
+        text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"
+        yield Problem(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
