@@ -3,6 +3,7 @@
   ceph_orchestrator.ceph.ceph_addon:
     addons: "{{ addons_wanted }}"
     removed: "{{ addons_removed }}"
+    # The lookup reads Secrets from `ceph_secrets`, and `named_secrets` returns only the values that are referred to.
     secrets: >-
       {{ addons_wanted | ceph_orchestrator.ceph.named_secrets(
            lookup('ceph_orchestrator.ceph.secrets', named_in=addons_wanted)) }}

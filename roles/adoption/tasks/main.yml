@@ -1,4 +1,5 @@
 ---
+# Takes over a cluster that another tool deployed (`adoption_state: adopted`), or hands it back (`released`).
 - name: Save the cluster's original state in the config-key store
   ceph_orchestrator.ceph.ceph_intent:
     fsid: "{{ ceph_fsid }}"
@@ -11,6 +12,7 @@
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid }}"
     settings: "{{ adoption_settings }}"
+    # Add them to the list of options that the orchestrator manages.
     record: true
   delegate_to: "{{ ceph_admin_host }}"
   run_once: true

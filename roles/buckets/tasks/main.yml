@@ -5,7 +5,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
     claims: "{{ buckets_wanted }}"
-  register: _buckets_served
+  register: _buckets_created
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
@@ -18,9 +18,9 @@
     removed: "{{ buckets_files_removed }}"
     # A host gets only the keys of its own files.
     secrets: >-
-      {{ _buckets_served.secrets | default({}) | dict2items | selectattr('key', 'in', buckets_files) | items2dict }}
-    variables: "{{ _buckets_served.variables | default({}) }}"
-  register: _buckets_filed
+      {{ _buckets_created.secrets | default({}) | dict2items | selectattr('key', 'in', buckets_files) | items2dict }}
+    variables: "{{ _buckets_created.variables | default({}) }}"
+  register: _buckets_files_written
   no_log: true
   ignore_errors: true
   when: (buckets_files + buckets_files_removed) | length > 0
@@ -28,9 +28,9 @@
 - name: Write the Secrets, ConfigMaps and ObjectBuckets
   ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim:
     claims: "{{ buckets_objects }}"
-    secrets: "{{ _buckets_served.secrets | default({}) }}"
-    variables: "{{ _buckets_served.variables | default({}) }}"
-  register: _buckets_delivered
+    secrets: "{{ _buckets_created.secrets | default({}) }}"
+    variables: "{{ _buckets_created.variables | default({}) }}"
+  register: _buckets_objects_written
   delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
   run_once: true
   no_log: true
@@ -43,7 +43,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
     removed: "{{ buckets_removed }}"
-  register: _buckets_ended
+  register: _buckets_reclaimed
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   ignore_errors: true
@@ -51,7 +51,7 @@
 
 - name: Mark their ObjectBuckets as released
   ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim:
-    released: "{{ buckets_released | intersect(_buckets_ended.reclaimed | default([])) }}"
+    released: "{{ buckets_released | intersect(_buckets_reclaimed.reclaimed | default([])) }}"
   register: _buckets_marked
   delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
   run_once: true
@@ -61,7 +61,7 @@
 - name: Report the OBCs that failed
   vars:
     _buckets_failed: >-
-      {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked]
+      {{ [_buckets_created, _buckets_files_written, _buckets_objects_written, _buckets_reclaimed, _buckets_marked]
          | select('failed') | list }}
   when: _buckets_failed | length > 0
   block:

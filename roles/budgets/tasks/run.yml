@@ -1,4 +1,5 @@
 ---
+# `budgets_released` lists the CRUSH buckets whose drain has ended. Their flag is unset.
 - name: Set noout while a failure domain is drained
   ceph_orchestrator.ceph.ceph_osd_noout:
     fsid: "{{ ceph_fsid | default('') }}"

@@ -1,4 +1,6 @@
 ---
+# Returns a cluster that was taken over from cephadm. No daemon stops.
+# Since the takeover, the containers of a host share the host's ceph.conf. `parted` undoes that.
 - name: Give each container its own ceph.conf
   ceph_orchestrator.ceph.ceph_cephadm_host:
     fsid: "{{ ceph_fsid }}"
@@ -25,6 +27,7 @@
   run_once: true
   register: _cephadm_login
 
+# `open` authorizes cephadm's SSH key on the host.
 - name: Let cephadm log in
   ceph_orchestrator.ceph.ceph_cephadm_host:
     fsid: "{{ ceph_fsid }}"

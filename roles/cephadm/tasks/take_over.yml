@@ -1,4 +1,5 @@
 ---
+# Takes a running cluster over from cephadm. No daemon stops.
 - name: Save cephadm's state, and pause it
   ceph_orchestrator.ceph.ceph_cephadm:
     fsid: "{{ ceph_fsid }}"

@@ -22,6 +22,7 @@
     name: ceph_orchestrator.ceph.crash
   vars:
     crash_state: absent
+    # If ceph-crash ran before the orchestrator set it up, leave it running.
     crash_as_found: true
   when: "'crash' in cleanup_services"
 

@@ -4,6 +4,8 @@
   ceph_orchestrator.ceph.ceph_auth:
     fsid: "{{ ceph_fsid | default('') }}"
     ciphers: "{{ clients_ciphers }}"
+    # `absent_users` turns names into entries with `state: absent`. With `noted`, the module stores in the cluster that
+    # we created the user.
     users: >-
       {{ (clients_wanted + clients_removed | ceph_orchestrator.ceph.absent_users)
          | map('combine', {'noted': true}) | list }}
@@ -16,14 +18,16 @@
 
 - name: Write the keyrings
   ceph_orchestrator.ceph.ceph_keyring:
+    # Add the files to the host's index of application keyrings, from which facts are gathered.
     noted: true
+    # Only the keyrings of users that exist. `with_keys` adds the key of each.
     keyrings: >-
-      {{ clients_keyrings | selectattr('entity', 'in', _clients_made) | map('combine', {'owner': 'root'})
+      {{ clients_keyrings | selectattr('entity', 'in', _clients_existing_users) | map('combine', {'owner': 'root'})
          | ceph_orchestrator.ceph.with_keys(_clients_keys) }}
   vars:
     _clients_keys: "{{ _clients_auth['keys'] | default({}) }}"
     # In check mode a new user has no key yet.
-    _clients_made: "{{ clients_wanted | map(attribute='entity') if ansible_check_mode else _clients_keys }}"
+    _clients_existing_users: "{{ clients_wanted | map(attribute='entity') if ansible_check_mode else _clients_keys }}"
   no_log: true
   when: clients_keyrings | length > 0
 
@@ -42,11 +46,13 @@
         tasks_from: secrets
         rolespec_validate: false
       vars:
+        # `for_users` replaces the names in the `keys` of each Secret by the secret values. It omits a Secret if one of
+        # them is missing.
         daemon_secrets: "{{ clients_secrets | ceph_orchestrator.ceph.for_users(_clients_auth['keys'] | default({})) }}"
   rescue:
     - name: Save the failure for the final report
       ansible.builtin.set_fact:
-        _clients_unwritten: "{{ ansible_failed_result.msg }}"
+        _clients_secrets_error: "{{ ansible_failed_result.msg }}"
         _clients_failures: "{{ ansible_failed_result.failures | default([]) }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error
 
@@ -57,8 +63,8 @@
 
 - name: Report what was refused
   ansible.builtin.fail:
-    msg: "{{ _clients_refused | select | join('; ') }}"
+    msg: "{{ _clients_errors | select | join('; ') }}"
   vars:
-    _clients_refused: ["{{ _clients_auth.msg | default('') }}", "{{ _clients_unwritten | default('') }}"]
+    _clients_errors: ["{{ _clients_auth.msg | default('') }}", "{{ _clients_secrets_error | default('') }}"]
   run_once: true
-  when: _clients_auth is failed or _clients_unwritten is defined
+  when: _clients_auth is failed or _clients_secrets_error is defined

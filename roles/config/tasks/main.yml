@@ -1,4 +1,5 @@
 ---
+# With `record: true`, a module adds what it sets to the list of settings that the orchestrator manages.
 - name: Keep the cluster's settings
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -16,6 +17,7 @@
     - name: Set the secret settings
       ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ ceph_fsid | default('') }}"
+        # `with_secrets` replaces each reference to a Secret by its value, which the lookup reads from `ceph_secrets`.
         settings: >-
           {{ config_secret_settings | ceph_orchestrator.ceph.with_secrets(
                lookup('ceph_orchestrator.ceph.secrets', named_in=config_secret_settings, required=true)) }}
@@ -100,6 +102,7 @@
 - name: Restart mgr modules whose options changed
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
+    # `restarted` turns the names into entries with `restart: true`.
     modules: "{{ config_restarted_modules | ceph_orchestrator.ceph.restarted }}"
   delegate_to: "{{ _config_admin_host }}"
   run_once: true

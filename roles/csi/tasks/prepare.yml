@@ -18,6 +18,7 @@
         tasks_from: keyrings
         rolespec_validate: false
       vars:
+        # `filled` copies the keyring template for each user, and `with_keys` adds the user's key.
         daemon_keyrings: >-
           {{ _csi_keyring_users | ceph_orchestrator.ceph.filled(_csi_keyring)
              | ceph_orchestrator.ceph.with_keys(_csi_keys) }}

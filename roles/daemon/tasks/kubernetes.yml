@@ -8,5 +8,6 @@
     daemons: "{{ daemon_instances }}"
     descriptions: "{{ ceph_descriptions | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
+  # The result for each daemon. The calling roles read it.
   register: daemon_kept
   delegate_to: "{{ ceph_admin_host }}"

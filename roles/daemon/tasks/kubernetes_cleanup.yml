@@ -25,6 +25,7 @@
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"
         fsid: "{{ daemon_fsid }}"
+        # `filled` turns each mon into an entry that removes it with its data.
         daemons: "{{ _daemon_stored_identity.mons | ceph_orchestrator.ceph.filled(_daemon_absent_mon) }}"
       delegate_to: "{{ ceph_admin_host }}"
       throttle: 1

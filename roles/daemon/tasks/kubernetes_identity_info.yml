@@ -1,4 +1,5 @@
 ---
+# The identity is the fsid and the keys of mon. and client.admin.
 - name: Read the identity in the namespace
   ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
     cluster: "{{ daemon_cluster }}"

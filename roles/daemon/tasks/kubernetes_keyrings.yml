@@ -2,6 +2,8 @@
 - name: Write or remove the keyrings' Secrets
   ceph_orchestrator.ceph.ceph_kubernetes_keyring:
     cluster: "{{ daemon_cluster }}"
+    # `filled` reduces each keyring to its entity, key and state. `with_objects` adds the Kubernetes resource that owns
+    # it, if any.
     keyrings: >-
       {{ daemon_keyrings | ceph_orchestrator.ceph.filled(_daemon_keyring)
          | ceph_orchestrator.ceph.with_objects(daemon_keyrings) }}

@@ -4,6 +4,7 @@
   ceph_orchestrator.ceph.ceph_kubernetes_daemon:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"
+    # `data: aside` moves the mon's data out of the way instead of deleting it.
     daemons: [{type: mon, id: "{{ item.name }}", data: aside, state: absent}]
     wait: 0
   delegate_to: "{{ ceph_admin_host }}"

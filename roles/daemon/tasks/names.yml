@@ -1,4 +1,6 @@
 ---
+# `_daemon_answers` has the reports of the hosts about their existing mons and mgrs.
+# `placed_mons` returns all existing and new `mons`, and an `admin_host` that can query the cluster.
 - name: Reuse the names of existing mons, and choose unused names for new mons
   ansible.builtin.set_fact:
     daemon_members: >-
@@ -7,6 +9,7 @@
   run_once: true
   when: ceph_mons is not defined
 
+# `placed_mgrs` maps each host to its existing mgrs, or to one new mgr.
 - name: Reuse the names of existing mgrs, and choose unused names for new mgrs
   ansible.builtin.set_fact:
     daemon_mgrs: "{{ _daemon_answers.results | ceph_orchestrator.ceph.placed_mgrs(daemon_mgr_hosts) }}"

@@ -18,4 +18,5 @@
     upgraded: "{{ upgrade_daemons | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
     serve_wait: "{{ daemon_serve_timeout }}"
+  # The result, with the unit of each daemon and whether it was restarted. Later tasks read it.
   register: daemon_kept

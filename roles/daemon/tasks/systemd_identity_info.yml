@@ -1,4 +1,5 @@
 ---
+# The identity is the fsid and the keys of mon. and client.admin.
 - name: Read the identity on each host
   ceph_orchestrator.ceph.ceph_identity_info:
     fsid: "{{ daemon_fsid }}"

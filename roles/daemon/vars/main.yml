@@ -1,10 +1,13 @@
 ---
-# Templates. The filter `filled` replaces each `{name}` by the value of that field in an entry.
+# Templates for the arguments of modules. The filter `filled` copies a template for each entry of a list, and replaces
+# each `{field}` in single braces by that field of the entry.
 _daemon_name: {type: "{type}", id: "{id}"}
 _daemon_mon: {name: "{name}", host: "{host}", address: "{address}"}
 _daemon_absent_mon: {type: mon, id: "{id}", state: absent, data: delete}
 _daemon_keyring: {entity: "{entity}", key: "{key}", state: "{state}"}
-# Programs that run in pods. The encryption program is read only if a daemon is on a PVC.
+
+# Programs that run in pods: one that watches which mgr is active, and one that opens encrypted OSDs. The second is read
+# only if a daemon is on a PVC, which its field `claim` shows.
 _daemon_mgr_watcher_file:
   path: watch-active
   content: "{{ lookup('ansible.builtin.file', 'ceph_mgr_watch_active.py', rstrip=false) }}"
@@ -22,6 +25,7 @@ _daemon_asked_hosts: "{{ (_daemon_mon_hosts + daemon_mgr_hosts + [ceph_admin_hos
 _daemon_mon_group: >-
   {{ dict(_daemon_mon_hosts
           | zip(_daemon_mon_hosts | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}
-# The result of the query of this host, if it has failed.
+# The failed query of this host as a list of one, or an empty list. `_daemon_answers` has one result for each asked
+# host, and a failed result has no `mons`.
 _daemon_failed_queries: >-
   {{ _daemon_answers.results | selectattr('_daemon_host', 'eq', inventory_hostname) | rejectattr('mons', 'defined') }}

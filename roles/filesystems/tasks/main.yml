@@ -10,9 +10,9 @@
         wait: "{{ filesystems_timeout }}"
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
-      register: _filesystems_kept
+      register: _filesystems_result
   rescue:
-    - name: Ask the supervisor why MDS are not ready
+    - name: Find out why MDS daemons are not ready
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: explain
@@ -23,15 +23,15 @@
 
     - name: Save the failure, so that the removals below still run
       ansible.builtin.set_fact:
-        _filesystems_left:
-          - "{{ ([_filesystems_kept.msg] + [daemon_explained.text | default('')]) | select | join('; ') }}"
+        _filesystems_errors:
+          - "{{ ([_filesystems_result.msg] + [daemon_explained.text | default('')]) | select | join('; ') }}"
 
 # Surplus MDS daemons are removed only after max_mds was lowered, so that no filesystem still needs them.
 - name: Remove surplus MDS daemons
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.mds
     tasks_from: absent
-  when: mds_removed_users | default([]) | length > 0 and _filesystems_left is not defined
+  when: mds_removed_users | default([]) | length > 0 and _filesystems_errors is not defined
   tags: filesystems_run
 
 - name: Remove filesystems
@@ -44,6 +44,6 @@
 
 - name: Report the filesystems that could not be created, updated or removed
   ansible.builtin.fail:
-    msg: "{{ _filesystems_left | join('; ') }}"
-  when: _filesystems_left | default([]) | length > 0
+    msg: "{{ _filesystems_errors | join('; ') }}"
+  when: _filesystems_errors | default([]) | length > 0
   tags: filesystems_run

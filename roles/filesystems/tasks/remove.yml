@@ -36,5 +36,5 @@
   rescue:
     - name: Save why the filesystem was not removed
       ansible.builtin.set_fact:
-        _filesystems_left: "{{ _filesystems_left | default([]) + [ansible_failed_result.msg] }}"
+        _filesystems_errors: "{{ _filesystems_errors | default([]) + [ansible_failed_result.msg] }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error

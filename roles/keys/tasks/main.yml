@@ -1,4 +1,6 @@
 ---
+# Rotates the cephx keys of `keys_users` in three steps: create pending keys, store them where the daemons read them,
+# and invalidate the old keys.
 - name: Distribute the new keys
   block:
     - name: Create new keys that are valid beside the old ones
@@ -8,10 +10,14 @@
         generation: "{{ keys_generation }}"
         group: "{{ keys_group }}"
         users: "{{ keys_users }}"
+        # The OSDs and MDS daemons that receive their new key at runtime, without a restart.
         live: "{{ keys_live }}"
         cipher: "{{ keys_type }}"
+        # Whether to invalidate the old keys now, for daemons that fetch their key from Ceph.
         commit_first: "{{ keys_commit_first }}"
+        # The daemon that restarts. This task waits until it may stop, and the last task until it is back.
         restarted: "{{ keys_awaited }}"
+        # Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
         osds_need_consent: "{{ keys_osds_need_consent }}"
         only_hosts: "{{ keys_only_hosts }}"
         wait: 60

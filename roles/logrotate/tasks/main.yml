@@ -1,4 +1,4 @@
 ---
-- name: Run the rotation
+- name: Set up the rotation of logs
   ansible.builtin.import_tasks: run.yml
   tags: logrotate_run

@@ -1,10 +1,11 @@
 ---
-# Since 3.21 logrotate has the option ignoreduplicates. An older one reports an error each day for a file with this
-# option, or with logs that the packaged rules name too. On such a host our rules are in a file that the host's own
-# rotation does not read.
+# Where our rules for Ceph's logs are written. Ceph's packages have rules for the same logs.
+# - With logrotate 3.21 or newer: in the shared folder, with the option ignoreduplicates.
+# - An older one would report an error each day, for that option or for the duplicate logs. So the rules are in a
+#   private file, which the host's own rotation does not read.
 _logrotate_shared_path: /etc/logrotate.d/00-ceph-orchestrator
 _logrotate_private_path: /var/lib/ceph-orchestrator/logrotate.conf
-# The first version number in the output. Without one, we assume a new logrotate.
+# The first version number in the output of `logrotate --version`. Without one, we assume a new logrotate.
 _logrotate_version: >-
   {{ (_logrotate_version_output.stdout | default('') ~ _logrotate_version_output.stderr | default(''))
      | regex_search('(?<![0-9])[0-9]+[.][0-9]+') | default('3.21', true) }}
@@ -34,7 +35,9 @@ _logrotate_rules: |
       su root ceph
   }
 
-# The same interval as in Rook. The host's own timer runs once a day, which is too late for a limit of size.
+# The description from which the role `daemon` runs logrotate every 900 seconds, as Rook does. The host's own timer runs
+# once a day, which is too late for a limit of size.
+# `record` is a hash of the desired configuration. It is stored, so that later runs can detect changes.
 _logrotate_service:
   name: logrotate
   state: "{{ logrotate_state }}"

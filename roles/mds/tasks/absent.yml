@@ -1,4 +1,5 @@
 ---
+# `filled` and `absent_users` turn the lists into entries with `state: absent`.
 - name: Remove the MDS of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

@@ -27,6 +27,8 @@
         rolespec_validate: false
       vars:
         daemon_programs: [ceph-mds]
+        # `filled` copies the keyring template for each daemon, `with_objects` adds the Kubernetes resource that owns
+        # the daemon, and `with_keys` adds its key.
         daemon_keyrings: >-
           {{ mds_daemons | ceph_orchestrator.ceph.filled(_mds_keyring)
              | ceph_orchestrator.ceph.with_objects(mds_daemons)

@@ -1,5 +1,7 @@
 ---
-# This comes before the mgr is stopped. After an interruption the next run still finds the mgr and continues.
+# `filled` and `absent_users` turn the lists into entries with `state: absent`.
+
+# The users are removed before the mgr is stopped. After an interruption the next run still finds the mgr and continues.
 - name: Remove the mgrs' users
   when: mgr_removed_users | length > 0
   block:

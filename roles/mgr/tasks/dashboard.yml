@@ -7,6 +7,7 @@
         fsid: "{{ _mgr_fsid }}"
         certificate: "{{ mgr_dashboard.certificate | default(true) }}"
         password: "{{ _mgr_password }}"
+        # `secret_value` resolves a reference to a Secret, and gives an empty text if there is no reference.
         chain: "{{ mgr_dashboard.chain | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}"
         private_key: >-
           {{ mgr_dashboard.private_key | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}

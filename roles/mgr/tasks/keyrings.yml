@@ -18,6 +18,7 @@
         rolespec_validate: false
       vars:
         daemon_programs: [ceph-mgr]
+        # `filled` copies the keyring template for each mgr, and `with_keys` adds the mgr's key.
         daemon_keyrings: >-
           {{ _mgr_daemons | ceph_orchestrator.ceph.filled(_mgr_keyring)
              | ceph_orchestrator.ceph.with_keys(_mgr_auth['keys']) }}

@@ -1,4 +1,5 @@
 ---
+# Without the orchestrator (no `ceph_targets`), the lists of mons and mgrs may be missing. The hosts are then asked.
 - name: Find the mons and mgrs
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

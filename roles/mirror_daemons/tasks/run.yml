@@ -1,4 +1,5 @@
 ---
+# Runs this host's mirror daemons of one type: `_mirror_daemons_type` is rbd-mirror or fs-mirror.
 - name: Create the keys
   block:
     # This fails without a quorum, before anything is changed.
@@ -18,6 +19,8 @@
         rolespec_validate: false
       vars:
         daemon_programs: ["{{ 'cephfs-mirror' if _mirror_daemons_type == 'fs-mirror' else 'rbd-mirror' }}"]
+        # `filled` copies the keyring template for each daemon, `with_objects` adds the Kubernetes resource that owns
+        # the daemon, and `with_keys` adds its key.
         daemon_keyrings: >-
           {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_keyring)
              | ceph_orchestrator.ceph.with_objects(_mirror_daemons_of_type)

@@ -1,8 +1,13 @@
 ---
+# What the host needs in ceph.conf: the fsid, and the mon addresses and networks from the role `cluster`.
+# `_mirror_daemons_auth` is the result of the task that creates the users.
 _mirror_daemons_conf:
   global: "{{ {'fsid': ceph_fsid | default(_mirror_daemons_auth.fsid, true)} | combine(_cluster_settings) }}"
 
-# In all templates below, `{type}` and `{id}` are replaced by those of each daemon.
+# The filters `filled` and `daemon_descriptions` copy the templates below for each daemon, and replace `{type}` and
+# `{id}` by the daemon's values. The role handles one type at a time: `_mirror_daemons_type` is rbd-mirror or fs-mirror.
+
+# The Ceph user of each type of daemon. `ceph_targets` is defined only if the orchestrator runs the role.
 _mirror_daemons_users:
   rbd-mirror:
     entity: "client.rbd-mirror.{id}"
@@ -22,6 +27,7 @@ _mirror_daemons_keyring:
   path: "/var/lib/ceph/{type}/ceph-{id}/keyring"
   state: present
 
+# The templates from which the role `daemon` runs a daemon, and removes one.
 _mirror_daemons_description:
   type: "{type}"
   data_dir: "/var/lib/ceph/{type}/ceph-{id}"

@@ -15,6 +15,7 @@
       ceph_orchestrator.ceph.ceph_mirroring:
         fsid: "{{ ceph_fsid | default('') }}"
         mirrored: "{{ mirroring_wanted }}"
+        # The peers' bootstrap tokens. The lookup reads their Secrets from `ceph_secrets`.
         tokens: >-
           {{ mirroring_wanted | ceph_orchestrator.ceph.peer_tokens(
                lookup('ceph_orchestrator.ceph.secrets', named_in=mirroring_wanted)) }}

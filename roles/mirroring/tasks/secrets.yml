@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_credentials_info:
     fsid: "{{ ceph_fsid | default('') }}"
     peer_tokens: "{{ mirroring_tokens }}"
-  register: _mirroring_read
+  register: _mirroring_own_tokens
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
@@ -14,4 +14,6 @@
     tasks_from: secrets
     rolespec_validate: false
   vars:
-    daemon_secrets: "{{ mirroring_secrets | ceph_orchestrator.ceph.for_users(_mirroring_read.credentials) }}"
+    # `for_users` replaces the names in the `keys` of each Secret by the secret values. It omits a Secret if one of them
+    # is missing.
+    daemon_secrets: "{{ mirroring_secrets | ceph_orchestrator.ceph.for_users(_mirroring_own_tokens.credentials) }}"

@@ -1,5 +1,7 @@
 ---
-# This comes before a mon is stopped. A stopped mon that is still in the map counts against the majority.
+# `absent_mons` and `filled` turn the lists into entries with `state: absent`.
+
+# The monmap changes before a mon is stopped. A stopped mon that is still in the map counts against the majority.
 - name: Remove the mons from the monmap
   ceph_orchestrator.ceph.ceph_mon:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -8,7 +10,7 @@
   run_once: true
   when: mon_unmapped | length > 0
 
-- name: Tell the supervisor that they were removed
+- name: In Kubernetes, remove the objects of these mons
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: unmapped
@@ -34,4 +36,4 @@
     rolespec_validate: false
   when: mon_keys_removed
   vars:
-    daemon_keyrings: "{{ _mon_keyrings }}"
+    daemon_keyrings: "{{ _mon_absent_keyrings }}"

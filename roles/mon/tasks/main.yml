@@ -1,4 +1,6 @@
 ---
+# `_mon_identity` has the cluster's fsid and keys, whether the cluster is `new`, and as `seed` a host whose mon has been
+# in quorum.
 - name: Find the mons
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

@@ -7,10 +7,11 @@
   when: _mon_daemons | length > 0
   vars:
     daemon_conf: "{{ _mon_conf }}"
+    # `daemon_descriptions` copies the template `_mon_description` for each mon of this host.
     daemon_instances: "{{ _mon_addressed | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}"
     daemon_ports: "{{ _mon_daemons | ceph_orchestrator.ceph.tcp_ports }}"
     daemon_enabled: "{{ not _mon_identity.new }}"
-    # One description for all mons of a host. `{id}` and `{addrs}` are replaced by each mon's own values.
+    # `{id}` and `{addrs}` in single braces are replaced by each mon's own values.
     _mon_description:
       type: mon
       data_dir: /var/lib/ceph/mon/ceph-{id}
@@ -22,6 +23,8 @@
                + (_mon_monmap | ceph_orchestrator.ceph.monmap_arguments)
                + ['/run/ceph-mon.{id}.monmap'] }}
           creates: /var/lib/ceph/mon/ceph-{id}/store.db
+        # The mon with the lowest rank waits up to 10 seconds for the others. A new cluster then elects its leader
+        # faster.
         - argv: "{{ '/run/ceph-mon.{id}.monmap' | ceph_orchestrator.ceph.lowest_rank_last('{id}') }}"
           creates: /var/lib/ceph/mon/ceph-{id}/store.db
         - argv:
@@ -35,6 +38,7 @@
             # This command runs as root. It must not create a log file, because the mon could not write to that file.
             - --log-to-file=false
           creates: /var/lib/ceph/mon/ceph-{id}/store.db
+          # The store is built in this folder and then moved into place.
           staging: /var/lib/ceph/mon/ceph-{id}/.mkfs
         - argv:
             - install

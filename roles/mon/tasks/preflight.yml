@@ -1,4 +1,6 @@
 ---
+# The identity is the fsid and the keys of mon. and client.admin. `_mon_identity` combines what the hosts report, and
+# lists the `problems` that must stop the role.
 - name: Read which cluster the hosts belong to
   block:
     - name: Read the identity on the hosts

@@ -2,6 +2,7 @@
 - name: Change the mons' addresses in the monmap
   ceph_orchestrator.ceph.ceph_mon:
     fsid: "{{ _mon_identity.fsid }}"
+    # `present_mons` selects the mons named in `mon_readdressed`, with their new addresses.
     mons: "{{ _mon_members | ceph_orchestrator.ceph.present_mons(mon_readdressed) }}"
     wait: "{{ mon_quorum_timeout }}"
   register: _mon_monmap_change
@@ -9,6 +10,7 @@
   run_once: true
   when: mon_readdressed | length > 0
 
+# A mon that has not restarted since another mon got new addresses may keep that mon out of quorum.
 - name: Restart mons that keep another mon out of quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
@@ -45,7 +47,8 @@
     quiet: true
   any_errors_fatal: true
 
-- name: Tell the supervisor that the mons are in quorum
+# On hosts, this enables the mons of a new cluster at boot.
+- name: Record that the mons are in quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: quorum

@@ -1,4 +1,6 @@
 ---
+# `nfs_removed` has the servers to remove from this host. `nfs_former_servers` has the ids of the removed servers of all
+# hosts. `daemon_descriptions` and `absent_users` turn them into entries with `state: absent`.
 - name: Remove the NFS servers of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
@@ -41,4 +43,4 @@
     former_clusters: "{{ nfs_former_clusters }}"
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
-  when: nfs_former_clusters | length > 0 and _nfs_exports_lacking is not defined
+  when: nfs_former_clusters | length > 0 and _nfs_exports_error is not defined

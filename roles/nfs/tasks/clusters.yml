@@ -17,7 +17,7 @@
   when: nfs_clusters | length > 0
 
 # This comes before the servers: a server that is just starting may not notice a new export.
-- name: Keep the exports
+- name: Update the exports
   when: nfs_exports | length > 0
   block:
     - name: Write and remove exports
@@ -29,5 +29,5 @@
   rescue:
     - name: Save the failed exports, and continue with the servers
       ansible.builtin.set_fact:
-        _nfs_exports_lacking: "{{ ansible_failed_result.msg }}"
+        _nfs_exports_error: "{{ ansible_failed_result.msg }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -27,6 +27,6 @@
 
 - name: Report the exports that failed
   ansible.builtin.fail:
-    msg: "{{ _nfs_exports_lacking }}"
-  when: _nfs_exports_lacking is defined
+    msg: "{{ _nfs_exports_error }}"
+  when: _nfs_exports_error is defined
   tags: nfs_run

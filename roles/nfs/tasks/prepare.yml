@@ -16,6 +16,8 @@
         rolespec_validate: false
       vars:
         daemon_programs: [ganesha.nfsd]
+        # `filled` copies the keyring template for each daemon, `with_objects` adds the Kubernetes resource that owns
+        # the daemon, and `with_keys` adds its key.
         daemon_keyrings: >-
           {{ nfs_servers | ceph_orchestrator.ceph.filled(_nfs_keyring)
              | ceph_orchestrator.ceph.with_objects(nfs_servers)

@@ -1,6 +1,6 @@
 ---
-# In the templates below, `{id}`, `{cluster}`, `{port}` and the like are replaced by the fields of each server in
-# `nfs_servers`.
+# The filters `filled` and `daemon_descriptions` copy the templates below for each server in `nfs_servers`. They replace
+# each `{field}` in single braces by that field of the server.
 
 # A server's Ceph user, and the path of its keyring. This user only needs the RADOS objects of its NFS cluster,
 # because the server reads files with the users of its exports.
@@ -9,11 +9,13 @@ _nfs_user:
   caps: {mon: allow r, osd: "allow rw pool=.nfs namespace={cluster}"}
 _nfs_keyring: {entity: "client.nfs-ganesha.{id}", path: "/var/lib/ceph/nfs/ceph-{id}/keyring", state: present}
 
-# What the host needs in ceph.conf.
+# What the host needs in ceph.conf: the fsid, and the mon addresses and networks from the role `cluster`.
+# `_nfs_auth` is the result of the task that creates the users.
 _nfs_conf:
   global: "{{ {'fsid': ceph_fsid | default(_nfs_auth.fsid, true)} | combine(_cluster_settings) }}"
 
-# One description for all servers of a host. The admin socket tells which version of Ceph's libraries a server runs.
+# The template from which the role `daemon` runs a server. The admin socket tells which version of Ceph's libraries a
+# server runs.
 _nfs_description:
   type: nfs
   data_dir: /var/lib/ceph/nfs/ceph-{id}
@@ -21,8 +23,10 @@ _nfs_description:
     keyring: /var/lib/ceph/nfs/ceph-{id}/keyring
     # Ceph itself expands `$name`, `$pid` and `$cctid`.
     admin_socket: /run/ceph/ceph-$name.$pid.$cctid.asok
+  # Further values that only this type of daemon has.
   about: {port: "{port}", log_level: "{log_level}", mode: "{mode}"}
-  # The server restarts when this text changes.
+  # The server restarts when this text changes. `{principal}` is its Kerberos principal, and `{remount}` is a value that
+  # the orchestrator changes to force a restart. `{mode}` is `failover` or empty.
   restart_on: "{port} {log_level} {principal}{remount}{mode}"
 # The servers, each with defaults for the optional fields that the description names.
 # `product` pairs the defaults with each server, and `combine` merges each pair.
@@ -36,5 +40,5 @@ _nfs_absent:
   data: delete
   data_dir: /var/lib/ceph/nfs/ceph-{id}
   settings: "{{ _nfs_description.settings }}"
-# The Ceph users of the former servers: `client.nfs-ganesha.<id>` for each id.
+# The Ceph users of the servers that were removed from any host: `client.nfs-ganesha.<id>` for each id.
 _nfs_former_users: "{{ ['client.nfs-ganesha.'] | product(nfs_former_servers) | map('join') | list }}"

@@ -4,6 +4,7 @@
   ceph_orchestrator.ceph.ceph_bucket_notification:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ daemon_cluster.metadata.namespace | default('') }}"
+    # The lookup reads Secrets from `ceph_secrets`, and `named_secrets` returns only the values that are referred to.
     secrets: >-
       {{ notifications_topics | ceph_orchestrator.ceph.named_secrets(
            lookup('ceph_orchestrator.ceph.secrets', named_in=notifications_topics)) }}

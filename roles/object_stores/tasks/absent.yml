@@ -1,8 +1,10 @@
 ---
+# Runs once for each store to remove (`_object_stores_store`). A store has the field `zone` only if it serves a zone
+# that is not its own. Such a zone is not removed with the store.
 # If a store cannot be removed, the reason is saved and the others are still removed. The role fails at its end.
 - name: Remove one object store
   vars:
-    _object_stores_gone:
+    _object_stores_to_remove:
       - name: "{{ _object_stores_store.name }}"
         pools: "{{ _object_stores_store.pools | default([]) }}"
         shared_pool: "{{ _object_stores_store.shared_pool | default('') }}"
@@ -16,7 +18,7 @@
     - name: Refuse to remove an object store that has buckets
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
-        removed: "{{ _object_stores_gone }}"
+        removed: "{{ _object_stores_to_remove }}"
       check_mode: true
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
@@ -36,7 +38,7 @@
     - name: Remove its realm, its zone and its pools
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
-        removed: "{{ _object_stores_gone }}"
+        removed: "{{ _object_stores_to_remove }}"
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: _object_stores_store.zone is not defined
@@ -62,6 +64,6 @@
   rescue:
     - name: Save why the object store was not removed
       ansible.builtin.set_fact:
-        _object_stores_kept: >-
-          {{ _object_stores_kept | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}
+        _object_stores_errors: >-
+          {{ _object_stores_errors | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}
       when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -8,4 +8,5 @@
   when: osd_removed | length > 0
   vars:
     daemon_fsid: "{{ ceph_fsid | default('') }}"
+    # `filled` turns each OSD into an entry with `state: absent`.
     daemon_removed: "{{ osd_removed | ceph_orchestrator.ceph.filled(_osd_absent) }}"

@@ -1,8 +1,12 @@
 ---
+# `_osd_work` sorts this host's OSDs into lists, such as `stopped`, and `run` for all that must run. The filters
+# `filled` and `daemon_descriptions` copy a template for each OSD of a list, with that OSD's values.
+
 # If an OSD was purged but its disk was not cleared, the disk still looks like an OSD, even with the same number.
 - name: Check which stopped OSDs the cluster still has
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
+    # `booting` adds a field that the template needs. Here it means that any boot of the OSD counts.
     osds: "{{ _osd_work.stopped | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
     wait: 0
     fail: false
@@ -60,6 +64,7 @@
   delegate_to: "{{ _cluster_quorum_host }}"
   when: osd_up_timeout | int > 0 and _osd_work.run | length > 0
 
+# `_osd_outcome` lists the OSDs that are still `down`, those whose device class must be set, and all `problems`.
 - name: Ask why OSDs are not up
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

@@ -1,4 +1,6 @@
 ---
+# `_osd_work.rekeyed` lists this host's OSDs whose key was changed in Ceph, and `_osd_work.told` those of them that run
+# and can receive it without a restart. The filter `filled` copies a template for each OSD.
 - name: Update the OSDs to the keys that the mons have
   block:
     - name: Read the OSDs' keys in Ceph
@@ -29,7 +31,7 @@
       vars:
         daemon_keyrings: >-
           {{ (_osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_keyring)
-              + _osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_kept_keyring))
+              + _osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_persistent_keyring))
              | ceph_orchestrator.ceph.with_keys(_osd_keys['keys']) }}
   rescue:
     - name: Report why OSDs did not get their keys

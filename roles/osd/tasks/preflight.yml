@@ -7,6 +7,8 @@
   run_once: true
   when: ceph_fsid is not defined
 
+# In check mode the module only reports which devices are blank and which hold OSDs. A caller that lists only blank
+# devices turns `osd_look_first` off. The scan then runs only if there is nothing to prepare.
 - name: Check the devices
   ceph_orchestrator.ceph.ceph_osd:
     fsid: "{{ _osd_fsid }}"

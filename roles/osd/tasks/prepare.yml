@@ -3,6 +3,7 @@
   when: _osd_any_blank
   block:
     # This fails without a quorum, before any device is written.
+    # Two users exist only for this step: one that creates OSDs, and a cleaner that removes those whose creation failed.
     - name: Create the bootstrap-osd key
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
@@ -22,6 +23,7 @@
         allow_loop_devices: "{{ ceph_allow_loop_devices | default(false) }}"
       register: _osd_made
       no_log: true
+      # Run if the scan found blank or half-prepared devices. If the scan was skipped, `['?']` makes this true.
       when: _osd_scan.blank | default(['?']) | length > 0 or _osd_scan.unfinished | length > 0
   rescue:
     - name: Report why no OSD was made

@@ -4,6 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     daemon: "{{ restart_daemon }}"
     state: begun
+    # Whether an OSD restarts only if its placement groups stay active without it.
     osds_need_consent: "{{ restart_asks }}"
     wait: 60
   register: _restart_begun
@@ -23,5 +24,6 @@
     fsid: "{{ ceph_fsid | default('') }}"
     daemon: "{{ restart_daemon }}"
     state: finished
+    # Identifies the daemon's process before the restart, so that the module can wait for a new one.
     instances: "{{ _restart_begun.instances }}"
   delegate_to: "{{ _cluster_admin_host }}"

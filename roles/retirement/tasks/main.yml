@@ -1,5 +1,7 @@
 ---
-# This comes right before the stop, because the cluster's state may change at any time.
+# Carries out requests to remove or replace OSDs. `orders` are the commands for the module ceph_retirement.
+
+# The check comes right before the stop, because the cluster's state may change at any time.
 - name: Ask Ceph whether the OSDs may be destroyed
   ceph_orchestrator.ceph.ceph_retirement:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -22,7 +24,7 @@
         osd_removed: "{{ retirement_units }}"
       when: retirement_units | length > 0
 
-    - name: Tell the supervisor which OSDs are replaced
+    - name: In Kubernetes, mark the Deployments of replaced OSDs
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: replaced
@@ -31,7 +33,7 @@
         daemon_replaced: "{{ retirement_deployments }}"
       when: retirement_deployments | length > 0
 
-    - name: Change the requests and Ceph's maps
+    - name: Update the stored requests and the OSDs in Ceph's maps
       ceph_orchestrator.ceph.ceph_retirement:
         fsid: "{{ ceph_fsid | default('') }}"
         orders: "{{ retirement_orders }}"

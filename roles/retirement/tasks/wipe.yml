@@ -9,5 +9,6 @@
 - name: Mark the OSDs as wiped in their stored requests
   ceph_orchestrator.ceph.ceph_retirement:
     fsid: "{{ ceph_fsid }}"
+    # `filled` makes one command for each wiped OSD: mark its request as wiped.
     orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped_template) }}"
   delegate_to: "{{ _cluster_admin_host }}"

@@ -6,6 +6,7 @@
     rolespec_validate: false
   vars:
     daemon_fsid: "{{ ceph_fsid | default('') }}"
+    # `daemon_descriptions` turns each gateway into an entry with `state: absent`.
     daemon_removed: "{{ rgw_removed | ceph_orchestrator.ceph.daemon_descriptions(_rgw_absent) }}"
 
 - name: Remove their users

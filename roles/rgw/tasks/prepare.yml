@@ -25,6 +25,8 @@
         rolespec_validate: false
       vars:
         daemon_programs: [radosgw]
+        # `filled` copies the keyring template for each daemon, `with_objects` adds the Kubernetes resource that owns
+        # the daemon, and `with_keys` adds its key.
         daemon_keyrings: >-
           {{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_keyring)
              | ceph_orchestrator.ceph.with_objects(_rgw_daemons)

@@ -1,4 +1,5 @@
 ---
+# `filled` turns the lists into entries with `state: absent`.
 - name: Remove the options of removed RGWs
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"

@@ -1,4 +1,5 @@
 ---
+# For OSDs on PVCs. Each of the `orders` is one command for a PVC, and the two programs run in the Jobs.
 - name: Change the PVCs and their Jobs
   ceph_orchestrator.ceph.ceph_kubernetes_volume_claim:
     cluster: "{{ daemon_cluster }}"

@@ -7,7 +7,7 @@
     zones: "{{ zones_wanted }}"
     removed: "{{ zones_removed }}"
     secrets: "{{ _zones_secrets }}"
-  register: _zones_made
+  register: _zones_result
   # If one entry is refused, the others still get their Secrets. The failure is reported at the end.
   ignore_errors: true
   delegate_to: "{{ _cluster_admin_host }}"
@@ -22,14 +22,14 @@
   tags: zones_run
 
 - name: Report what is missing
-  when: _zones_made is failed
+  when: _zones_result is failed
   tags: zones_run
   block:
     - name: Save the zones in which no RGW can start
       ansible.builtin.set_fact:
-        _zones_missing: "{{ _zones_made.missing | default(zones_wanted | map(attribute='name') | list) }}"
-        _zones_failures: "{{ _zones_made.failures | default([]) }}"
+        _zones_missing: "{{ _zones_result.missing | default(zones_wanted | map(attribute='name') | list) }}"
+        _zones_failures: "{{ _zones_result.failures | default([]) }}"
 
     - name: Say why
       ansible.builtin.fail:
-        msg: "{{ _zones_made.msg }}"
+        msg: "{{ _zones_result.msg }}"

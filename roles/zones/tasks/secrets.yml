@@ -14,4 +14,6 @@
     tasks_from: secrets
     rolespec_validate: false
   vars:
+    # `for_users` replaces the names in the `keys` of each Secret by the secret values. It omits a Secret if one of them
+    # is missing.
     daemon_secrets: "{{ zones_secrets | ceph_orchestrator.ceph.for_users(_zones_keys.credentials) }}"
