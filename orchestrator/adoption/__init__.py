@@ -33,7 +33,8 @@ def describe(
 ) -> Description:
     """Return manifests and notes for a running cluster, or why it cannot be adopted.
 
-    `variables` has the names of all variables in the Ansible inventory.
+    `variables` has the names of all variables in the Ansible inventory. With `take_options`,
+    options from the hosts' ceph.conf are written into the CephCluster's `cephConfig`.
     """
     facts, cluster = cluster_hosts.drop_unrelated_hosts(gathered), gathered.cluster
     refused = tuple(blockers.find_blockers(facts, take_options=take_options))
@@ -43,14 +44,12 @@ def describe(
     main = Document(kind="CephCluster", name=name, spec=spec, annotations=addons.of_cluster(facts))
     others = resources.describe_resources(facts, cluster)
     if cluster.cephadm:
-        main, *others = (
-            running.with_placements(document, facts, cluster.cephadm)
-            for document in (main, *others)
-        )
+        main = running.with_placements(main, facts, cluster.cephadm)
+        others = [running.with_placements(other, facts, cluster.cephadm) for other in others]
     if refused := tuple(trial.cluster_blockers(main, gathered)):
         return Description(refused=refused)
-    kept, left_out = trial.keep_exact_resources(main, others, facts)
+    exact, left_out = trial.keep_exact_resources(main, others, facts)
     return Description(
-        manifests=as_yaml(main, *kept),
-        notes=notes.as_markdown(facts, cluster, (main, *kept), left_out, variables),
+        manifests=as_yaml(main, *exact),
+        notes=notes.as_markdown(facts, cluster, (main, *exact), left_out, variables),
     )

@@ -4,45 +4,52 @@ Add-ons are programs that run beside Ceph, such as Prometheus or haproxy. Withou
 the next run would remove them.
 """
 
-from orchestrator.adoption.documents import Fields, without_empty
+from orchestrator.adoption.documents import Fields
 from orchestrator.model import addon_requests
 from orchestrator.model.facts import Facts, FoundAddon
 
 
 def of_cluster(facts: Facts) -> Fields:
     """Return the annotations of the CephCluster: Prometheus, host metrics and `ceph orch`."""
-    servers, exporters = _by_host("prometheus", facts), _by_host("node-exporter", facts)
-    annotations = {
-        addon_requests.PROMETHEUS_HOSTS: ", ".join(servers),
-        addon_requests.HOST_METRICS: "true" if exporters else servers and "false",
-        addon_requests.ORCH_BACKEND: _by_host("orch-backend", facts) and "true",
-    }
-    return without_empty(**annotations)
+    prometheus_hosts = _by_host("prometheus", facts)
+    annotations: Fields = {}
+    if prometheus_hosts:
+        annotations[addon_requests.PROMETHEUS_HOSTS] = ", ".join(prometheus_hosts)
+    if _by_host("node-exporter", facts):
+        annotations[addon_requests.HOST_METRICS] = "true"
+    elif prometheus_hosts:
+        annotations[addon_requests.HOST_METRICS] = "false"  # Prometheus runs without exporters
+    if _by_host("orch-backend", facts):
+        annotations[addon_requests.ORCH_BACKEND] = "true"
+    return annotations
 
 
 def of_store(name: str, facts: Facts) -> Fields:
-    """Return the annotations for the virtual IP address of the object store `name`."""
-    settings = {
+    """Return the annotations for the virtual IP address of the object store `name`.
+
+    The address and the ports come from the store's haproxy. The hosts of the address are listed
+    only if they are not the hosts of the gateways.
+    """
+    annotations: Fields = {}
+    keepalived_hosts = _by_host(f"keepalived.rgw.{name}", facts).keys()
+    gateway_hosts = _by_host(f"drain.rgw.{name}", facts).keys()  # `drain` runs beside each gateway
+    if keepalived_hosts != gateway_hosts:
+        annotations[addon_requests.HOSTS] = ", ".join(keepalived_hosts)
+    haproxy_settings = {
         addon_requests.ADDRESS: "address",
         addon_requests.PORT: "port",
         addon_requests.SECURE_PORT: "secure_port",
     }
-    keepalived_hosts, gateway_hosts = (
-        _by_host(f"{program}.rgw.{name}", facts).keys() for program in ("keepalived", "drain")
-    )
-    return (
-        {addon_requests.HOSTS: ", ".join(keepalived_hosts)}
-        if keepalived_hosts != gateway_hosts
-        else {}
-    ) | {
-        annotation: value
-        for proxy in _by_host(f"haproxy.rgw.{name}", facts).values()
-        for annotation, setting in settings.items()
-        if (value := proxy.described.get(setting, "0")) != "0"
-    }
+    for haproxy in _by_host(f"haproxy.rgw.{name}", facts).values():
+        for annotation, setting in haproxy_settings.items():
+            value = haproxy.described.get(setting, "0")
+            if value != "0":  # "0" means that it is not set
+                annotations[annotation] = value
+    return annotations
 
 
 def _by_host(name: str, facts: Facts) -> dict[str, FoundAddon]:
+    """Return the add-on with this name for each host that has it."""
     return {
         host.name: addon
         for host in facts.hosts.values()

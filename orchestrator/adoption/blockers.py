@@ -1,4 +1,4 @@
-"""Says why a cluster cannot be adopted."""
+"""Says why `orchestrator adopt` cannot take over a running cluster that another tool deployed."""
 
 from collections.abc import Iterator
 
@@ -27,18 +27,22 @@ def reason(text: str, host: HostName | None = None) -> Reason:
 
 
 def find_blockers(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
+    """Yield the reasons that prevent the adoption.
+
+    `take_options` is the flag `--take-options`, which moves options from ceph.conf to the manifest.
+    """
     yield from unreachable_host_reasons(facts)
     yield from shared_conf.blocking_reasons(facts)
-    if others := [
+    other_tool_blockers = [
         blocker for host in facts.hosts.values() for blocker in _other_tools(host, facts.cluster)
-    ]:
-        yield from others
-    elif unready := list(from_cephadm.blocking_reasons(facts)):
-        yield from (
-            blocker
-            for blocker in unready
-            if not blocker.host or facts.hosts[blocker.host].reachable
-        )
+    ]
+    if other_tool_blockers:
+        yield from other_tool_blockers
+    elif cephadm_blockers := list(from_cephadm.blocking_reasons(facts)):
+        for blocker in cephadm_blockers:
+            # Unreachable hosts were already reported above.
+            if not blocker.host or facts.hosts[blocker.host].reachable:
+                yield blocker
     elif facts.cluster is None:
         yield reason(
             "the mons have no quorum; bring it back first"
@@ -59,7 +63,7 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 
     Stopped daemons of a different cluster are ignored. To recognize them, we need the fsid of the
     cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these daemons also
-    block the adoption.
+    block the adoption. A mon that listens although no known tool started it is a blocker too.
     """
     for other in host.other_clusters:
         if cluster is None or other.running or other.fsid == cluster.fsid:
@@ -75,18 +79,17 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 
 def _cluster_problems(cluster: Cluster) -> Iterator[str]:
     running = sorted(cluster_spec.running_versions(cluster))
-    if (
-        cluster.unanswered
-        or None in (cluster.pools, cluster.filesystems)
-        or not (cluster.auth and running)
-    ):
+    has_lists = cluster.pools is not None and cluster.filesystems is not None
+    has_all_answers = not cluster.unanswered and has_lists and cluster.auth and running
+    if not has_all_answers:
         yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
     if len(running) > 1:
         yield f"daemons run Ceph {' and '.join(running)}; finish the upgrade first"
     for mon in cluster.mons:
         if mon.name not in cluster.quorum_names:
             yield f"mon.{mon.name} is out of quorum; bring it back, or remove it from the monmap"
-        if not endpoints.parse_ip_and_ports(mon.addrs)[1].v2:
+        _, ports = endpoints.parse_ip_and_ports(mon.addrs)
+        if not ports.v2:
             yield f"mon.{mon.name} has no v2 address; run `ceph mon enable-msgr2` first"
 
 
@@ -101,9 +104,9 @@ def _host_problems(host: Host) -> Iterator[str]:
             f"{path} has an ExecStartPre, which the drop-in orchestrator.conf would reset; give "
             "the file a name that sorts later, such as site.conf"
         )
-    known = {str(osd.id) for osd in host.osds_lvm} | {
-        str(disk.osd.id) for disk in host.devices if disk.osd
-    }
+    osd_ids_on_lvm = {str(osd.id) for osd in host.osds_lvm}
+    osd_ids_on_raw_disks = {str(disk.osd.id) for disk in host.devices if disk.osd}
+    bluestore_osd_ids = osd_ids_on_lvm | osd_ids_on_raw_disks
     for osd in host.daemons_of(DaemonType.OSD):
-        if osd.running and osd.id not in known:
+        if osd.running and osd.id not in bluestore_osd_ids:
             yield f"no device has a BlueStore label of {osd.name}; replace it if it uses FileStore"

@@ -22,6 +22,7 @@ DAY_SECONDS = 24 * 60 * 60
 
 
 def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
+    """Return the spec. With `take_options`, `cephConfig` also gets the options of ceph.conf."""
     stored = {entry.name: entry.value for entry in cluster.config if entry.who == "mgr"}
     options = {**as_found.DEFAULTS, **stored}
     mutes = {mute.code: {"policy": "mute"} for mute in cluster.mutes if mute.sticky}
@@ -71,7 +72,9 @@ def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
         for host in facts.hosts.values()
         for options in host.running_options.values()
     )
-    return option.obstacle or ("" if used else "no running daemon uses it; it may be obsolete")
+    if option.obstacle:
+        return option.obstacle
+    return "" if used else "no running daemon uses it; it may be obsolete"
 
 
 def _options_from_ceph_conf(facts: Facts) -> Iterator[tuple[str, str, str]]:
@@ -115,9 +118,9 @@ def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
 
 def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
     mgr_modules = cluster.mgr_modules
-    for name in sorted(
-        {*mgr_modules.enabled} - {*mgr_modules.always_on, *modules.FIELDS, "cephadm"}
-    ):
+    # The dashboard and Prometheus have fields of their own in the spec (`modules.FIELDS`).
+    not_listed = {*mgr_modules.always_on, *modules.FIELDS, "cephadm"}
+    for name in sorted(set(mgr_modules.enabled) - not_listed):
         if name in mgr_modules.available:
             yield {"name": name, "enabled": True}
     mode, active = options["mgr/balancer/mode"], _is_true(options["mgr/balancer/active"])
@@ -141,7 +144,7 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
     seconds = _number(options.get("mgr/prometheus/scrape_interval", ""))
     return {
         "metricsDisabled": False,
-        **without_empty(port=port, interval=seconds and f"{seconds}s"),
+        **without_empty(port=port, interval=f"{seconds}s" if seconds else ""),
     }
 
 
@@ -152,6 +155,7 @@ def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     is_enabled = any(
         service.name == "crash" and (service.enabled or service.running) for service in services
     )
+    # A collector that we did not set up counts too.
     is_enabled |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not is_enabled, **without_empty(daysToRetain=0 if rest else days)}
@@ -175,9 +179,9 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
     has_v1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in cluster.mons)
     return without_empty(
         addressRanges=without_empty(**ranges),
-        ipFamily=ipv6 and not ipv4 and "IPv6",
+        ipFamily="IPv6" if ipv6 and not ipv4 else "",
         dualStack=ipv4 and ipv6,
-        connections=not has_v1 and connections,
+        connections={} if has_v1 else connections,
     )
 
 

@@ -42,11 +42,15 @@ def without_empty(**fields: object) -> Fields:
 
 
 def _resource(document: Document) -> Fields:
+    """Return the manifest as a Kubernetes object.
+
+    Annotations list its adopted daemons, and allow a Ceph name that Kubernetes would refuse.
+    """
     ids = ", ".join(name.partition(".")[2] for name in document.daemons)
     annotations = {
         **document.annotations,
         DAEMONS: ids,
-        KEEP_NAME: metadata.is_name_for_ceph_only(document.name) and "true",
+        KEEP_NAME: "true" if metadata.is_name_for_ceph_only(document.name) else "",
     }
     return {
         "apiVersion": "ceph.rook.io/v1",

@@ -25,15 +25,17 @@ _PER_HOST_VARIABLES = ("ansible_host", "ansible_connection")
 
 def is_needed(facts: Facts) -> bool:
     """Return whether the adoption needs more hosts or variables than the user's inventory has."""
+    # `other_clusters` lists the clusters that other tools run on a host. `keeper` names the tool,
+    # and `CONTAINERS` stands for ceph-ansible with containers.
     managing_tools = {
         other.keeper
         for host in facts.hosts.values()
         for other in host.other_clusters
         if other.running
     }
-    packaged = any(not mon.unit for _, mon in facts.daemons(DaemonType.MON))
+    has_packaged_mon = any(not mon.unit for _, mon in facts.daemons(DaemonType.MON))
     is_cephadm = "cephadm" in managing_tools or bool(facts.cluster and facts.cluster.cephadm)
-    return other_clusters.CONTAINERS in managing_tools or (is_cephadm and not packaged)
+    return other_clusters.CONTAINERS in managing_tools or (is_cephadm and not has_packaged_mon)
 
 
 def replaces_inventory(facts: Facts) -> bool:
@@ -59,12 +61,14 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
     first = next((given[name] for name in (*hosts, *given) if name in given), {})
     shared = _select_variables(first, _LOGIN_VARIABLES, folder)
     for name, variables in hosts.items():
-        known = _select_variables(
+        own_variables = _select_variables(
             given.get(name, {}), (*_LOGIN_VARIABLES, *_PER_HOST_VARIABLES), folder
         )
-        if name in given and "ansible_host" not in known:
-            variables.pop("ansible_host", None)
-        variables |= {key: value for key, value in known.items() if value != shared.get(key)}
+        if name in given and "ansible_host" not in own_variables:
+            variables.pop("ansible_host", None)  # the user reaches this host by its name
+        variables |= {
+            key: value for key, value in own_variables.items() if value != shared.get(key)
+        }
         if name in engines and engines[name] != runtime_variables["ceph_runtime"]:
             variables["ceph_runtime"] = engines[name]
     inventory = {"all": {"vars": {**runtime_variables, **shared}, "hosts": hosts}}
@@ -74,6 +78,7 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
 def _select_variables(
     variables: Mapping[str, Any], names: tuple[str, ...], folder: str
 ) -> dict[str, Any]:
+    """Return the named variables that are strings or numbers, with `inventory_dir` resolved."""
     values = (
         (name, variables[name]) for name in names if isinstance(variables.get(name), str | int)
     )

@@ -32,16 +32,19 @@ def as_markdown(
     }
     lines = [f"# What the manifests of {cluster.fsid} do not say", "", "All of it stays as it is."]
     for title, notes in sections.items():
-        lines += ["", f"## {title}", "", *(f"- {note}" for note in notes)] if notes else []
+        if notes:
+            lines += ["", f"## {title}", "", *(f"- {note}" for note in notes)]
     return "\n".join(lines) + "\n"
 
 
 def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
+    """Yield the daemons, units and other things that no manifest describes."""
     described = {name for document in documents for name in document.daemons}
     types = {"CephFilesystem": "mds", "CephObjectStore": "rgw"}
     services = {f"{types.get(document.kind)}.{document.name}" for document in documents}
     described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
+        # `kept` is true for mons, mgrs and OSDs, which the CephCluster itself describes.
         others = (daemon.name for daemon in host.daemons if not daemon.type.about.kept)
         if names := [
             *(name for name in others if name not in described),
@@ -60,12 +63,11 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
     buckets_by_location: dict[str, list[str]] = {}
     for bucket, parents in cluster.crush_hosts.items():
         if parents.keys() - {"root"}:
-            buckets_by_location.setdefault(" ".join(map("=".join, parents.items())), []).append(
-                bucket
-            )
-    for place, buckets in buckets_by_location.items():
-        yield f"{join_limited(buckets)}: in {place}; a new host gets there by `ceph_labels`"
-    for name in sorted(DECIDING):
+            location = " ".join(f"{level}={name}" for level, name in parents.items())
+            buckets_by_location.setdefault(location, []).append(bucket)
+    for location, buckets in buckets_by_location.items():
+        yield f"{join_limited(buckets)}: in {location}; a new host gets there by `ceph_labels`"
+    for name in sorted(DECIDING):  # the options that decide an OSD's CRUSH location at its start
         hosts = [
             host.name for host in facts.hosts.values() if file_options.values_by_section(host, name)
         ]
@@ -81,10 +83,11 @@ def _disks(facts: Facts) -> Iterator[str]:
 
 
 def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
-    taken = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
+    """Yield the Ceph options that the CephCluster `main` does not list, and why."""
+    in_manifest = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
     names_by_reason: dict[str, list[str]] = {}
     for option in file_options.options_in_files(facts):
-        if option.name not in taken:
+        if option.name not in in_manifest:
             why = (
                 cluster_spec.why_option_stays(option, facts)
                 or "`adopt --take-options` would move it"
@@ -93,5 +96,5 @@ def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
     yield from (
         f"in ceph.conf ({why}): {', '.join(names)}" for why, names in names_by_reason.items()
     )
-    if stored := [entry for entry in cluster.config if entry.name not in taken]:
+    if stored := [entry for entry in cluster.config if entry.name not in in_manifest]:
         yield f"{pluralize(len(stored), 'option')} in the mons: see `ceph config dump`"

@@ -16,7 +16,15 @@ from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Fac
 from orchestrator.planning.handover import file_options
 from orchestrator.shared.stored import DIGEST_PREFIX
 
-_OF_CEPHADM = ("agent.", "ceph-exporter.", "cephfs-mirror.", "iscsi.", "nfs.", "nvmeof.", "smb.")
+_CEPHADM_USER_PREFIXES = (
+    "agent.",
+    "ceph-exporter.",
+    "cephfs-mirror.",
+    "iscsi.",
+    "nfs.",
+    "nvmeof.",
+    "smb.",
+)
 PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
 """The pool parameters that are copied into the manifest of an adopted pool.
 
@@ -38,11 +46,13 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
     for pool in cluster.pools or ():
         other_uses = {"cephfs", "rgw", "mgr", "mgr_devicehealth"} & {*pool.applications}
         if not other_uses and not pool.name.startswith("."):
-            more = without_empty(
-                application="rbd" not in pool.applications and next(iter(pool.applications), ""),
-                enableRBDStats=statistics.state_to_set(pool.name, PoolSpec(), cluster) is False,
-            )
-            yield Document(kind="CephBlockPool", name=pool.name, spec=_pool(pool, cluster) | more)
+            is_rbd = "rbd" in pool.applications
+            application = "" if is_rbd else next(iter(pool.applications), "")
+            # RBD statistics are on if a default spec would have to turn them off.
+            has_statistics = statistics.state_to_set(pool.name, PoolSpec(), cluster) is False
+            block_fields = without_empty(application=application, enableRBDStats=has_statistics)
+            spec = _pool(pool, cluster) | block_fields
+            yield Document(kind="CephBlockPool", name=pool.name, spec=spec)
 
 
 def _pool(pool: Pool, cluster: Cluster) -> Fields:
@@ -52,12 +62,12 @@ def _pool(pool: Pool, cluster: Cluster) -> Fields:
     chunks = {"dataChunks": pool.data_chunks, "codingChunks": pool.size - pool.data_chunks}
     return without_empty(
         failureDomain=rule.failure_domain,
-        crushRoot=rule.root != "default" and rule.root,
+        crushRoot="" if rule.root == "default" else rule.root,
         deviceClass=rule.device_class,
-        replicated=not pool.erasure_coded and {"size": pool.size},
-        erasureCoded=pool.erasure_coded and chunks,
+        replicated={} if pool.erasure_coded else {"size": pool.size},
+        erasureCoded=chunks if pool.erasure_coded else {},
         quotas=without_empty(
-            maxSize=pool.max_bytes and str(pool.max_bytes), maxObjects=pool.max_objects
+            maxSize=str(pool.max_bytes) if pool.max_bytes else "", maxObjects=pool.max_objects
         ),
         parameters=without_empty(**{name: pool.parameters.get(name) for name in PARAMETERS}),
     )
@@ -66,6 +76,8 @@ def _pool(pool: Pool, cluster: Cluster) -> Fields:
 def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     pools = {pool.name: {"name": pool.name, **_pool(pool, cluster)} for pool in cluster.pools or ()}
     for filesystem in cluster.filesystems or ():
+        # The MDS daemons to adopt. Those that we deployed have a config hash (`record`) and an id
+        # that is derived from the filesystem's name, so they need not be listed.
         daemons = tuple(
             daemon.name
             for host, daemon in facts.daemons(DaemonType.MDS)
@@ -91,8 +103,8 @@ def _must_preserve_pools(names: Collection[str], cluster: Cluster) -> bool:
     Pools that we did not create are always preserved. For our own pools, the owner marker on the
     pool has the answer.
     """
-    ours = tuple(pool for pool in cluster.pools or () if pool.name in names and pool.owner)
-    return not ours or owners.must_preserve(ours)
+    our_pools = tuple(pool for pool in cluster.pools or () if pool.name in names and pool.owner)
+    return not our_pools or owners.must_preserve(our_pools)
 
 
 def _filesystem_of(host: Host, daemon: Daemon, cluster: Cluster) -> str:
@@ -111,7 +123,7 @@ def _filesystem_of(host: Host, daemon: Daemon, cluster: Cluster) -> str:
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     """Yield a CephObjectStore for each RGW zone that has running gateways.
 
-    Each CephObjectStore gets the name of its zone.
+    Each CephObjectStore gets the name of its zone. A foreign gateway is one that we did not create.
     """
     pools = {pool.name: pool for pool in cluster.pools or ()}
     zones: dict[str, list[foreign_gateways.ForeignGateway]] = {}
@@ -120,28 +132,29 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
     for zone, zone_gateways in zones.items():
-        *names, data = zone_pools.pool_names(zone)
-        metadata = [_pool(pools[name], cluster) for name in names if name in pools]
+        *metadata_names, data_name = zone_pools.pool_names(zone)
+        metadata = [_pool(pools[name], cluster) for name in metadata_names if name in pools]
+        has_uniform_metadata = metadata and all(pool == metadata[0] for pool in metadata)
         foreign = [
             gateway
             for gateway in zone_gateways
             if not foreign_gateways.was_created_by_us(gateway.daemon)
         ]
         daemons = tuple(gateway.daemon.name for gateway in foreign)
-        described = {} if foreign else zone_gateways[0].daemon.described
-        added = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
+        # Only our own gateways store the settings with which they were deployed.
+        deployed_with = {} if foreign else zone_gateways[0].daemon.described
+        our_daemons = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
+        options = _common_options(foreign) if foreign else _options_without_realm(zone_gateways)
         spec = without_empty(
-            preservePoolsOnDelete=_must_preserve_pools(names, cluster),
-            metadataPool=metadata and all(pool == metadata[0] for pool in metadata) and metadata[0],
-            dataPool=data in pools and _pool(pools[data], cluster),
+            preservePoolsOnDelete=_must_preserve_pools(metadata_names, cluster),
+            metadataPool=metadata[0] if has_uniform_metadata else {},
+            dataPool=_pool(pools[data_name], cluster) if data_name in pools else {},
             gateway=without_empty(
                 port=(foreign or zone_gateways)[0].ports[0],
-                securePort=int(described.get("securePort", 0)),
-                sslCertificateRef=described.get(certificates.OF_GATEWAY),
-                instances=len({*daemons, *added}),
-                rgwConfig=_common_options(foreign)
-                if foreign
-                else _options_without_realm(zone_gateways),
+                securePort=int(deployed_with.get("securePort", 0)),
+                sslCertificateRef=deployed_with.get(certificates.OF_GATEWAY),
+                instances=len({*daemons, *our_daemons}),
+                rgwConfig=options,
             ),
         )
         yield Document(
@@ -178,6 +191,7 @@ def _common_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dic
 
 
 def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
+    """Return an option's value in the running daemon, or else in ceph.conf or the mons."""
     if running := host.running_options.get(daemon.name, {}).get(name):
         return running.value
     stored = {entry.who: entry.value for entry in cluster.config if entry.name == name}
@@ -188,9 +202,10 @@ def _clients(cluster: Cluster) -> Iterator[Document]:
     for user in cluster.auth:
         kind, _, name = user.entity.partition(".")
         internal = name.startswith(
-            ("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror.", *_OF_CEPHADM)
+            ("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror.", *_CEPHADM_USER_PREFIXES)
         )
         if kind == "client" and not internal and not client_rules.name_error(name):
-            label = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
-            spec = {**without_empty(name=label != name and name), "caps": dict(user.caps)}
-            yield Document(kind="CephClient", name=label, spec=spec)
+            resource_name = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
+            name_field = {} if name in {resource_name, ""} else {"name": name}
+            spec = {**name_field, "caps": dict(user.caps)}
+            yield Document(kind="CephClient", name=resource_name, spec=spec)

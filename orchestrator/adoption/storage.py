@@ -29,19 +29,19 @@ def build_storage(facts: Facts, cluster: Cluster) -> Fields:
 
 
 def _devices(host: Host, cluster: Cluster) -> list[Fields]:
+    """Return one entry for each device of a host that has OSDs."""
     osds = list(_osds(host, cluster))
-    counts = Counter(path for path, _ in osds)
-    return [
-        without_empty(
-            name=path,
-            config=config | without_empty(osdsPerDevice=counts[path] > 1 and str(counts[path])),
-        )
-        for path, config in sorted(dict(osds).items())
-    ]
+    osd_counts = Counter(path for path, _ in osds)
+    devices = []
+    for path, config in sorted(dict(osds).items()):
+        count_field = {"osdsPerDevice": str(osd_counts[path])} if osd_counts[path] > 1 else {}
+        devices.append(without_empty(name=path, config=config | count_field))
+    return devices
 
 
 def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
     """Yield the device and the settings of each OSD on a host."""
+    # Each OSD is popped from this when it is yielded, so that none is listed twice.
     classes = {osd.uuid: osd.device_class for osd in cluster.osds}
     for osd in host.osds_lvm:
         if osd.uuid in classes:
@@ -50,13 +50,12 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
             config = without_empty(
                 deviceClass=classes.pop(osd.uuid),
                 metadataDevice=database,
-                walDevice=wal != database and wal,
-                encryptedDevice=osd.encrypted and "true",
+                walDevice="" if wal == database else wal,
+                encryptedDevice="true" if osd.encrypted else "",
             )
-            yield (
-                _device_for_manifest(host, osd.path, osd.devices if len(osd.devices) == 1 else ()),
-                config,
-            )
+            # A volume that spans several disks must be named itself.
+            disks = osd.devices if len(osd.devices) == 1 else ()
+            yield _device_for_manifest(host, osd.path, disks), config
     for disk in host.devices:
         if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
             yield disk.stable_path, without_empty(deviceClass=classes.pop(disk.osd.uuid))
@@ -70,5 +69,7 @@ def _device_for_manifest(host: Host, volume: str, disks: Sequence[str]) -> str:
     """
     if not disks or not lvm_layout.is_generated(volume):
         return volume
-    below = (disk for disk in host.devices if disk.path == disks[0])
-    return next(map(logical_volumes.name_after_wipe, below), disks[0])
+    for disk in host.devices:
+        if disk.path == disks[0]:
+            return logical_volumes.name_after_wipe(disk)  # a name that outlives the OSD's volumes
+    return disks[0]

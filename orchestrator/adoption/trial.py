@@ -22,7 +22,9 @@ def cluster_blockers(main: Document, facts: Facts) -> Iterator[Reason]:
         return
     yield from plan.blocked
     for step in plan.steps:
-        for change in () if isinstance(step, AdoptionStep) else step.changes:
+        if isinstance(step, AdoptionStep):
+            continue  # this step is the adoption itself
+        for change in step.changes:
             # Setting a Ceph option is harmless here: cluster_spec.py only copies values that the
             # daemons already use.
             copied = change.action is Action.SET and change.subject.noun is Noun.OPTION
@@ -39,19 +41,20 @@ def keep_exact_resources(
     Return two lists. The first has the selected resources. The second says why each of the
     other resources was left out. The argument `main` is the CephCluster manifest.
     """
-    kept: dict[tuple[str, str], Document] = {}
+    selected: dict[tuple[str, str], Document] = {}
     notes = []
     # The list of disks may be long, and no resource depends on it.
     without_storage = Document(kind=main.kind, name=main.name, spec={**main.spec, "storage": {}})
     for resource in resources:
-        duplicate = (
-            "another one has the same name" if (resource.kind, resource.name) in kept else ""
-        )
-        if why := duplicate or "; ".join(_mismatches(without_storage, resource, facts)):
+        if (resource.kind, resource.name) in selected:
+            why = "another one has the same name"
+        else:
+            why = "; ".join(_mismatches(without_storage, resource, facts))
+        if why:
             notes.append(f"{resource.kind} {resource.spec.get('name', resource.name)}: {why}")
         else:
-            kept[resource.kind, resource.name] = resource
-    return list(kept.values()), notes
+            selected[resource.kind, resource.name] = resource
+    return list(selected.values()), notes
 
 
 def _mismatches(main: Document, resource: Document, facts: Facts) -> Iterator[str]:

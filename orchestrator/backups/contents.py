@@ -76,11 +76,17 @@ def read(archive: bytes) -> Backup:
 
 def differences(old: Backup, new: Backup) -> dict[Item, str]:
     """Return "new", "changed" or "removed" for each item that differs between the backups."""
-    return {
-        item: "new" if item not in old.items else "changed" if item in new.items else "removed"
-        for item in sorted({*old.items, *new.items})
-        if old.items.get(item) != new.items.get(item)
-    }
+    changes = {}
+    for item in sorted({*old.items, *new.items}):
+        if old.items.get(item) == new.items.get(item):
+            continue
+        if item not in old.items:
+            changes[item] = "new"
+        elif item in new.items:
+            changes[item] = "changed"
+        else:
+            changes[item] = "removed"
+    return changes
 
 
 def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
@@ -107,6 +113,10 @@ def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
 
 
 def _config_keys(parsed: Mapping[str, Any]) -> Iterator[tuple[Item, object]]:
+    """Yield the config-key entries as OSD passphrases, Ceph options or plain entries.
+
+    Entries that change all the time (`VOLATILE_KEYS`) are skipped.
+    """
     osds = {osd["uuid"]: f"osd.{osd['osd']}" for osd in parsed["osds.json"]["osds"]}
     binaries = {
         key: base64.b64decode(text) for key, text in parsed["config-keys.base64.json"].items()

@@ -162,9 +162,10 @@ class IdentityFile:
         If the mons of a stored fsid had a quorum, that fsid belongs to an earlier cluster.
         """
         stored = self.remembered(key)
-        begun = stored.fsid if stored and not stored.established else None
-        chosen = fsid or begun or Fsid(str(uuid.uuid4()))
-        if stored is None or (stored.established and chosen != stored.fsid):
+        unfinished_fsid = stored.fsid if stored and not stored.established else None
+        chosen = fsid or unfinished_fsid or Fsid(str(uuid.uuid4()))
+        is_earlier_cluster = stored is not None and stored.established and chosen != stored.fsid
+        if stored is None or is_earlier_cluster:
             _write(self._path(key), {"fsid": chosen, "established": False})
         return chosen
 

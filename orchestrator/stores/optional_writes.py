@@ -17,14 +17,17 @@ ReportError = Callable[[str], None]
 
 @dataclass(frozen=True, slots=True)
 class Statuses:
-    """A StatusSink that keeps the status in memory if it can't be written."""
+    """A StatusSink that keeps the status in memory if it can't be written.
+
+    `inner` is the real store, and `tell` reports a write error to the user.
+    """
 
     inner: StatusSink
     tell: ReportError
-    _known: dict[ClusterKey, dict[str, Any]] = field(default_factory=dict)
+    _unwritten: dict[ClusterKey, dict[str, Any]] = field(default_factory=dict)
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
-        return self._known[key] if key in self._known else self.inner.get(key)
+        return self._unwritten[key] if key in self._unwritten else self.inner.get(key)
 
     def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
         self.put(key, change(self.get(key)))
@@ -33,13 +36,13 @@ class Statuses:
         try:
             self.inner.put(key, status)
         except StoreError as error:
-            self._known[key] = status
+            self._unwritten[key] = status
             self.tell(str(error))
         else:
-            self._known.pop(key, None)
+            self._unwritten.pop(key, None)
 
     def forget(self, key: ClusterKey) -> None:
-        self._known.pop(key, None)
+        self._unwritten.pop(key, None)
         self.inner.forget(key)
 
 
@@ -51,14 +54,15 @@ class Identities:
     error and keep this fact in memory. That is enough, because later runs can ask the mons.
 
     A write error in `begin()` is still raised, because a new fsid must be stored.
+    `inner` is the real store, and `tell` reports a write error to the user.
     """
 
     inner: IdentityStore
     tell: ReportError
-    _known: dict[ClusterKey, StoredIdentity] = field(default_factory=dict)
+    _unwritten: dict[ClusterKey, StoredIdentity] = field(default_factory=dict)
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        return self._known[key] if key in self._known else self.inner.remembered(key)
+        return self._unwritten[key] if key in self._unwritten else self.inner.remembered(key)
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         return self.inner.begin(key, fsid)
@@ -67,11 +71,11 @@ class Identities:
         try:
             self.inner.establish(key, fsid)
         except StoreError as error:
-            self._known[key] = StoredIdentity(fsid=fsid, established=True)
+            self._unwritten[key] = StoredIdentity(fsid=fsid, established=True)
             self.tell(str(error))
         else:
-            self._known.pop(key, None)
+            self._unwritten.pop(key, None)
 
     def forget(self, key: ClusterKey) -> None:
-        self._known.pop(key, None)
+        self._unwritten.pop(key, None)
         self.inner.forget(key)

@@ -5,7 +5,7 @@ user's files.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from ipaddress import ip_address
 from typing import Any
@@ -51,7 +51,10 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
 
 
 def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
-    """Return facts in which these hosts have Ceph installed, and are in every network."""
+    """Return facts in which these hosts have Ceph installed, and are in every network.
+
+    Hosts that do not belong to the cluster, such as the workstation, get no Ceph programs.
+    """
     tag = host_target.image_tag(objects.cluster.spec)
     version = releases.format_version(tag) if len(tag) == _FULL_VERSION_PARTS else ""
     ready = {host.name: _ready(host, number, version) for number, host in enumerate(hosts, start=1)}
@@ -63,6 +66,7 @@ def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
 
 
 def _ready(host: Host, number: int, version: str) -> Host:
+    # The prefix length 0 puts the host into every network.
     assumed = [f"{first + number}/0" for first in _ADDRESS_BASES]
     listed = [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
     return replace(
@@ -86,8 +90,10 @@ def without_host_dependencies(objects: Objects) -> Objects:
 def _without_adopted_mds(child: Child[Any]) -> Child[Any]:
     if child.key.kind != "CephFilesystem":
         return child
-    kept = {key: value for key, value in child.annotations.items() if key != adoption.DAEMONS}
-    return replace(child, annotations=kept)
+    annotations = {
+        key: value for key, value in child.annotations.items() if key != adoption.DAEMONS
+    }
+    return replace(child, annotations=annotations)
 
 
 def without_placements(objects: Objects) -> Objects:
@@ -100,9 +106,12 @@ def without_placements(objects: Objects) -> Objects:
 
 
 def _placed_anywhere(section: BaseModel) -> BaseModel:
-    def changed() -> Iterator[tuple[str, BaseModel]]:
-        for name in section.model_fields_set:
-            if isinstance(value := getattr(section, name), BaseModel):
-                yield name, Placement() if isinstance(value, Placement) else _placed_anywhere(value)
-
-    return section.model_copy(update=dict(changed()))
+    """Return a copy of a part of a spec in which every placement, at any depth, is empty."""
+    changes: dict[str, BaseModel] = {}
+    for name in section.model_fields_set:
+        value = getattr(section, name)
+        if isinstance(value, Placement):
+            changes[name] = Placement()
+        elif isinstance(value, BaseModel):
+            changes[name] = _placed_anywhere(value)
+    return section.model_copy(update=changes)

@@ -23,7 +23,10 @@ _HIDDEN = "(hidden)"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inventory:
-    """The hosts of an inventory. `tells` says whether its Secrets' keys and values are known."""
+    """The hosts of an inventory, and warnings about mistyped variables.
+
+    `tells` says which parts of its Secrets are known: the keys, the values, both or neither.
+    """
 
     hosts: Sequence[Host]
     tells: Collection[Input]
@@ -59,10 +62,9 @@ def _resolve(value: object, variables: Variables, depth: int = 0) -> Any:  # noq
             if any(map(_is_template, value)):
                 return _HIDDEN
             return {key: _resolve(inner, variables, depth) for key, inner in value.items()}
-        case str() if depth < _MAX_REFERENCE_DEPTH and (
-            reference := _VARIABLE.fullmatch(value.strip())
-        ):
-            return _resolve(_variable(reference[1], variables), variables, depth + 1)
+        case str() if depth < _MAX_REFERENCE_DEPTH:
+            if reference := _VARIABLE.fullmatch(value.strip()):
+                return _resolve(_variable(reference[1], variables), variables, depth + 1)
     return _HIDDEN if _is_template(value) else value
 
 
@@ -78,6 +80,7 @@ def _variable(path: str, variables: Variables) -> object:
 
 
 def _hidden_inputs(secrets: object) -> set[Input]:
+    """Return what templates or Ansible Vault hide of the Secrets: keys and values, or values."""
     entries = list(secrets.values()) if isinstance(secrets, Mapping) else [secrets]
     if _HIDDEN in entries:
         return {Input.SECRET_KEYS, Input.SECRET_VALUES}
@@ -88,12 +91,12 @@ def _has_hidden_value(keys: object) -> bool:
     return isinstance(keys, Mapping) and _HIDDEN in keys.values()
 
 
-def _secret_facts(listed: str) -> dict[str, Any]:
+def _secret_facts(secrets_json: str) -> dict[str, Any]:
     """Return the facts that a host would report for these Secrets.
 
-    A hidden certificate counts as valid.
+    A hidden certificate counts as valid. The argument is JSON so that calls can be cached.
     """
-    secrets = json.loads(listed)
+    secrets = json.loads(secrets_json)
     if not isinstance(secrets, Mapping):
         return Secrets({} if secrets == _HIDDEN else secrets).facts()
     fields = Secrets({name: keys for name, keys in secrets.items() if keys != _HIDDEN}).facts()

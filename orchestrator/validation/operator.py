@@ -47,10 +47,11 @@ class Admission:
 def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCluster) -> Admission:
     """Check files that the parser has accepted.
 
+    `files` maps file names to their text. The files in `overriding` change objects of the others.
     `cluster` is the CephCluster that the user selected.
     """
     objects, _ = choice.apply_overrides(documents.read(files)[0], overriding)
-    given = _settings(objects)
+    settings = _settings(objects)
     forbidden: tuple[Problem, ...] = ()
     try:
         parse_files(
@@ -60,15 +61,17 @@ def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCl
             name=str(cluster.key),
             platform=Platform.KUBERNETES,
             kinds=CHILDREN,
-            settings=given or OperatorSettings(),
+            settings=settings or OperatorSettings(),
         )
     except SpecError as error:
         forbidden = error.problems
-    unsure = (replace(problem, message=f"{problem.message} by default") for problem in forbidden)
+    default_problems = (
+        replace(problem, message=f"{problem.message} by default") for problem in forbidden
+    )
     return Admission(
-        problems=(*_server_problems(objects), *(forbidden if given else ())),
+        problems=(*_server_problems(objects), *(forbidden if settings else ())),
         reasons=tuple(_blockers(cluster, objects)),
-        by_default=() if given else tuple(unsure),
+        by_default=() if settings else tuple(default_problems),
     )
 
 
@@ -80,23 +83,26 @@ def _settings(objects: Sequence[Document]) -> OperatorSettings | None:
 
 def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
     """Yield what our parser accepts but the API server rejects, in our objects or their pods."""
-    for document in (document for document in objects if children.kind_of(document, KINDS)):
+    for document in objects:
+        if not children.kind_of(document, KINDS):
+            continue  # not one of our kinds
         sections = {key: document.raw.get(key) for key in ("metadata", "spec")}
+        # `place.problems` adds the file and the line to each finding.
         yield from document.place.problems(list(_findings(sections, ())))
         if document.is_cluster and len(name := document.key.name) > LABEL_LIMIT:
-            why, remedy = (
-                "is too long for the labels of its pods",
-                f"use up to {LABEL_LIMIT} characters",
-            )
+            why = "is too long for the labels of its pods"
+            remedy = f"use up to {LABEL_LIMIT} characters"
             yield from document.place.problems([Finding(("metadata", "name"), why, remedy, name)])
 
 
 def _findings(value: object, path: Path) -> Iterator[Finding]:
+    """Yield the invalid labels, annotations and integers in `value`, at any depth."""
     if isinstance(value, Mapping):
         # In a CephCluster, labels and annotations are nested under the daemon type.
-        for noun in (noun for noun in _MAPS if path[-1:] == (noun,) or path[:-1] == ("spec", noun)):
-            texts = {key: text for key, text in value.items() if isinstance(text, str)}
-            yield from _check_labels_or_annotations(noun, texts, path)
+        for noun in _MAPS:
+            if path[-1:] == (noun,) or path[:-1] == ("spec", noun):
+                texts = {key: text for key, text in value.items() if isinstance(text, str)}
+                yield from _check_labels_or_annotations(noun, texts, path)
         for key, inner in value.items():
             yield from _findings(inner, (*path, key))
     elif isinstance(value, tuple):

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import starmap
 
 from orchestrator.kinds import first_pools
 from orchestrator.kinds.pools import crush_roots, feasible
@@ -21,12 +20,13 @@ def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
     disk_inventory = DiskInventory(
         spec=host_names.resolve_in_spec(objects.cluster.spec, facts), facts=facts, fsid=None
     )
-    shared = (
-        pair
-        for pair in disk_inventory.buckets.shared.items()
-        if pair[0] in disk_inventory.assignment.selectors
+    # Hosts that are selected for OSDs, but whose CRUSH bucket name another host has too.
+    bucket_clashes = tuple(
+        osd_reasons.bucket_taken(host, clash)
+        for host, clash in disk_inventory.buckets.shared.items()
+        if host in disk_inventory.assignment.selectors
     )
-    yield ObjectPlan(blocked=tuple(starmap(osd_reasons.bucket_taken, shared)))
+    yield ObjectPlan(blocked=bucket_clashes)
     if not objects.cluster.spec.mon.stretch_cluster:
         yield _failure_domains(objects, facts, disk_inventory)
 
@@ -64,9 +64,12 @@ def _of_any_class(pool: WantedPool) -> WantedPool:
 
 
 def _spreads_over_osds(pool: WantedPool) -> bool:
+    """Return whether the pool's failure domain is the OSD. The number of OSDs is unknown here."""
+    if pool.spec.failure_domain == feasible.OSD:
+        return True
     replicated = pool.spec.replicated
-    several = (replicated.replicas_per_failure_domain or 1) > 1
-    return feasible.OSD in {pool.spec.failure_domain, several and replicated.sub_failure_domain}
+    has_several_per_domain = (replicated.replicas_per_failure_domain or 1) > 1
+    return has_several_per_domain and replicated.sub_failure_domain == feasible.OSD
 
 
 def _check_with_one_osd_per_host(

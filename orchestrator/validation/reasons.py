@@ -1,6 +1,7 @@
 """Runs the planner on imaginary hosts, and sorts its reasons into errors and warnings.
 
-A reason is a blocker or a notice of a plan. Reasons that depend on real hosts are dropped.
+A reason is a blocker or a notice of a plan. Reasons that depend on real hosts are dropped. A reason
+is `dangling` if it is about something that the files lack, but an existing cluster may have.
 """
 
 from collections.abc import Collection, Iterator
@@ -31,17 +32,23 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
         return ValidationResult()
     objects = assumptions.without_host_dependencies(objects)
     if inventory is None:
-        objects, known = assumptions.without_placements(objects), {Input.MANIFESTS}
+        objects, known_inputs = assumptions.without_placements(objects), {Input.MANIFESTS}
         facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
         plans: list[Plan | ObjectPlan] = [*_plans(objects, facts)]
     else:
-        known = {Input.MANIFESTS, Input.INVENTORY, *inventory.tells}
+        known_inputs = {Input.MANIFESTS, Input.INVENTORY, *inventory.tells}
         facts = assumptions.facts(objects, inventory.hosts)
         plans = [*_plans(objects, facts), *osds.check(objects, facts)]
-        named = (why for plan in plans for why in (*plan.blocked, *plan.notices))
-        plans.append(Plan(notices=(*unreadable_secrets.notices(named, facts), *inventory.typos)))
-    blocked = [why for plan in plans for why in plan.blocked if _follows_from_files(why, known)]
-    notices = [why for plan in plans for why in plan.notices if _follows_from_files(why, known)]
+        all_reasons = (why for plan in plans for why in (*plan.blocked, *plan.notices))
+        plans.append(
+            Plan(notices=(*unreadable_secrets.notices(all_reasons, facts), *inventory.typos))
+        )
+    blocked = [
+        why for plan in plans for why in plan.blocked if _follows_from_files(why, known_inputs)
+    ]
+    notices = [
+        why for plan in plans for why in plan.notices if _follows_from_files(why, known_inputs)
+    ]
     mistakes = (
         *filter(_blocks_every_cluster, blocked),
         *(why for why in notices if why.code in codes.GRAVE),
@@ -53,16 +60,20 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
 def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
     """Yield the first plan. If it stops before the child resources, also yield a plan for them."""
     plan = Plan()
-    if not (objects.cluster.spec.external.enable and facts.platform.stores_objects):
-        yield (plan := planner.plan(objects, facts, planner.Memory()))
-    if plan.admin_host is None:
+    is_external_in_kubernetes = (
+        objects.cluster.spec.external.enable and facts.platform.stores_objects
+    )
+    if not is_external_in_kubernetes:
+        plan = planner.plan(objects, facts, planner.Memory())
+        yield plan
+    if plan.admin_host is None:  # without a host for Ceph's commands, no child was planned
         yield planner.plan(objects, facts, planner.Memory(mode=planner.Validation()))
 
 
-def _follows_from_files(reason: Reason, known: Collection[Input]) -> bool:
+def _follows_from_files(reason: Reason, known_inputs: Collection[Input]) -> bool:
     if reason.code in codes.OF_REFERENCES:
         return reason.dangling
-    return codes.NEEDS.get(reason.code) in known
+    return codes.NEEDS.get(reason.code) in known_inputs
 
 
 def _blocks_every_cluster(reason: Reason) -> bool:

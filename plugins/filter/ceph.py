@@ -24,14 +24,14 @@ if TYPE_CHECKING:
 LOCATION = re.compile(r"[^=;,\s]+=[^=;,\s]+(?:[;,\s]+[^=;,\s]+=[^=;,\s]+)*")
 
 
-def crush_location(place: Any) -> str:  # noqa: ANN401 - an inventory may hold anything
+def crush_location(location: Any) -> str:  # noqa: ANN401 - an inventory may hold anything
     """Check that Ceph can read this CRUSH location, and return the location unchanged.
 
     Raise an error if Ceph cannot read it, because OSDs would not start with it.
     """
-    if isinstance(place, str) and (not place or LOCATION.fullmatch(place.strip())):
-        return place
-    text = f"osd_crush_location is {place!r}; write key=value pairs, such as root=default host=a"
+    if isinstance(location, str) and (not location or LOCATION.fullmatch(location.strip())):
+        return location
+    text = f"osd_crush_location is {location!r}; write key=value pairs, such as root=default host=a"
     raise AnsibleFilterError(text)
 
 
@@ -95,7 +95,8 @@ def daemon_descriptions(
 ) -> list[dict[str, Any]]:
     """Return a copy of the template `description` for each daemon in `instances`.
 
-    `{id}` and other placeholders are replaced by the daemon's own values.
+    `{id}` and other placeholders are replaced by the daemon's own values. Each copy also gets the
+    daemon's id, its config hash (`record`), and its own settings such as resource limits.
     """
     return [
         {
@@ -247,8 +248,9 @@ def _references(value: Any) -> Iterator[tuple[str, str]]:  # noqa: ANN401 - what
         if isinstance(value.get("name"), str) and isinstance(value.get("key"), str):
             yield str(value["name"]), str(value["key"])
         value = list(value.values())
-    for inner in value if isinstance(value, (list, tuple)) else ():
-        yield from _references(inner)
+    if isinstance(value, (list, tuple)):
+        for inner in value:
+            yield from _references(inner)
 
 
 def peer_tokens(
@@ -256,16 +258,13 @@ def peer_tokens(
 ) -> list[dict[str, str]]:
     """Return the `tokens` argument of `ceph_mirroring`. A secret without a token is left out."""
     names = {peer["secret"] for entry in mirrored for peer in entry.get("peers") or ()}
-    return [
-        {
-            "secret": name,
-            "token": str(values["token"]),
-            "direction": str(values.get("direction", "")),
-        }
-        for name in sorted(names)
-        for values in [secrets.get(name) or {}]
-        if values.get("token")
-    ]
+    tokens = []
+    for name in sorted(names):
+        values = secrets.get(name) or {}
+        if values.get("token"):
+            direction = str(values.get("direction", ""))
+            tokens.append({"secret": name, "token": str(values["token"]), "direction": direction})
+    return tokens
 
 
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
@@ -305,7 +304,11 @@ def present_mons(
 
 
 def tcp_ports(daemons: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Return the ports that the daemons name. A second mon on a host has unusual ones."""
+    """Return the daemons' ports for the firewall, such as "80/tcp".
+
+    They come from the fields `port` and `more_ports`, and from a mon's `addrs`, because a second
+    mon on a host does not use the default ports.
+    """
     addresses = ",".join(str(daemon.get("addrs", "")) for daemon in daemons)
     ports = [
         *(daemon.get("port") for daemon in daemons),
@@ -328,14 +331,22 @@ def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return [{**mon, "addrs": _addresses(mon)} for mon in mons]
 
 
-_OWN = ("claim", "resources", "environment", "settings", "object", "given_files", "mounts")
+_OVERRIDING_FIELDS = (
+    "claim",
+    "resources",
+    "environment",
+    "settings",
+    "object",
+    "given_files",
+    "mounts",
+)
 
 
 def _daemon_overrides(instance: Mapping[str, Any]) -> dict[str, Any]:
     """Return the fields of one daemon that override the shared description template."""
     return {
         **({"record": str(instance["record"])} if instance.get("record") else {}),
-        **{key: dict(instance[key]) for key in _OWN if instance.get(key)},
+        **{key: dict(instance[key]) for key in _OVERRIDING_FIELDS if instance.get(key)},
     }
 
 

@@ -23,6 +23,7 @@ _DEFAULT_COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
 _MAX_COUNTS = {"mon": 9, "mgr": 5}
 """The highest counts that a manifest allows. Every cluster has these two services."""
 _SPARE_PORTS = (7480, 7481)
+"""Ports for gateways that must leave their own port to haproxy."""
 _GENERAL_NOTES = (
     "Specs have no pools, users, exports, active MDS or release. Pools got three replicas here.",
     "Labels and patterns became lists of hosts, so add a new host to these lists too.",
@@ -37,6 +38,7 @@ class Translation:
 
 
 def translate(files: Mapping[str, str], name: str) -> Translation:
+    """Translate the texts of cephadm's spec files. `name` is the name for the CephCluster."""
     hosts, services = specs.read(files)
     draft = _Draft(hosts)
     managed = [
@@ -44,15 +46,15 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
         for service in services
         if not service.unmanaged or service.service_type in _MAX_COUNTS
     ]
-    for service in (service for service in services if service.unmanaged):
-        fate = "it is managed here" if service in managed else "left out, as it is unmanaged"
-        draft.notes.append(f"{service.name}: {fate}")
-    default_services = [Service(service_type=kind) for kind in ("mon", "mgr")]
+    for service in services:
+        if service.unmanaged:
+            outcome = "it is managed here" if service in managed else "left out, as it is unmanaged"
+            draft.notes.append(f"{service.name}: {outcome}")
+    # Start with cephadm's defaults for mons and mgrs. A spec for them then replaces the default.
+    for kind in ("mon", "mgr"):
+        draft.add(Service(service_type=kind))
     # Translate ingress services last, because each one modifies its backend service.
-    for service in (
-        *default_services,
-        *sorted(managed, key=lambda service: service.service_type == "ingress"),
-    ):
+    for service in sorted(managed, key=lambda service: service.service_type == "ingress"):
         draft.add(service)
     nodes, disk_notes = drive_groups.nodes(
         [service for service in managed if service.service_type == "osd"], hosts
@@ -100,10 +102,15 @@ class _Draft:
     notes: list[str] = field(default_factory=list)
 
     def variables(self, host: Host) -> Fields:
+        """Return the host's inventory variables, and add a note on what they cannot express."""
         self._note_untranslated(host.hostname, host.untranslated())
         return host.variables()
 
     def add(self, service: Service) -> None:
+        """Translate one service into a resource, or into fields of an existing resource.
+
+        For an OSD service this only adds notes on its hosts: `drive_groups` translates its disks.
+        """
         kind, placement, untranslated = service.service_type, service.placement, service.settings()
         hosts = placement.among(self.hosts)
         if unknown := [name for name in placement.named if name not in hosts]:
@@ -112,9 +119,12 @@ class _Draft:
             self.notes.append(f"{service.name}: left out, as no host fits its placement")
         if not hosts or kind == "osd":
             return
-        count = placement.count or (
-            len(hosts) if placement.selects else _DEFAULT_COUNTS.get(kind, 1)
-        )
+        if placement.count:
+            count = placement.count
+        elif placement.selects:  # it names hosts, a label or a pattern
+            count = len(hosts)
+        else:
+            count = _DEFAULT_COUNTS.get(kind, 1)
         if (count > len(hosts) and placement.count) or placement.count_per_host > 1:
             self.notes.append(f"{service.name}: a host gets at most one daemon")
         count, node_placement = min(count, len(hosts)), self._affinity(hosts)
@@ -122,9 +132,13 @@ class _Draft:
             count = 0  # the ingress may run anywhere, so use the hosts of the gateways
         if resource := _resource(service, count, node_placement, untranslated):
             self.resources[service.name] = resource
-        elif not self._add_to_existing_resource(kind, hosts[:count], node_placement, untranslated):
-            self.notes.append(f"{service.name}: left out, as nothing here stands for it")
-            return
+        else:
+            is_added = self._add_to_existing_resource(
+                kind, hosts[:count], node_placement, untranslated
+            )
+            if not is_added:
+                self.notes.append(f"{service.name}: left out, as nothing here stands for it")
+                return
         self._note_untranslated(service.name, list(untranslated))
 
     def _add_to_existing_resource(
@@ -150,12 +164,16 @@ class _Draft:
         elif kind == "ingress":
             return self._add_ingress(untranslated, hosts, node_placement)
         else:
-            return kind == "crash"
+            return kind == "crash"  # the crash collector runs by default
         return True
 
     def _add_ingress(
         self, untranslated: Fields, hosts: Sequence[str], node_placement: Fields
     ) -> bool:
+        """Give the ingress's virtual IP address to its backend, an object store or NFS cluster.
+
+        Return False if there is no such backend.
+        """
         name = str(untranslated.pop("backend_service", ""))
         if name not in self.resources or not name.startswith(("rgw.", "nfs.")):
             return False
@@ -166,7 +184,8 @@ class _Draft:
         annotations = {addon_requests.ADDRESS: str(untranslated.pop("virtual_ip"))}
         daemons = backend.spec["server" if name.startswith("nfs.") else "gateway"]
         if name.startswith("nfs."):
-            daemons |= {"port": port} if port else {}
+            if port:
+                daemons["port"] = port
         else:
             tls = [untranslated.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
             annotations |= self._frontend(backend, port, is_secure=any(tls))
@@ -181,8 +200,9 @@ class _Draft:
     def _frontend(self, store: Document, port: object, *, is_secure: bool) -> dict[str, str]:
         """Return the ingress annotations that preserve the port and protocol that clients use.
 
-        If the gateway listens on the same port, it is moved to a spare port, because haproxy runs
-        on the same host.
+        This also edits the store's spec. If the ingress uses TLS, the gateway is switched to HTTPS.
+        If the gateway listens on the same port as the ingress, it is moved to a spare port, because
+        haproxy runs on the same host.
         """
         gateway = store.spec["gateway"]
         if is_secure and "port" in gateway:
@@ -195,11 +215,12 @@ class _Draft:
             text = f"give its certificate as the Secret {secret}; port 80 serves plain HTTP too"
             self.notes.append(f"rgw.{store.name}: {text}")
         if port == gateway[key]:
-            gateway[key] = _SPARE_PORTS[port == _SPARE_PORTS[0]]
+            gateway[key] = next(spare for spare in _SPARE_PORTS if spare != port)
             self.notes.append(f"rgw.{store.name}: its RGWs listen on port {gateway[key]}")
         return {annotation: str(port)} if port else {}
 
     def _affinity(self, hosts: Sequence[str]) -> Fields:
+        """Return the Rook placement for these hosts. It is empty if they are all the hosts."""
         return {} if len(hosts) == len(self.hosts) else specs.on_hosts(hosts)
 
     def _note_untranslated(self, owner: str, names: Sequence[str]) -> None:
@@ -211,10 +232,9 @@ class _Draft:
 def _resource(
     service: Service, count: int, node_placement: Fields, untranslated: Fields
 ) -> Document | None:
-    name, placed = (
-        service.service_id or service.service_type,
-        without_empty(placement=node_placement),
-    )
+    """Return the resource for a service, or None if its type has no resource of its own."""
+    name = service.service_id or service.service_type
+    placed = without_empty(placement=node_placement)
     spec: Fields
     match service.service_type:
         case "mds":
@@ -226,10 +246,8 @@ def _resource(
                 "preserveFilesystemOnDelete": True,
             }
         case "rgw":
-            kind, gateway = (
-                "CephObjectStore",
-                {**_ports(name, untranslated), "instances": count, **placed},
-            )
+            kind = "CephObjectStore"
+            gateway = {**_ports(name, untranslated), "instances": count, **placed}
             spec = {
                 "metadataPool": _pool(),
                 "dataPool": _pool(),
@@ -237,10 +255,8 @@ def _resource(
                 "preservePoolsOnDelete": True,
             }
         case "nfs":
-            kind, spec = (
-                "CephNFS",
-                {"server": without_empty(active=count, port=untranslated.pop("port", 0), **placed)},
-            )
+            kind, port = "CephNFS", untranslated.pop("port", 0)
+            spec = {"server": without_empty(active=count, port=port, **placed)}
         case "rbd-mirror":
             kind, spec = "CephRBDMirror", {"count": count, **placed}
         case "cephfs-mirror":

@@ -2,6 +2,8 @@
 
 A host gets disks only if all of its specs can be translated completely. Otherwise the filter of one
 spec could select disks that another spec reserves for DB devices.
+
+`untranslated` is the rest of a spec: each function removes from it the settings that it translates.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -13,7 +15,7 @@ from orchestrator.model.spec.storage import FILTERS, filter_key
 
 _CONFIG = {"osds_per_device": "osdsPerDevice", "crush_device_class": "deviceClass"}
 _SIZES = {"block_db_size": "databaseSizeMB", "block_wal_size": "walSizeMB"}
-_OTHER_DEVICES = {"db_devices": "metadata", "wal_devices": "wal"}
+_DB_AND_WAL_DEVICES = {"db_devices": "metadata", "wal_devices": "wal"}
 _IGNORED_VALUES = {
     "filter_logic": ("AND",),
     "objectstore": ("bluestore",),
@@ -52,11 +54,12 @@ def nodes(services: Sequence[Service], hosts: Sequence[Host]) -> tuple[list[Fiel
 
 
 def _differences(settings: Fields) -> Iterator[str]:
+    """Yield notes on how the translation of one spec behaves differently from cephadm."""
     if lost := [key for key in _NOT_ABOUT_DISKS if key in settings]:
         yield f"not translated: {', '.join(lost)}"
-    if any(_filters(settings.get(key)) for key in _OTHER_DEVICES):
+    if any(_filters(settings.get(key)) for key in _DB_AND_WAL_DEVICES):
         yield "unlike in cephadm, a disk gets no OSD while its database or log has no device"
-    selections = [settings.get(key) for key in ("data_devices", *_OTHER_DEVICES)]
+    selections = [settings.get(key) for key in ("data_devices", *_DB_AND_WAL_DEVICES)]
     for name, text in _FILTER_DIFFERENCES.items():
         if any(isinstance(selection, Mapping) and selection.get(name) for selection in selections):
             yield f"{text}; compare with `orchestrator devices`"
@@ -65,8 +68,8 @@ def _differences(settings: Fields) -> Iterator[str]:
 def _merge_selections(selections: Sequence[Fields]) -> Fields:
     """Merge the disk selections of one host.
 
-    Only two cases are possible: all selections list devices by path, or two selections differ only
-    in `rotational`.
+    Only two cases are possible. Either all selections list devices by path. Or one selects the
+    HDDs and another the SSDs (`rotational`), with no other filter and with the same settings.
     """
     first, *others = selections
     if not others:
@@ -77,13 +80,9 @@ def _merge_selections(selections: Sequence[Fields]) -> Fields:
         dict(selection.get("config", {})) for selection in selections if "devices" not in selection
     ]
     rotational_values = [config.pop("rotational", "") for config in configs]
-    is_plain = configs and configs[0].keys() <= {"wholeDisks", "encryptedDevice", *_CONFIG.values()}
-    if (
-        is_plain
-        and len(others) == 1
-        and sorted(rotational_values) == ["0", "1"]
-        and configs[0] == configs[1]
-    ):
+    non_filter_keys = {"wholeDisks", "encryptedDevice", *_CONFIG.values()}
+    is_hdd_and_ssd_pair = len(others) == 1 and sorted(rotational_values) == ["0", "1"]
+    if is_hdd_and_ssd_pair and configs[0] == configs[1] and configs[0].keys() <= non_filter_keys:
         return {**first, "config": configs[0]}
     raise _NoCounterpartError("a filter beside another OSD spec")
 
@@ -100,22 +99,9 @@ def _selection(service: Service) -> Fields:
     }
     config, data = _settings(untranslated), untranslated.pop("data_devices", None)
     entries, filters = _entries(data), _filters(data)
-    configs, db_and_wal_filters = (
-        [config | entry.get("config", {}) for entry in entries] or [config],
-        dict[str, str](),
-    )
-    for key, use in _OTHER_DEVICES.items():
-        paths, device_filters = (
-            [entry["name"] for entry in _entries(untranslated.get(key))],
-            _filters(untranslated.get(key)),
-        )
-        if device_filters or 0 < len(paths) <= len(configs):
-            del untranslated[key]
-            db_and_wal_filters |= {
-                filter_key(use, name): text for name, text in (device_filters or {}).items()
-            }
-            for index, device_config in enumerate(configs if paths else ()):
-                device_config[f"{use}Device"] = paths[index * len(paths) // len(configs)]
+    # One config for each data device that is listed by path, or a single one for a filter.
+    configs = [config | entry.get("config", {}) for entry in entries] or [config]
+    db_and_wal_filters = _translate_db_and_wal_devices(untranslated, configs)
     if untranslated or (not entries and filters is None):
         raise _NoCounterpartError(f"{', '.join(untranslated) or 'data_devices'} in {service.name}")
     if entries:
@@ -131,16 +117,39 @@ def _selection(service: Service) -> Fields:
     }
 
 
+def _translate_db_and_wal_devices(untranslated: Fields, configs: list[Fields]) -> dict[str, str]:
+    """Pop the DB and WAL devices that can be translated, and return the filters that select them.
+
+    Devices that are listed by path are instead spread evenly over the data devices, and written
+    into their `configs`. That needs at least as many data devices as DB or WAL devices.
+    """
+    db_and_wal_filters = {}
+    for key, use in _DB_AND_WAL_DEVICES.items():
+        paths = [entry["name"] for entry in _entries(untranslated.get(key))]
+        filters = _filters(untranslated.get(key))
+        if filters:
+            del untranslated[key]
+            for name, text in filters.items():
+                db_and_wal_filters[filter_key(use, name)] = text
+        elif 0 < len(paths) <= len(configs):
+            del untranslated[key]
+            for index, config in enumerate(configs):
+                config[f"{use}Device"] = paths[index * len(paths) // len(configs)]
+    return db_and_wal_filters
+
+
 def _settings(untranslated: Fields) -> dict[str, str]:
     """Pop the OSD settings and return them as Rook's `config`. An unparsable size is not popped."""
     config = {
-        ours: str(untranslated.pop(key)) for key, ours in _CONFIG.items() if key in untranslated
+        rook_key: str(untranslated.pop(key))
+        for key, rook_key in _CONFIG.items()
+        if key in untranslated
     }
     if untranslated.pop("encrypted", False):
         config["encryptedDevice"] = "true"
-    for key, ours in _SIZES.items():
+    for key, rook_key in _SIZES.items():
         if size := drive_sizes.megabytes(untranslated.get(key)):
-            config[ours] = str(size)
+            config[rook_key] = str(size)
             del untranslated[key]
     return config
 
@@ -148,12 +157,15 @@ def _settings(untranslated: Fields) -> dict[str, str]:
 def _entries(selection: object) -> list[Fields]:
     """Return the entries for `devices`, if the selection has nothing but paths."""
     match selection:
-        case {"paths": [*paths], **rest} if not rest and all(entries := list(map(_entry, paths))):
-            return entries
+        case {"paths": [*paths], **rest} if not rest:
+            entries = [_entry(path) for path in paths]
+            if all(entries):
+                return entries
     return []
 
 
 def _entry(path: object) -> Fields:
+    """Translate one item of `paths` into an entry for `devices`, or {} if impossible."""
     match path:
         case str():
             return {"name": path}

@@ -1,15 +1,15 @@
 """Translates the sizes in cephadm's OSD specs.
 
 cephadm compares a size filter with the text that ceph-volume prints. That text has two decimals and
-binary units, so a disk that is sold as 2 TB is "1.82 TB". Below, `power` is the index of a unit in
-"KMGT".
+binary units, so a disk that is sold as 2 TB is "1.82 TB". Our filters compare exact sizes, so each
+limit is widened by the rounding of that text. Below, `power` is the index of a unit in "KMGT".
 """
 
 import re
 from decimal import Decimal
 
 _LETTERS = "KMGT"
-_HALF = Decimal("0.005")  # half of the last printed decimal
+_ROUNDING_MARGIN = Decimal("0.005")  # half of the last printed decimal
 _EXACT = re.compile(r"(\d{1,9}(?:\.\d{0,6})?)([KMGT])B?")
 _LIMIT = re.compile(r"(\d{1,9})([KMGT])B?")
 _VOLUME = re.compile(r"(\d{1,15}(?:\.\d{1,6})?) ?([KMGT]?)B?", re.IGNORECASE)
@@ -24,14 +24,18 @@ def translate_filter(text: str) -> str | None:
     if exact := _EXACT.fullmatch(text):
         number, power = _as_printed(exact)
         if number != round(number, 2):
-            return None
-        return f"{_binary(max(number - _HALF, Decimal(1)), power)}:{_binary(number + _HALF, power)}"
+            return None  # ceph-volume never prints more than two decimals
+        smallest = max(number - _ROUNDING_MARGIN, Decimal(1))
+        return f"{_binary(smallest, power)}:{_binary(number + _ROUNDING_MARGIN, power)}"
     low, colon, high = text.partition(":")
     lowest, highest = _LIMIT.fullmatch(low), _LIMIT.fullmatch(high)
-    if not colon or (low and not lowest) or (high and not highest) or not (low or high):
+    is_range = colon and (low or high)
+    has_invalid_limit = (low and not lowest) or (high and not highest)
+    if not is_range or has_invalid_limit:
         return None
-    first = _lowest(*_as_printed(lowest)) if lowest else ""
-    return f"{first}:{_highest(*_as_printed(highest)) if highest else ''}"
+    lower_limit = _lowest(*_as_printed(lowest)) if lowest else ""
+    upper_limit = _highest(*_as_printed(highest)) if highest else ""
+    return f"{lower_limit}:{upper_limit}"
 
 
 def _as_printed(size: re.Match[str]) -> tuple[Decimal, int]:
@@ -45,18 +49,21 @@ def _as_printed(size: re.Match[str]) -> tuple[Decimal, int]:
 
 
 def _lowest(number: Decimal, power: int) -> str:
-    if number == 1 and power:
-        return _binary(1000 - _HALF, power - 1)
-    return _binary(number.quantize(Decimal("0.01"), "ROUND_CEILING") - _HALF, power)
+    """Return the smallest exact size whose printed text reaches this lower limit."""
+    if number == 1 and power:  # cephadm counts a disk printed as "1000.00 GB" as 1T
+        return _binary(1000 - _ROUNDING_MARGIN, power - 1)
+    return _binary(number.quantize(Decimal("0.01"), "ROUND_CEILING") - _ROUNDING_MARGIN, power)
 
 
 def _highest(number: Decimal, power: int) -> str:
-    if number < Decimal("1.024") and power:
-        return _binary(number * 1000 + _HALF, power - 1)
-    return _binary(number.quantize(Decimal("0.01"), "ROUND_FLOOR") + _HALF, power)
+    """Return the largest exact size whose printed text stays within this upper limit."""
+    if number < Decimal("1.024") and power:  # up to "1024.00 GB", a size is printed in GB
+        return _binary(number * 1000 + _ROUNDING_MARGIN, power - 1)
+    return _binary(number.quantize(Decimal("0.01"), "ROUND_FLOOR") + _ROUNDING_MARGIN, power)
 
 
 def _binary(number: Decimal, power: int) -> str:
+    """Format a size with a binary unit, such as `1.815Ti`."""
     return f"{number.normalize():f}{_LETTERS[power]}i"
 
 
@@ -65,4 +72,5 @@ def megabytes(size: object) -> int | None:
     if not (match := _VOLUME.fullmatch(str(size))):
         return None
     power = _LETTERS.index(match[2].upper()) + 1 if match[2] else 0
-    return int(Decimal(match[1]) * 1024**power) >> 20 or None
+    size_in_bytes = int(Decimal(match[1]) * 1024**power)
+    return size_in_bytes // 2**20 or None

@@ -11,27 +11,29 @@ from orchestrator.model.daemons.containers import Cephadm
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.handover import from_cephadm
 
-_DAEMONS_OF = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
+_DAEMON_FIELD_BY_KIND = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
 _CONTAINER_SETTINGS = ("custom_configs", "extra_container_args", "extra_entrypoint_args")
 _READ_FROM_DAEMONS = ("rgw_", "config")
+"""Prefixes of settings that are not lost, because the adoption reads them from the daemons."""
 
 
 def hosts(facts: Facts, state: Cephadm) -> dict[str, Fields]:
     """Return the inventory's variables for each of cephadm's hosts."""
     variables = {}
     for name, host in state.hosts.items():
-        known = from_cephadm.find_host(name, facts)
+        inventory_host = from_cephadm.find_host(name, facts)
         spec = specs.Host(hostname=name, addr=host.address, labels=host.labels)
-        variables[str(known.name) if known else name] = spec.variables()
+        variables[str(inventory_host.name) if inventory_host else name] = spec.variables()
     return variables
 
 
 def with_placements(document: Document, facts: Facts, state: Cephadm) -> Document:
     """Return the manifest with the placements of cephadm's specs."""
     if document.kind == "CephCluster":
-        where = without_empty(**{kind: _placement({kind}, facts, state) for kind in ("mon", "mgr")})
-        return replace(document, spec={**document.spec, **without_empty(placement=where)})
-    if not (key := _DAEMONS_OF.get(document.kind)):
+        placements = {kind: _placement({kind}, facts, state) for kind in ("mon", "mgr")}
+        placement_field = without_empty(placement=without_empty(**placements))
+        return replace(document, spec={**document.spec, **placement_field})
+    if not (key := _DAEMON_FIELD_BY_KIND.get(document.kind)):
         return document
     daemon_services = (
         pair for host in facts.hosts.values() for pair in host.containers.services.items()
@@ -45,7 +47,11 @@ def with_placements(document: Document, facts: Facts, state: Cephadm) -> Documen
 
 
 def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Fields:
-    """Return a placement for the hosts that the specs select or that already run the daemons."""
+    """Return a placement for the hosts that the specs select or that already run the daemons.
+
+    It uses the spec's label if that selects exactly these hosts, and else lists the hosts. It is
+    empty if a spec is missing, is invalid, or does not restrict the hosts.
+    """
     cephadm_hosts = [
         specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()
     ]
@@ -67,7 +73,8 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
         if {*services} & {*host.containers.services.values()}
     }
     label = rules[0].label
-    if used <= allowed == {host.name for host in facts.hosts.values() if label in host.labels}:
+    labelled = {host.name for host in facts.hosts.values() if label in host.labels}
+    if used <= allowed and allowed == labelled:
         return specs.affinity({"key": label, "operator": "Exists"})
     return specs.on_hosts(sorted(allowed | used))
 
@@ -80,14 +87,14 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
             yield f"{name}: no new disk becomes an OSD by itself; add it to `spec.storage`"
         elif kind not in {"mon", "mgr", "mds", "rgw", "crash"}:
             yield f"{name}: keeps running, and is neither moved, reconfigured nor upgraded"
-        plain = kind in {"mon", "mgr", "mds", "rgw", "crash"}
-        lost = (
+        is_described = kind in {"mon", "mgr", "mds", "rgw", "crash"}
+        lost_settings = (
             setting
             for setting in service.settings
             if setting in _CONTAINER_SETTINGS
-            or (plain and not setting.startswith(_READ_FROM_DAEMONS))
+            or (is_described and not setting.startswith(_READ_FROM_DAEMONS))
         )
-        if names := ", ".join(lost):
+        if names := ", ".join(lost_settings):
             yield f"{name}: its daemons keep {names}, and new ones do not get that"
     for name, host in state.hosts.items():
         labels = [label for label in host.labels if label != "_admin"]

@@ -34,13 +34,15 @@ class Host(_Model):
     def variables(self) -> Fields:
         """Return the host's variables for the Ansible inventory."""
         labels = {label: "true" for label in self.labels if _LABEL.fullmatch(label)}
-        place = {
+        topology_labels = {
             TOPOLOGY_LABELS[key]: name
             for key, name in self.location.items()
             if key in TOPOLOGY_LABELS
         }
-        taints = "_no_schedule" in self.labels and ["no-schedule:NoSchedule"]
-        return without_empty(ansible_host=self.addr, ceph_labels=labels | place, ceph_taints=taints)
+        taints = ["no-schedule:NoSchedule"] if "_no_schedule" in self.labels else []
+        return without_empty(
+            ansible_host=self.addr, ceph_labels=labels | topology_labels, ceph_taints=taints
+        )
 
     def untranslated(self) -> list[str]:
         """Return the labels and CRUSH location keys that the inventory cannot express."""
@@ -49,11 +51,13 @@ class Host(_Model):
 
 
 def affinity(expression: Fields) -> Fields:
+    """Return a Rook placement that requires nodes to match this label expression."""
     terms = {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}
     return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
 
 
 def on_hosts(names: Sequence[str]) -> Fields:
+    """Return a Rook placement that allows only these hosts."""
     return affinity({"key": HOSTNAME_LABEL, "operator": "In", "values": names})
 
 
@@ -63,7 +67,7 @@ class Pattern(_Model):
 
     @model_validator(mode="after")
     def _compiles(self) -> Self:
-        self.matches("")
+        self.matches("")  # raises an error if the regular expression is invalid
         return self
 
     def matches(self, name: str) -> bool:
@@ -142,7 +146,9 @@ def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
         raw = without_nulls({**document.raw, **mapping_at(document.raw, "spec")})
         fields = {key: value for key, value in raw.items() if key not in _IGNORED_KEYS}
         try:
-            if raw.get("service_type", "host" if "hostname" in raw else "") == "host":
+            # The output of `ceph orch host ls` has no service_type.
+            default_type = "host" if "hostname" in raw else ""
+            if raw.get("service_type", default_type) == "host":
                 host = Host.model_validate(fields)
                 hosts[host.hostname] = host
             else:

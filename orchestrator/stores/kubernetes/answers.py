@@ -24,23 +24,27 @@ _BYTE_STEPS = {bracket[0]: step for bracket, step in _STEPS.items()}
 
 
 def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
-    return json.loads(_flattened(data) if _depth(data) > DEEPEST else data)
+    return json.loads(_without_deep_values(data) if _depth(data) > DEEPEST else data)
 
 
 def _depth(data: bytes) -> int:
     """Return the nesting depth. Strings are skipped without a regular expression, for speed."""
-    marks = _ESCAPE.sub(b"", data).translate(None, _OTHER_BYTES).replace(b'""', b"")
-    brackets = b"".join(marks.split(b'"')[::2])
-    return max(accumulate(map(_BYTE_STEPS.__getitem__, brackets)), default=0)
+    quotes_and_brackets = _ESCAPE.sub(b"", data).translate(None, _OTHER_BYTES)
+    # Most strings are empty now. Dropping them first makes the split faster.
+    parts = quotes_and_brackets.replace(b'""', b"").split(b'"')
+    brackets = b"".join(parts[::2])  # every second part is inside a string
+    depths = accumulate(map(_BYTE_STEPS.__getitem__, brackets))
+    return max(depths, default=0)
 
 
-def _flattened(data: bytes) -> bytes:
-    kept, start, depth = [], 0, 0
+def _without_deep_values(data: bytes) -> bytes:
+    """Return the JSON text with every list and object at the level `DEEPEST` emptied."""
+    pieces, start, depth = [], 0, 0
     for token in _STRING_OR_BRACKET.finditer(data):
         step = _STEPS.get(token[0], 0)
         depth += step
-        if step > 0 and depth == DEEPEST:
-            kept.append(data[start : token.end()])
-        elif step < 0 and depth == DEEPEST - 1:
+        if step > 0 and depth == DEEPEST:  # copy up to the opening bracket
+            pieces.append(data[start : token.end()])
+        elif step < 0 and depth == DEEPEST - 1:  # continue at its closing bracket
             start = token.start()
-    return b"".join((*kept, data[start:]))
+    return b"".join((*pieces, data[start:]))

@@ -27,7 +27,11 @@ class Parsed(NamedTuple):
 
 
 def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
-    """Validate one resource. An exception is not raised, but returned in `problems`."""
+    """Validate one resource. An exception is not raised, but returned in `problems`.
+
+    `prepared` is the resource `raw` with the other objects that its validation needs. Its `defect`
+    describes an exception that was raised while these were collected.
+    """
     defect, kind, key = prepared.defect, prepared.kind, key_of(raw)
     if not defect:
         try:
@@ -35,13 +39,13 @@ def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster)
             return Parsed(child, tuple(map(str, problems)), tuple(map(str, warnings)))
         except Exception as error:  # noqa: BLE001 - the other resources go on
             defect = defects.describe(error)
-    bare = Child(
+    name_only = Child(
         key=ObjectKey(kind.name, key.namespace, key.name),
         spec=kind.spec.model_construct(),
         deleting=is_being_deleted(raw),
         uid=uid_of(raw),
     )
-    return Parsed(bare, (defect,), is_unknown=True)
+    return Parsed(name_only, (defect,), is_unknown=True)
 
 
 def list_valid_resources(

@@ -1,5 +1,8 @@
 """Manages the CSI ClientProfiles of RADOS namespaces and subvolume groups.
 
+A StorageClass names a ClientProfile by its `clusterID`. The profile tells the CSI drivers which
+cluster to use, and where to store volumes in it.
+
 As in Rook, ClientProfiles are in the operator's namespace. The Ansible roles create the
 cluster-wide ClientProfile, which is named after the cluster's namespace.
 """
@@ -81,7 +84,9 @@ class ClientProfiles:
 
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
         """Create or update the CephConnection and ClientProfile of the cluster in `namespace`."""
-        for kind, spec in specs.items() if self._is_crd_installed else ():
+        if not self._is_crd_installed:
+            return
+        for kind, spec in specs.items():
             retry_on_conflict(
                 partial(self._create_or_merge, kind, self.home or namespace, namespace, spec)
             )
@@ -160,20 +165,22 @@ def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: Client
     if live is None or live is cluster_profile or is_being_deleted(live):
         return False
     spec = live.get("spec") or {}
-    ours = build_spec(namespace, wanted, cluster_profile.get("spec") or {})
-    return _has_same_target(spec, namespace, wanted) and _deep_merge(spec, ours) == spec
+    wanted_spec = build_spec(namespace, wanted, cluster_profile.get("spec") or {})
+    return _has_same_target(spec, namespace, wanted) and _deep_merge(spec, wanted_spec) == spec
 
 
-def build_spec(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
+def build_spec(
+    namespace: str, wanted: ClientProfile, cluster_profile_spec: Mapping[str, Any]
+) -> dict[str, Any]:
     """Make the spec of a ClientProfile, as Rook does.
 
-    `whole` is the spec of the cluster-wide ClientProfile. The mount options are copied from it.
+    The mount options are copied from the spec of the cluster-wide ClientProfile.
     """
-    name = wanted.section
-    given = whole.get(name) or {}
-    mounting = {option: given[option] for option in MOUNTING if given.get(option)}
-    section = {**wanted.fields, **mounting, **secrets(namespace, name)}
-    return {"cephConnectionRef": {"name": namespace}, name: section}
+    section_name = wanted.section  # "rbd" or "cephFs"
+    cluster_section = cluster_profile_spec.get(section_name) or {}
+    mount_options = {name: cluster_section[name] for name in MOUNTING if cluster_section.get(name)}
+    section = {**wanted.fields, **mount_options, **secrets(namespace, section_name)}
+    return {"cephConnectionRef": {"name": namespace}, section_name: section}
 
 
 def secrets(namespace: str, section: str) -> dict[str, Any]:
@@ -209,9 +216,10 @@ def _has_same_target(
     A ClientProfile can have two sections, `rbd` and `cephFs`. Only the section in
     `wanted.section` is compared.
     """
-    part, section = PARTS[wanted.section], existing_spec.get(wanted.section)
-    same = section is None or (section.get(part) or "") == wanted.fields[part]
-    return same and (existing_spec.get("cephConnectionRef") or {}).get("name") == namespace
+    location_field, section = PARTS[wanted.section], existing_spec.get(wanted.section)
+    if section is not None and (section.get(location_field) or "") != wanted.fields[location_field]:
+        return False
+    return bool((existing_spec.get("cephConnectionRef") or {}).get("name") == namespace)
 
 
 def _cluster_of(live: Mapping[str, Any]) -> str:

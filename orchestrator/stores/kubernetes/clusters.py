@@ -78,7 +78,8 @@ class OneCluster:
 
     - `latest`: the object as it was last read
     - `with_settings`: a function that applies the operator's settings to the spec
-    - `unchecked_image`: an image that must not replace the one that runs, or not yet
+    - `unchecked_image`: a new image in the spec that has not passed the operator's checks. The
+      running image is used instead.
     """
 
     connection: Connection
@@ -109,11 +110,11 @@ class OneCluster:
         raw = self.read() if key == self.key else None
         if not raw:
             return None
-        if (
-            is_being_deleted(raw)
-            and (decision := self.decide_deletion(raw)).intent is not DeletionIntent.DELETE
-        ):
-            raise StoreError(decision.message or f"CephCluster {key} goes, and its daemons stay")
+        if is_being_deleted(raw):
+            decision = self.decide_deletion(raw)
+            if decision.intent is not DeletionIntent.DELETE:
+                default_message = f"CephCluster {key} goes, and its daemons stay"
+                raise StoreError(decision.message or default_message)
         return parse_object(self.as_planned(raw), source=f"CephCluster {key}").cluster
 
     def decide_deletion(self, raw: Object) -> DeletionDecision:

@@ -65,16 +65,16 @@ class DeletionIntents:
 
     def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> DeletionDecision:
         """Decide what to do with the deleted object `raw`. After a read error, never `DELETE`."""
-        decision = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
-        if decision in {KEEP_DATA, DELETE_DATA}:
+        annotation = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
+        if annotation in {KEEP_DATA, DELETE_DATA}:  # the user has decided
             return DeletionDecision(
-                DeletionIntent.KEEP if decision == KEEP_DATA else DeletionIntent.DELETE
+                DeletionIntent.KEEP if annotation == KEEP_DATA else DeletionIntent.DELETE
             )
         status = mapping_at(raw, "status")
         earlier = condition_times.find_condition(status, condition_times.DELETION_IS_BLOCKED)
         if earlier.get("reason") == INDIRECT:  # even if the cause is over, a person must decide
             return DeletionDecision(DeletionIntent.WAIT, INDIRECT, str(earlier.get("message")))
-        if decision:
+        if annotation:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
             return _waiting(CAUSE_UNKNOWN, text, kind, raw)
         try:
@@ -98,14 +98,19 @@ class DeletionIntents:
         For a tenant's object, such as an OBC, the deletion of its namespace or owner counts as
         intended, just as it does for a PVC.
         """
-        own_crd = (kind.crd,) if _was_deleted_with(self._read(DEFINITION, kind.crd), raw) else ()
-        for name in own_crd or self._terminating_crd_names():
+        crd_names: tuple[str, ...]
+        if _was_deleted_with(self._read(DEFINITION, kind.crd), raw):
+            crd_names = (kind.crd,)
+        else:
+            crd_names = self._terminating_crd_names()
+        for name in crd_names:
             yield f"the CustomResourceDefinition {name} was deleted"
-        is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
-        if not is_tenants and self.was_deleted_with_namespace(raw):
+        if text_at(raw, "metadata", "namespace") != cluster_namespace:
+            return  # a tenant's object
+        if self.was_deleted_with_namespace(raw):
             yield f"the namespace {cluster_namespace} was deleted"
         owners = value_at(raw, "metadata", "ownerReferences")
-        if is_tenants or not (isinstance(owners, list) and owners):
+        if not (isinstance(owners, list) and owners):
             return
         if not any(self._is_alive(owner, cluster_namespace) for owner in owners):
             yield f"its owner {owners[0]['kind']} {owners[0]['name']} was deleted"
@@ -139,14 +144,16 @@ class DeletionIntents:
         """Return our CRDs that are being deleted. API discovery lists no `create` verb for them."""
         if self._terminating_crds is None:
             versions = {kind.api_version for kind in _OUR_KINDS}
-            closing = {
+            not_creatable = {
                 (version, resource["name"])
                 for version in versions
                 for resource in self._discover(version)
                 if "create" not in resource["verbs"]
             }
             self._terminating_crds = tuple(
-                kind.crd for kind in _OUR_KINDS if (kind.api_version, kind.resource) in closing
+                kind.crd
+                for kind in _OUR_KINDS
+                if (kind.api_version, kind.resource) in not_creatable
             )
         return self._terminating_crds
 
@@ -215,10 +222,9 @@ def _was_deleted_with(container: Raw | None, raw: Raw) -> bool:
     marked as deleted, when the container is created again.
     """
     created_at = text_at(container, "metadata", "creationTimestamp")
-    is_new = created_at > text_at(
-        raw, "metadata", "creationTimestamp"
-    ) and created_at >= _deleted_at(raw)
-    return bool(_deleted_at(container)) or is_new
+    is_newer_than_object = created_at > text_at(raw, "metadata", "creationTimestamp")
+    was_recreated = is_newer_than_object and created_at >= _deleted_at(raw)
+    return bool(_deleted_at(container)) or was_recreated
 
 
 def _deleted_at(raw: Raw | None) -> str:

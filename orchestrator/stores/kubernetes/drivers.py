@@ -47,18 +47,19 @@ class Drivers:
         for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):
             if not any(name.endswith(ending) for name in present):
                 head = {"apiVersion": DRIVER.api_version, "kind": DRIVER.name}
-                place = {"name": f"{self.home}.{ending}", "namespace": self.home}
-                self.connection.create(DRIVER, {**head, "metadata": place, "spec": _SPEC})
-                created.append(place["name"])
+                metadata = {"name": f"{self.home}.{ending}", "namespace": self.home}
+                self.connection.create(DRIVER, {**head, "metadata": metadata, "spec": _SPEC})
+                created.append(metadata["name"])
         return created
 
     def problems(self, name: str) -> Iterator[str]:
-        for kind, part, ready in (
+        """Yield a message for each of a driver's two workloads that is missing or not ready."""
+        for kind, part, ready_count_field in (
             (DEPLOYMENT, "ctrlplugin", "availableReplicas"),
             (DAEMON_SET, "nodeplugin", "numberAvailable"),
         ):
             workload = self.connection.get(kind, self.home, f"{name}-{part}")
-            if not mapping_at(workload, "status").get(ready):
+            if not mapping_at(workload, "status").get(ready_count_field):
                 state = "has no ready pod" if workload else "is missing"
                 yield f"{kind.name} {name}-{part} {state}"
 

@@ -54,10 +54,18 @@ class Events:
                 self._recent[name] = text, self.now()
 
     def _recent_text(self, name: str) -> str | None:
+        """Return the text of this Event if it was written within `REPEAT_INTERVAL`, or else None.
+
+        Older entries are dropped from `_recent`, which maps Event names to their text and time.
+        """
         expired = self.now() - REPEAT_INTERVAL
         with self._lock:
-            while (oldest := next(iter(self._recent), "")) and self._recent[oldest][1] <= expired:
-                del self._recent[oldest]
+            while self._recent:
+                oldest_name = next(iter(self._recent))
+                _, written_at = self._recent[oldest_name]
+                if written_at > expired:
+                    break
+                del self._recent[oldest_name]
             return self._recent[name][0] if name in self._recent else None
 
     def _event(

@@ -1,7 +1,8 @@
 """Trims objects that tenants can write to a bounded size and a known shape when they are read.
 
-The trimmed copy is called an excerpt. It must never be written back: each write first gets the full
-object by name.
+Tenants are users of other namespaces, who create ObjectBucketClaims (OBCs), for example. Their huge
+or malformed objects must not break the operator. The trimmed copy is called an excerpt. It must
+never be written back: each write first gets the full object by name.
 """
 
 import hashlib
@@ -21,10 +22,16 @@ Object = dict[str, Any]
 
 SMALL_BYTES = 16_384
 """The size limit. A normal OBC's Secret, set of labels or status is far smaller."""
-MOST_MARKS = 16
+_MAX_OWN_ENTRIES = 16
 
 _KINDS = {(kind.api_version, kind.name): kind for kind in CHILDREN}
-_OUR_MARKS = ("ceph-orchestrator/", "ceph.io", "rook.io", "objectbucket.io/", "do_not_reconcile")
+_OWN_NAME_PARTS = (
+    "ceph-orchestrator/",
+    "ceph.io",
+    "rook.io",
+    "objectbucket.io/",
+    "do_not_reconcile",
+)
 _OWN_STATUS = ("conditions", "info", "observedGeneration", "phase")
 
 
@@ -35,11 +42,18 @@ class Excerpt(dict[str, Any]):
 
 
 def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Object:
-    """Return the excerpt of a listed object, or the whole object if only an admin can write it."""
+    """Return the excerpt of a listed object, or the whole object if only an admin can write it.
+
+    `labels` is the list's label selector. `PROVISIONER_LABEL` selects the Secrets and ConfigMaps
+    of OBCs. If one of these is too large, only its namespace and name are returned.
+    """
     if kind := _KINDS.get((api_version, kind_name)):
         return of_resource(kind, raw)
-    if labels != PROVISIONER_LABEL or _is_small(raw := _without_managed_fields(raw)):
+    if labels != PROVISIONER_LABEL:
         return raw
+    trimmed = _without_managed_fields(raw)
+    if _is_small(trimmed):
+        return trimmed
     return Excerpt(metadata={key: text_at(raw, "metadata", key) for key in ("namespace", "name")})
 
 
@@ -47,14 +61,15 @@ def of_resource(kind: Kind, raw: Raw) -> Excerpt:
     """Return the excerpt of a resource, such as an OBC, with a well-formed status."""
     if isinstance(raw, Excerpt):
         return raw
-    kept, errors = limits.cut_resource(raw, of_tenant=bool(kind.cluster_namespace))
-    excerpt = Excerpt(_without_managed_fields(kept))
+    is_tenant_kind = bool(kind.cluster_namespace)  # such a kind may be in any namespace
+    trimmed, errors = limits.cut_resource(raw, of_tenant=is_tenant_kind)
+    excerpt = Excerpt(_without_managed_fields(trimmed))
     excerpt.errors = tuple(errors)
     if errors:
-        excerpt["metadata"] = {**_our_marks(mapping_at(raw, "metadata")), **excerpt["metadata"]}
+        excerpt["metadata"] = {**_own_metadata(mapping_at(raw, "metadata")), **excerpt["metadata"]}
     if "status" in raw:
         status = readable_status(raw)
-        if kind.cluster_namespace and not _is_small(status):
+        if is_tenant_kind and not _is_small(status):
             status = {key: status[key] for key in _OWN_STATUS if _is_small(status.get(key))}
         excerpt["status"] = status
     return excerpt
@@ -77,33 +92,35 @@ def readable_status(raw: Raw) -> Object:
 def of_watched(raw: Object) -> Object:
     """Return an object's metadata for an informer, without oversized values.
 
-    An oversized mapping is replaced by its digest, so that its changes are still detected.
+    An oversized mapping is replaced by its digest, so that its changes are still detected. Our own
+    labels, annotations and finalizers are preserved.
     """
     excerpt = _without_managed_fields(raw)
     meta = excerpt["metadata"]
     for name in [name for name, value in meta.items() if not _is_small(value)]:
-        marks, value = _our_marks(meta).get(name), meta.pop(name)
+        own_entries = _own_metadata(meta).get(name)
+        value = meta.pop(name)
         if isinstance(value, Mapping):
             digest = hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()
-            meta[name] = {**(marks or {}), "digest": digest}
-        elif marks:
-            meta[name] = marks
+            meta[name] = {**(own_entries or {}), "digest": digest}
+        elif own_entries:
+            meta[name] = own_entries
     return excerpt
 
 
-def _our_marks(meta: Raw) -> Object:
+def _own_metadata(meta: Raw) -> Object:
     """Return our own labels, annotations and finalizers, which say who must clean up."""
 
     def is_ours(name: str, text: str = "") -> bool:
-        return len(name + text) <= 2 * NAME_LIMIT and any(mark in name for mark in _OUR_MARKS)
+        return len(name + text) <= 2 * NAME_LIMIT and any(part in name for part in _OWN_NAME_PARTS)
 
     finalizers = value_at(meta, "finalizers")
     names = filter(is_ours, finalizers) if isinstance(finalizers, list) else ()
-    marks: Object = {"finalizers": list(names)[-MOST_MARKS:]}
+    own_entries: Object = {"finalizers": list(names)[-_MAX_OWN_ENTRIES:]}
     for field in ("labels", "annotations"):
         pairs = [pair for pair in texts_at(meta, field).items() if is_ours(*pair)]
-        marks[field] = dict(pairs[:MOST_MARKS])
-    return marks
+        own_entries[field] = dict(pairs[:_MAX_OWN_ENTRIES])
+    return own_entries
 
 
 def _without_managed_fields(raw: Raw) -> Object:

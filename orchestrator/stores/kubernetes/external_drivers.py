@@ -27,19 +27,21 @@ _CLIENTS = ("global", "client")
 def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """Return the spec of an external cluster's CephConnection, with the mons that Ceph reports."""
     affinity = cluster.spec.csi.read_affinity
-    usual = (HOSTNAME_LABEL, *topology.LEVELS.values())
-    labels = list(affinity.crush_location_labels or usual)
+    default_labels = (HOSTNAME_LABEL, *topology.LEVELS.values())
+    labels = list(affinity.crush_location_labels or default_labels)
     wanted = affinity.enabled and not read_affinity.is_unsafe(ceph_state)
     return {
-        "monitors": list(_mon_addresses(ceph_state, new=_requires_msgr2(cluster.spec, ceph_state))),
+        "monitors": list(
+            _mon_addresses(ceph_state, msgr2=_requires_msgr2(cluster.spec, ceph_state))
+        ),
         "readAffinity": {"crushLocationLabels": labels} if wanted else None,
     }
 
 
-def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
+def _mon_addresses(ceph_state: Cluster, *, msgr2: bool) -> Iterator[str]:
     for mon in sorted(ceph_state.mons, key=lambda mon: mon.name):
         address, ports = endpoints.parse_ip_and_ports(mon.addrs)
-        port = ports.v2 if new else ports.v1 or ports.v2
+        port = ports.v2 if msgr2 or not ports.v1 else ports.v1
         yield f"{bracket_ipv6(address)}:{port}"
 
 
@@ -50,7 +52,7 @@ def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
 
 
 def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]:
-    """Warn if the kernel's RBD client would speak the old protocol to the mons' new port.
+    """Warn if the kernel's RBD client would speak the old protocol to the mons' msgr2 port.
 
     A ClientProfile has options only for CephFS, and we set no option in an external cluster.
     """
@@ -58,9 +60,9 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
     for_clients = (
         option for option in ceph_state.config if option.section.partition(".")[0] in _CLIENTS
     )
-    if not connections.only_msgr2 or any(
-        option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in for_clients
-    ):
+    if not connections.only_msgr2:
+        return
+    if any(option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in for_clients):
         return
     option = f"ms_mode={'secure' if connections.encryption.enabled else 'prefer-crc'}"
     verb = "may lack" if "config" in ceph_state.unanswered else "lacks"

@@ -32,7 +32,10 @@ PORT_NAME = "http-external-metrics"
 
 @dataclass(frozen=True, slots=True)
 class Metrics:
-    """Manages the Service, Endpoints and ServiceMonitor for an external cluster's metrics."""
+    """Manages the Service, Endpoints and ServiceMonitor for an external cluster's metrics.
+
+    `raw` is the CephCluster object, which owns them.
+    """
 
     connection: Connection
     raw: Mapping[str, Any]
@@ -46,9 +49,10 @@ class Metrics:
         served = SERVICE_MONITOR in self.connection.served(SERVICE_MONITOR.api_version)
         monitoring = cluster.spec.monitoring
         wanted = monitoring.enabled and not monitoring.metrics_disabled
-        named = wanted and bool(monitoring.external_mgr_endpoints)
+        has_endpoints = wanted and bool(monitoring.external_mgr_endpoints)
         self._ensure_object(SERVICE, service(cluster), present=wanted)
-        self._ensure_object(ENDPOINTS, endpoints(cluster, ceph_state.mgr.address), present=named)
+        mgr_endpoints = endpoints(cluster, ceph_state.mgr.address)
+        self._ensure_object(ENDPOINTS, mgr_endpoints, present=has_endpoints)
         if served:
             self._ensure_object(SERVICE_MONITOR, service_monitor(cluster), present=wanted)
         return served or not wanted
@@ -99,15 +103,18 @@ def _labels(cluster: CephCluster) -> dict[str, str]:
 def service(cluster: CephCluster) -> Object:
     """Make the Service. It has no selector, so that Kubernetes doesn't overwrite our Endpoints."""
     port = cluster.spec.monitoring.external_mgr_prometheus_port
-    listed = {"name": PORT_NAME, "port": port, "targetPort": port, "protocol": "TCP"}
+    service_port = {"name": PORT_NAME, "port": port, "targetPort": port, "protocol": "TCP"}
     return {
         "metadata": {"name": NAME, "labels": _labels(cluster)},
-        "spec": {"type": "ClusterIP", "ports": [listed]},
+        "spec": {"type": "ClusterIP", "ports": [service_port]},
     }
 
 
 def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
-    """Make the Endpoints from the addresses in the manifest. The active mgr comes first."""
+    """Make the Endpoints from the addresses in the manifest. The active mgr comes first.
+
+    If the manifest does not list the active mgr, its address replaces the first one.
+    """
     monitoring = cluster.spec.monitoring
     named = list(monitoring.external_mgr_endpoints)
     ips = [endpoint.ip for endpoint in named]
@@ -126,10 +133,12 @@ def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
 
 def service_monitor(cluster: CephCluster) -> Object:
     """Build the ServiceMonitor. It is named rook-ceph-mgr, as for a managed cluster."""
-    theirs = dict(cluster.spec.labels.get("monitoring") or {})
+    user_labels = dict(cluster.spec.labels.get("monitoring") or {})
     interval = cluster.spec.monitoring.interval
-    endpoint = kube_objects.metrics_endpoint(cluster.key.namespace, PORT_NAME, interval, theirs)
-    labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **theirs}
+    endpoint = kube_objects.metrics_endpoint(
+        cluster.key.namespace, PORT_NAME, interval, user_labels
+    )
+    labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **user_labels}
     return {
         "metadata": {"name": MONITOR, "labels": labels},
         "spec": {

@@ -1,4 +1,9 @@
-"""Finds the objects that belong to a CephCluster, in its own namespace and in others."""
+"""Finds the objects that belong to a CephCluster, in its own namespace and in others.
+
+A `TableKind` describes one of our resource kinds. Most kinds must be in the cluster's namespace,
+and their `cluster_namespace` is None. Others, such as ObjectBucketClaim (OBC), may be in any
+namespace. Their `cluster_namespace` is a function that finds the namespace of an object's cluster.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
@@ -74,17 +79,18 @@ class Finder:
             return []
 
     def objects(self, kind: TableKind) -> list[Object]:
+        """Return the trimmed objects of this kind that belong to the cluster."""
         listed = self.everywhere(kind)
         if kind.cluster_namespace is None:
             return listed
         return [raw for raw in listed if self.cluster_namespace(kind, raw) == self.namespace]
 
     def everywhere(self, kind: TableKind) -> list[Object]:
-        """Return the objects of this kind from all namespaces and all clusters.
+        """Return the trimmed objects of this kind, without checking to which cluster they belong.
 
-        Use this for kinds such as ObjectBucketClaim, which can be in any namespace.
+        Kinds that may be in any namespace are listed in all namespaces.
         """
-        listed = self._of_table(kind, self.namespace).values()
+        listed = self._list_resources(kind, self.namespace).values()
         return [excerpts.of_resource(kind, raw) for raw in listed]
 
     def cluster_namespace(self, kind: TableKind, raw: Object) -> str:
@@ -93,12 +99,12 @@ class Finder:
             return key_of(raw).namespace
         raw = excerpts.of_resource(kind, raw)
         try:
-            named = kind.cluster_namespace(
+            namespace = kind.cluster_namespace(
                 immutable.with_original_values(kind, raw), self._surroundings
             )
             is_claim = kind.name == bucket_names.KIND
-            if named or (is_claim and context.is_new_and_unserved(raw, self._surroundings)):
-                return named
+            if namespace or (is_claim and context.is_new_and_unserved(raw, self._surroundings)):
+                return namespace
         except StoreError:
             raise
         except Exception as error:  # noqa: BLE001 - the other objects go on
@@ -117,7 +123,7 @@ class Finder:
             try:
                 return self._get(kind_name, namespace, name)
             except StoreError as error:
-                if kind_name not in claims.DELIVERED:
+                if kind_name not in claims.DELIVERED:  # not a Secret or ConfigMap
                     raise
                 self._raise_if_server_is_down(error)
                 failures[kind_name, namespace, name] = Finding((), str(error))
@@ -149,18 +155,21 @@ class Finder:
         return Surroundings(get=self._get, settings=self.settings)
 
     def _get(self, kind_name: str, namespace: str, name: str) -> Raw | None:
+        """Return an object that a resource refers to, from a cached list where possible."""
         if self.gets_by_name and kind_name == claims.OBJECT_BUCKET.name:
             return self.connection.get(claims.OBJECT_BUCKET, "", name)
-        if kind := claims.WITHOUT_NAMESPACE.get(kind_name):
+        if kind := claims.WITHOUT_NAMESPACE.get(kind_name):  # ObjectBucket or StorageClass
             return self._list_if_served(kind, "").get(("", name))
-        if kind := claims.DELIVERED.get(kind_name):
-            listed = None if self.gets_by_name else self._labelled(kind).get((namespace, name))
+        if kind := claims.DELIVERED.get(kind_name):  # an OBC's Secret or ConfigMap
+            listed = (
+                None if self.gets_by_name else self._list_claim_objects(kind).get((namespace, name))
+            )
             is_complete = listed and not isinstance(listed, excerpts.Excerpt)
             return listed if is_complete else self.connection.get(kind, namespace, name)
         table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)
-        return self._of_table(table_kind, namespace).get((namespace, name))
+        return self._list_resources(table_kind, namespace).get((namespace, name))
 
-    def _labelled(self, kind: Kind) -> Listing:
+    def _list_claim_objects(self, kind: Kind) -> Listing:
         """Return the Secrets or ConfigMaps of all bucket claims, found by their label.
 
         The result is empty if they cannot be listed: a permission may be missing, or the server
@@ -171,16 +180,19 @@ class Finder:
         except StoreError:
             return self._lists.setdefault((kind, ""), {})
 
-    def _of_table(self, kind: TableKind, namespace: str) -> Listing:
+    def _list_resources(self, kind: TableKind, namespace: str) -> Listing:
+        """List one of our kinds: in `namespace`, or in all namespaces if it may be in any.
+
+        If we may not list all namespaces, warn and list only the cluster's namespace.
+        """
         api_kind = Kind(kind.api_version, kind.name)
         try:
             return self._list_if_served(api_kind, "" if kind.cluster_namespace else namespace)
         except ForbiddenError as error:
             if kind.cluster_namespace is None:
                 raise
-            in_own_namespace = self._lists[api_kind, ""] = self._list_if_served(
-                api_kind, self.namespace
-            )
+            in_own_namespace = self._list_if_served(api_kind, self.namespace)
+            self._lists[api_kind, ""] = in_own_namespace  # do not ask for all namespaces again
             self.warn(f"{kind.plural} in other namespaces are not served: {error}")
             return in_own_namespace
 

@@ -52,6 +52,10 @@ class Orphans:
     def _edit(
         self, kind: TableKind, owner: Raw, labels: str, edit: Callable[[Object], Object | None]
     ) -> bool:
+        """Apply `edit` to the objects that `owner` may own. Return whether any needed it.
+
+        `edit` returns the changed object, or None if the object needs no change.
+        """
         to_edit = [pair for pair in self._candidates(kind, owner, labels) if edit(pair[1])]
         for dependent_kind, dependent in to_edit:
             retry_on_conflict(partial(self._write, dependent_kind, dependent, edit))
@@ -68,17 +72,17 @@ class Orphans:
     ) -> Iterator[tuple[Kind, Object]]:
         """Yield the objects that `owner` may own. A tenant's namespace is too large to list."""
         namespace = key_of(owner).namespace
-        if kind.cluster_namespace:
+        if kind.cluster_namespace:  # a kind that tenants create in their own namespaces
             for dependent_kind, name in _credential_objects(kind, owner):
                 if live := self.connection.get(dependent_kind, namespace, name):
                     yield dependent_kind, live
             return
         for dependent_kind in OWNED:
-            place = (dependent_kind, namespace, labels)
-            if place not in self._lists:
+            cache_key = (dependent_kind, namespace, labels)
+            if cache_key not in self._lists:
                 listed = self.connection.list(dependent_kind, namespace, labels=labels)
-                self._lists[place] = [{"metadata": raw["metadata"]} for raw in listed]
-            yield from ((dependent_kind, raw) for raw in self._lists[place])
+                self._lists[cache_key] = [{"metadata": raw["metadata"]} for raw in listed]
+            yield from ((dependent_kind, raw) for raw in self._lists[cache_key])
 
 
 def _credential_objects(kind: TableKind, owner: Raw) -> list[tuple[Kind, str]]:
@@ -91,6 +95,7 @@ def _credential_objects(kind: TableKind, owner: Raw) -> list[tuple[Kind, str]]:
 
 
 def _without_owner(raw: Object, uid: str) -> Object | None:
+    """Move the reference to the owner `uid` into our annotation. Return None if there is none."""
     owners = raw["metadata"].get("ownerReferences") or []
     reference = next((owner for owner in owners if owner["uid"] == uid), None)
     if reference is None:
@@ -98,14 +103,15 @@ def _without_owner(raw: Object, uid: str) -> Object | None:
     former = json.dumps(reference, sort_keys=True)
     metadata = {
         **raw["metadata"],
-        "labels": {**_unmarked(raw, "labels"), FORMER_OWNER: "true"},
-        "annotations": {**_unmarked(raw, "annotations"), FORMER_OWNER: former},
+        "labels": {**_without_former_owner(raw, "labels"), FORMER_OWNER: "true"},
+        "annotations": {**_without_former_owner(raw, "annotations"), FORMER_OWNER: former},
         "ownerReferences": [owner for owner in owners if owner is not reference],
     }
     return {**raw, "metadata": metadata}
 
 
 def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
+    """Make `owner` the owner. Return None unless the former owner had its kind and name."""
     name = key_of(owner).name
     former = _former_owner(raw, uid_of(owner))
     if (text_at(former, "kind"), text_at(former, "name")) != (kind.name, name):
@@ -119,7 +125,7 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
     ]
     metadata = {
         **raw["metadata"],
-        **{part: _unmarked(raw, part) for part in ("labels", "annotations")},
+        **{part: _without_former_owner(raw, part) for part in ("labels", "annotations")},
         "ownerReferences": [*others, {**reference, "uid": uid_of(owner), **flags}],
     }
     return {**raw, "metadata": metadata}
@@ -141,6 +147,6 @@ def _former_owner(raw: Object, uid: str) -> Object:
         return {}
 
 
-def _unmarked(raw: Raw, part: str) -> Object:
-    marks = mapping_at(raw, "metadata", part)
-    return {key: text for key, text in marks.items() if key != FORMER_OWNER}
+def _without_former_owner(raw: Raw, part: str) -> Object:
+    entries = mapping_at(raw, "metadata", part)
+    return {key: text for key, text in entries.items() if key != FORMER_OWNER}

@@ -21,8 +21,11 @@ Ask = Callable[..., Any]
 Cut = Callable[[Object], Object]
 
 FIRST_SIZE, GROWTH = 64, 8
+"""The number of objects on the first page, and the factor by which it grows or shrinks."""
 MOST_BYTES = 4 * 2**20
+"""A page that exceeds this is dropped, and requested again with fewer objects."""
 PLANNED_BYTES = 3 * 2**20
+"""The page size to aim for, estimated from the size of the objects on the previous page."""
 _CHUNK_BYTES = 2**16
 
 _decoding = threading.Lock()
