@@ -147,9 +147,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given, present = module.params, found_addons.names()
     removed = present if "*" in given["removed"] else given["removed"]
     actions: list[str] = []
-    shown: list[dict[str, Any]] = []
+    diffs: list[dict[str, Any]] = []
     failures: list[Failure] = []
-    for name in (name for name in removed if name in present):
+    for name in removed:
+        if name not in present:
+            continue
         with collect_failure(name, failures):
             if not module.check_mode:
                 addon_setup.remove(name)
@@ -157,11 +159,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     for addon in (addon_setup.Addon(entry, given) for entry in given["addons"]):
         with collect_failure(addon.name, failures):
             if not addon.is_current():
-                shown += _set_up(addon, check_mode=module.check_mode)
+                diffs += _set_up(addon, check_mode=module.check_mode)
                 actions.append(f"set up {addon.name}")
             elif not module.check_mode:
                 addon.open_firewall()
-    result = {"changed": bool(actions), "actions": actions, "diff": shown}
+    result = {"changed": bool(actions), "actions": actions, "diff": diffs}
     if failures:
         module.fail_json(**report_messages(failures), **result)
     return result
@@ -170,10 +172,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 def _set_up(addon: addon_setup.Addon, *, check_mode: bool) -> list[dict[str, Any]]:
     """Set the add-on up, and return the differences of its files that are not secret."""
     plain = (file for file in addon.files() if not file.secret)
-    shown = managed_file.diff(managed_file.outdated_files(plain))
+    diffs = managed_file.diff(managed_file.outdated_files(plain))
     if not check_mode:
         addon.set_up()
-    return [*shown]
+    return [*diffs]
 
 
 def main() -> None:

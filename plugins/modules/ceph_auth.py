@@ -1,7 +1,7 @@
 """Manages the users of a Ceph cluster and their caps. A key is changed only on request.
 
 The "ownership record" is an entry in the mons' config-key store. It lists the users that we
-created, and the original caps of users that we changed temporarily.
+created (those with the option `noted`), and the original caps of users that we changed temporarily.
 """
 
 from __future__ import annotations
@@ -253,8 +253,8 @@ def difference(
     changes = []
     for user in users:
         entity, caps, present = user["entity"], _caps(user), user["state"] == "present"
-        if not present and entity in (original_caps or {}):
-            caps, present = dict((original_caps or {})[entity]), entity in current
+        if not present and original_caps and entity in original_caps:
+            caps, present = dict(original_caps[entity]), entity in current
         if present and entity not in current:
             changes.append(Change("add", entity, caps, user.get("key_type", "")))
         elif present and current[entity].caps != caps and not user["keep_caps"]:
@@ -272,12 +272,12 @@ def record_original_caps(
     Return an updated copy of the ownership record, which lists the users that we created or
     changed.
     """
-    noted = owned.Owned(record.document())
+    updated = owned.Owned(record.document())
     for user in users:
         entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
         if temporary and entity in current and current[entity].caps != _caps(user):
-            noted.users.setdefault(entity, dict(current[entity].caps))
-    return noted
+            updated.users.setdefault(entity, dict(current[entity].caps))
+    return updated
 
 
 def without_released_users(
@@ -288,13 +288,13 @@ def without_released_users(
     Drop the users with `state: absent`: they were removed or got their original caps back. Also
     drop the users that Ceph refused to create.
     """
-    left = owned.Owned(record.document())
-    left.clients.difference_update(refused)
+    updated = owned.Owned(record.document())
+    updated.clients.difference_update(refused)
     for user in users:
         if user["state"] == "absent":
-            left.users.pop(user["entity"], None)
-            left.clients.discard(user["entity"])
-    return left
+            updated.users.pop(user["entity"], None)
+            updated.clients.discard(user["entity"])
+    return updated
 
 
 def _caps(user: Mapping[str, Any]) -> dict[str, str]:
@@ -304,11 +304,13 @@ def _caps(user: Mapping[str, Any]) -> dict[str, str]:
 def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]:
     """Apply the changes. Return the error of each user whose change has failed."""
     answers = client.together([_command(change) for change in changes])
-    return {
-        change.entity: error
-        for change, answer in zip(changes, answers)
-        if isinstance(answer, CephError) and (error := _retry_new_key_type(client, change, answer))
-    }
+    errors = {}
+    for change, answer in zip(changes, answers):
+        if isinstance(answer, CephError):
+            error = _retry_new_key_type(client, change, answer)
+            if error:
+                errors[change.entity] = error
+    return errors
 
 
 def _command(change: Change) -> tuple[str, dict[str, Any]]:
@@ -351,15 +353,17 @@ def resolve_names_and_key_types(
     if not wanted_key_types and not any(user["key_type"] or user["generations"] for user in users):
         return users, []
     monmap = client.command("quorum_status")["monmap"]
-    accepted, there = cephx_keys.accepted_types(monmap), cephx_keys.read_all_keys(client)
+    accepted, existing_keys = cephx_keys.accepted_types(monmap), cephx_keys.read_all_keys(client)
     typed = [{**user, "key_type": user["key_type"] if accepted else ""} for user in users]
-    placed = [{**user, "entity": cephx_keys.choose_entity_name(there, user)} for user in typed]
+    renamed_users = [
+        {**user, "entity": cephx_keys.choose_entity_name(existing_keys, user)} for user in typed
+    ]
     ciphers = (
-        cephx_keys.types_to_accept(monmap, wanted_key_types, there)
+        cephx_keys.types_to_accept(monmap, wanted_key_types, existing_keys)
         if accepted and wanted_key_types
         else []
     )
-    return placed, [] if set(ciphers) == set(accepted) else ciphers
+    return renamed_users, [] if set(ciphers) == set(accepted) else ciphers
 
 
 def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, Any]:
@@ -378,9 +382,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
         current = observe(client, [user["entity"] for user in users], errors)
         rotated = _users_to_rotate(client, errors.without_failures(users), errors)
-        users = errors.without_failures(
-            users
-        )  # a user that cannot be read must not be treated as absent
+        # A user that cannot be read must not be treated as absent.
+        users = errors.without_failures(users)
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
         shown = diff(current, changes)
@@ -409,24 +412,24 @@ def _change_users(
 ) -> dict[str, User]:
     """Apply the changes and update the ownership record. Return the users' resulting state."""
     changes = difference(current, users, record.users)
-    noted = record_original_caps(record, current, users)
+    planned_record = record_original_caps(record, current, users)
     # Record new users before creating them. After an interruption, we then still know that
     # we created them.
     new = {change.entity for change in changes if change.verb == "add"}
-    noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
-    owned.write(client, record, noted)
+    planned_record.clients.update(new & {user["entity"] for user in users if user["noted"]})
+    owned.write(client, record, planned_record)
     failed = apply(client, changes) if changes else {}
     errors.update(failed)
     refused = {entity for entity in new & failed.keys() if failed[entity].refused}
-    owned.write(
-        client, noted, without_released_users(noted, errors.without_failures(users), refused)
-    )
+    final_record = without_released_users(planned_record, errors.without_failures(users), refused)
+    owned.write(client, planned_record, final_record)
     return observe(client, [user["entity"] for user in users], errors) if changes else current
 
 
 def _users_to_rotate(
     client: CephClient, users: Sequence[Mapping[str, Any]], errors: Errors
 ) -> list[str]:
+    """Return the users with the option `rotated` whose key is older than `key_generation`."""
     to_rotate = []
     for user in (user for user in users if user["rotated"]):
         with errors.isolate(user["entity"]):

@@ -1,4 +1,7 @@
-"""Pauses the PG autoscaler during an upgrade, and resumes it afterwards."""
+"""Pauses the PG autoscaler during an upgrade (`held`), and resumes it afterwards (`released`).
+
+A note in the config-key store says that we set the flag. A flag that an admin set is never unset.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +58,8 @@ FLAG = "noautoscale"
 
 
 class PauseState(NamedTuple):
+    """Whether the flag is set, and whether our note says that we set it (`ours`)."""
+
     noautoscale: bool
     ours: bool
 
@@ -72,7 +77,7 @@ def wanted(current: PauseState, state: str) -> PauseState:
     return PauseState(noautoscale=state == "held", ours=state == "held")
 
 
-def apply(client: CephClient, hold: PauseState) -> None:
+def apply(client: CephClient, state_to_set: PauseState) -> None:
     """Pause or resume the autoscaler, and store or remove our note about that.
 
     The note is written before the flag is set and removed after it is unset. So the next run can
@@ -80,7 +85,7 @@ def apply(client: CephClient, hold: PauseState) -> None:
 
     `osd pool set noautoscale` is not used. It overwrites `osd_pool_default_pg_autoscale_mode`.
     """
-    if hold.ours:
+    if state_to_set.ours:
         intents.put(client, AUTOSCALER_INTENT, {"flag": FLAG})
         client.command("osd set", key=FLAG)
     else:

@@ -1,4 +1,8 @@
-"""Creates and removes the buckets and users of ObjectBucketClaims (called claims here)."""
+"""Creates and removes the buckets and users of ObjectBucketClaims (called claims here).
+
+A claim's `binding` describes its object store, bucket and user. It is `granted` if the claim only
+gets access to an existing bucket. `BucketEntries` are the claim's entries in the config-key store.
+"""
 
 from __future__ import annotations
 
@@ -161,7 +165,7 @@ _CLAIM: dict[str, dict[str, Any]] = {
     "config": {"type": "dict", "default": {}},
     "digests": {"type": "dict", "default": {}},
 }
-_BINDING = {
+_BINDING_DEFAULTS = {
     "granted": False,
     "own_user": True,
     "retain": True,
@@ -183,29 +187,29 @@ class Claims:
         self.failures: list[Failure] = []
         self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
 
-    def attempt(self, work: Callable[[Store, BucketEntries, Entry], None], given: Entry) -> None:
-        entry = {**given, "binding": {**_BINDING, **given["binding"]}}
+    def attempt(self, action: Callable[[Store, BucketEntries, Entry], None], given: Entry) -> None:
+        """Run `provision` or `reclaim` for one claim, and save its error in `failures`."""
+        entry = {**given, "binding": {**_BINDING_DEFAULTS, **given["binding"]}}
         try:
-            work(
-                self._store(entry),
-                BucketEntries(self._ceph, entry["claim"], entry["binding"]),
-                entry,
-            )
+            store = self._store(entry)
+            action(store, BucketEntries(self._ceph, entry["claim"], entry["binding"]), entry)
         except ANY_ERROR as error:
             self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
 
     def provision(self, store: Store, records: BucketEntries, entry: Entry) -> None:
-        claim, work = entry["claim"], Provisioning(store, records, entry)
+        """Create the claim's user and bucket, and put its keys and address into `results`."""
+        claim, provisioning = entry["claim"], Provisioning(store, records, entry)
         if self._check:
             if store.exists():
-                work.look()
-            store.note(f"serve bucket claim {claim}")
+                provisioning.look()  # raises HostError if the claim may not have this bucket
+            store.note(f"serve bucket claim {claim}")  # adds a line to `done`
         elif store.exists():
-            self.results["secrets"][claim], self.results["variables"][claim] = work.apply()
+            self.results["secrets"][claim], self.results["variables"][claim] = provisioning.apply()
         else:
             raise HostError(f"there is no object store {store.name}")
 
     def reclaim(self, store: Store, records: BucketEntries, entry: Entry) -> None:
+        """Delete the bucket of a deleted claim, or only revoke the claim's access to it."""
         if not self._check:
             reclaiming.reclaim(store, records, entry["binding"], unlocked=entry["unlocked"])
         store.note(f"end bucket claim {entry['claim']}")

@@ -1,4 +1,8 @@
-"""Writes and removes the files that tell applications how to reach their S3 buckets."""
+"""Writes and removes the files that tell applications how to reach their S3 buckets.
+
+There is one file for each ObjectBucketClaim (`claim`), with its keys (`secrets`) and its address
+(`variables`). A claim without variables is skipped, because its bucket could not be created.
+"""
 
 from __future__ import annotations
 

@@ -215,8 +215,9 @@ class NotificationWriter:
     """Writes and removes topics and bucket notifications.
 
     Each `write_*` and `remove_*` method returns whether it changed something. A "record" is the
-    config-key entry that marks a topic or notification as ours. A "tenant" is a Kubernetes
-    namespace other than the cluster's.
+    config-key entry that marks a topic or notification as ours. It contains the config hash of the
+    manifest (`entry["record"]`), and ends with the id of the store's metadata pool. A "tenant" is a
+    Kubernetes namespace other than the cluster's.
     """
 
     def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
@@ -232,6 +233,7 @@ class NotificationWriter:
         self.failures: list[Failure] = []
 
     def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
+        """Run `action` for each entry with this `state`, and collect the changes and failures."""
         for entry in (candidate for candidate in entries if candidate["state"] == state):
             try:
                 if action(entry):
@@ -239,7 +241,7 @@ class NotificationWriter:
                     self.done.append(f"{verb} {_subject(entry)}")
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 self.failures.append(Failure(_subject(entry), error))
-                if "bucket" not in entry:
+                if "bucket" not in entry:  # the entry is a topic
                     self._failed_topics.add((entry["store"], entry["name"]))
 
     def write_topic(self, topic: Entry) -> bool:
@@ -255,7 +257,8 @@ class NotificationWriter:
         if changed and not self._check:
             store.write_topic(topic["name"], wanted, existing)
         if not self._check:  # the status shows the topic's ARN, which has the zone group
-            record.write(f"{topic['record']}:{store.arn(topic['name']).split(':')[3]}")
+            zone_group = store.arn(topic["name"]).split(":")[3]
+            record.write(f"{topic['record']}:{zone_group}")
         return changed
 
     def remove_topic(self, topic: Entry) -> bool:
@@ -279,9 +282,12 @@ class NotificationWriter:
         """Return whether another user owns the topic, even if we have a record for its name."""
         owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
         if not owner:
+            # We only began to create a topic of this name, so an ownerless one is not from us.
             return record.startswith(f"{NEW_MARK}-")
-        taken = record.startswith(TAKEN_PREFIX) or topic["take_over"]
-        return owner != RGW_ADMIN_USER and (self._belongs_to_tenant(topic) or not taken)
+        if owner == RGW_ADMIN_USER:  # the user with which we create topics
+            return False
+        is_taken_over = record.startswith(TAKEN_PREFIX) or topic["take_over"]
+        return self._belongs_to_tenant(topic) or not is_taken_over
 
     def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
         """Delete our stale record. Raise HostError if a tenant may not take over this topic."""
@@ -326,6 +332,7 @@ class NotificationWriter:
         return changed
 
     def _had_topic(self, entry: Entry, topic: str) -> bool:
+        """Return whether we created this notification earlier, for the different topic `topic`."""
         earlier = {**entry, "topic": topic}
         return topic != entry["topic"] and bool(self._record_text(NOTIFICATION, earlier))
 
@@ -363,6 +370,7 @@ class NotificationWriter:
     def _check_ownership(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
     ) -> made_objects.OwnerMark:
+        """Return the entry's record. Raise an error if another's object differs from the entry."""
         name, pool = _record_name(entry), self._pool(entry)
         record = made_objects.OwnerMark(self._ceph, kind, name, pool, check=self._check)
         record.claim(exists=exists, differences=() if entry["take_over"] else differing)
@@ -374,7 +382,8 @@ class NotificationWriter:
         return topics.with_login(topic["uri"], login.get("user"), login.get("password"))
 
     def _secret_value(self, namespace: str, source: Entry) -> str:
-        return given_keys.value(source, self._namespace and namespace, self._secrets)
+        # On hosts the cluster has no namespace, and neither have its Secrets.
+        return given_keys.value(source, namespace if self._namespace else "", self._secrets)
 
     def _pool(self, entry: Entry) -> int:
         """Return the id of the object store's metadata pool, or 0 if the pool does not exist."""
@@ -413,18 +422,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             [f"write {_subject(entry)}" for entry in every if entry["state"] == "present"]
         )
     with cluster.connect(given) as ceph:
-        work = NotificationWriter(ceph, given, check=module.check_mode)
+        writer = NotificationWriter(ceph, given, check=module.check_mode)
         entries = given["notifications"]
-        staying = {_notification_key(entry) for entry in entries if entry["state"] == "present"}
-        ending = [entry for entry in entries if _notification_key(entry) not in staying]
-        work.apply(ending, "absent", work.remove_notification)
-        work.apply(given["topics"], "absent", work.remove_topic)
-        work.apply(given["topics"], "present", work.write_topic)
-        work.apply(entries, "present", work.write_notification)
+        wanted_keys = {_notification_key(entry) for entry in entries if entry["state"] == "present"}
+        unwanted = [entry for entry in entries if _notification_key(entry) not in wanted_keys]
+        writer.apply(unwanted, "absent", writer.remove_notification)
+        writer.apply(given["topics"], "absent", writer.remove_topic)
+        writer.apply(given["topics"], "present", writer.write_topic)
+        writer.apply(entries, "present", writer.write_notification)
         # Remove a notification from its earlier topic only after it was written for the new topic.
-        moved = [entry for entry in entries if _notification_key(entry) in work.written]
-        work.apply(moved, "absent", work.remove_notification)
-    return commands.result_or_fail(module, work.done, work.failures)
+        moved = [entry for entry in entries if _notification_key(entry) in writer.written]
+        writer.apply(moved, "absent", writer.remove_notification)
+    return commands.result_or_fail(module, writer.done, writer.failures)
 
 
 def main() -> None:

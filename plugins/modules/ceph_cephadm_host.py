@@ -1,4 +1,9 @@
-"""Changes a host's files for a take-over from cephadm, or for the way back."""
+"""Changes a host's files for a take-over from cephadm, or for the way back.
+
+The option `state` selects the step. For the take-over, `pinned` saves the targets of Prometheus,
+and `joined` makes the containers read the host's ceph.conf. For the way back, `parted` gives each
+container its own ceph.conf again, and `open` authorizes cephadm's SSH key.
+"""
 
 from __future__ import annotations
 
@@ -89,10 +94,12 @@ if TYPE_CHECKING:
 
 
 def _use_host_conf() -> list[str]:
+    """Merge the containers' copies of ceph.conf into the host's, and link them to it."""
     if why := next(container_confs.conflicts(), ""):
         raise managed_file.HostError(why)
-    for file in () if records.recorded_daemons() else adoption.record_files():
-        managed_file.write(file)
+    if not records.recorded_daemons():  # we manage no daemon here yet, so save the original state
+        for file in adoption.record_files():
+            managed_file.write(file)
     return container_confs.join()
 
 

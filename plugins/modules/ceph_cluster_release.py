@@ -78,8 +78,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             *tag_removals(client.command("osd dump")),
             *record_removals(client.command("config-key dump", key=_PREFIX)),
         ]
-        for command in () if module.check_mode else pending:
-            client.command(command.prefix, **command.arguments)
+        if not module.check_mode:
+            for command in pending:
+                client.command(command.prefix, **command.arguments)
     return commands.result([command.shown for command in pending])
 
 

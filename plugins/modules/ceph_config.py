@@ -119,6 +119,8 @@ class Wanted(NamedTuple):
     """The desired state of one Ceph option.
 
     - `value`: the desired value, or None to remove the option
+    - `owned`: whether the option goes into our list of managed options
+    - `released`: stop managing the option, and leave its value as it is
     - `secret`, `hidden`: if either is true, the output does not show the value
     """
 
@@ -274,12 +276,9 @@ def record_applied_changes(
     a digest of its current value in Ceph.
     """
     for setting, desired in settings.items():
-        given_back = desired.value is not None and not desired.owned
-        if (
-            desired.released
-            or given_back
-            or (desired.value is None and setting not in stored_values)
-        ):
+        is_unmanaged = desired.value is not None and not desired.owned
+        is_removed = desired.value is None and setting not in stored_values
+        if desired.released or is_unmanaged or is_removed:
             record.forget(*setting)
         elif desired.secret and desired.value is not None and setting in stored_values:
             record.keep_secret(*setting, given=desired.value, stored=stored_values[setting])
@@ -321,10 +320,10 @@ def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     settings = parse_settings(module.params["settings"])
     if not settings:
-        return result({}, {}, forgotten=False)
+        return result({}, {}, record_changed=False)
     if module.check_mode and cluster.lacks_connection_files():
         return result(
-            {}, difference({}, mark_secrets_hidden(settings, owned.Owned())), forgotten=False
+            {}, difference({}, mark_secrets_hidden(settings, owned.Owned())), record_changed=False
         )
     with cluster.connect(module.params) as client:
         current = observe(client)
@@ -333,16 +332,16 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         changes = difference(current, settings)
         if module.check_mode:
             released = any(desired.released for desired in settings.values())
-            return result(current, changes, forgotten=released)
+            return result(current, changes, record_changed=released)
         if module.params["record"]:
-            forgotten, failures = _apply_and_record(client, record, current, settings, changes)
+            record_changed, failures = _apply_and_record(client, record, current, settings, changes)
         else:
-            forgotten, failures = False, apply(client, changes)
+            record_changed, failures = False, apply(client, changes)
     if failures:
         causes = [vars(Failure(f"config {'/'.join(key)}", why)) for key, why in failures.items()]
         errors = list(failures.values())
         module.fail_json(msg="; ".join(map(str, errors)), errno=errors[0].errno, failures=causes)
-    return result(current, changes, forgotten=forgotten)
+    return result(current, changes, record_changed=record_changed)
 
 
 def _apply_and_record(
@@ -362,7 +361,7 @@ def _apply_and_record(
     record = owned.Owned(old_record.document())
     record_planned_changes(record, settings, changes, current)
     owned.write(client, old_record, record)
-    claim = owned.Owned(record.document())
+    planned_record = owned.Owned(record.document())
     failures = apply(client, changes)
     roll_back_refused(record, old_record, current, failures)
     done = {
@@ -370,15 +369,17 @@ def _apply_and_record(
         for setting, desired in settings.items()
         if desired.value is None or setting not in failures
     }
-    secrets = any(desired.secret or desired.value is None for desired in done.values())
-    record_applied_changes(record, done, observe(client) if secrets else {})
-    owned.write(client, claim, record)
-    return claim.document() != record.document(), failures
+    needs_values = any(desired.secret or desired.value is None for desired in done.values())
+    record_applied_changes(record, done, observe(client) if needs_values else {})
+    owned.write(client, planned_record, record)
+    return planned_record.document() != record.document(), failures
 
 
-def result(current: Mapping[Setting, str], changes: Changes, *, forgotten: bool) -> dict[str, Any]:
+def result(
+    current: Mapping[Setting, str], changes: Changes, *, record_changed: bool
+) -> dict[str, Any]:
     return {
-        "changed": bool(changes) or forgotten,
+        "changed": bool(changes) or record_changed,
         "set": _result_entries(
             (setting, desired) for setting, desired in changes.items() if desired.value is not None
         ),

@@ -151,11 +151,11 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
         for peer in module.params["peer_tokens"]:
             if token := mirror_tokens.read_own(client, peer["filesystem"], peer["namespace"]):
                 credentials[peer["name"]] = {"token": token}
-    for peer in module.params["object_users"]:
-        keys = _s3_keys_by_user(peer, lenient=module.params["lenient"])
+    for user in module.params["object_users"]:
+        keys = _s3_keys_by_user(user, lenient=module.params["lenient"])
         credentials.update(keys)
         if module.params["by_store"]:
-            credentials.update({f"{peer['store']}/{name}": pair for name, pair in keys.items()})
+            credentials.update({f"{user['store']}/{name}": pair for name, pair in keys.items()})
     return {"changed": False, "credentials": credentials}
 
 

@@ -121,6 +121,8 @@ class DashboardState(NamedTuple):
 
 
 class Wanted(NamedTuple):
+    """The task's options. `certificate` asks for a self-signed one if the dashboard has none."""
+
     certificate: bool
     username: str
     password: str
@@ -173,17 +175,17 @@ class Mgr:
 
     def send(self, prefix: str, inbuf: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401
         attempts = max(1, self._parameters["attempts"])
-        refusal = self._try_command(prefix, inbuf, arguments)
+        error = self._try_command(prefix, inbuf, arguments)
         for _turn in range(attempts - 1):
-            if refusal is None or refusal.errno not in _NOT_READY:
+            if error is None or error.errno not in _NOT_READY:
                 break
             time.sleep(self._parameters["pause"])
-            refusal = self._try_command(prefix, inbuf, arguments)
-        if refusal and refusal.errno in _NOT_READY:
-            text = f"the dashboard is not ready: asked {attempts} times; {refusal.message}"
-            raise CephError(refusal.errno, text)
-        if refusal:
-            raise refusal
+            error = self._try_command(prefix, inbuf, arguments)
+        if error and error.errno in _NOT_READY:
+            text = f"the dashboard is not ready: asked {attempts} times; {error.message}"
+            raise CephError(error.errno, text)
+        if error:
+            raise error
 
     def _try_command(
         self, prefix: str, inbuf: bytes, arguments: dict[str, Any]
@@ -232,29 +234,35 @@ def apply(
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = Wanted(*(module.params[name] for name in Wanted._fields))
-    seen = DashboardState(certificate=False, users=frozenset(), password="")
-    chain, stored = module.params["chain"], ""
+    current = DashboardState(certificate=False, users=frozenset(), password="")
+    # `chain` is the user's own certificate. It replaces a self-signed one.
+    chain, stored_chain = module.params["chain"], ""
     if not (module.check_mode and cluster.lacks_connection_files()):
         with cluster.connect(module.params) as client:
-            seen = observe(client, wanted.username)
-            stored = chain and config_view.dashboard_certificate(client)
-    changes = difference(seen, wanted._replace(certificate=False) if chain else wanted)
+            current = observe(client, wanted.username)
+            if chain:
+                stored_chain = config_view.dashboard_certificate(client)
+    changes = difference(current, wanted._replace(certificate=False) if chain else wanted)
     if changes and not module.check_mode:
-        apply(changes, wanted, seen, Mgr(module).send, lambda text: _save_password(module, text))
-    if chain != stored:
+        apply(changes, wanted, current, Mgr(module).send, lambda text: _save_password(module, text))
+    if chain != stored_chain:
         changes.append("certificate")
         if not module.check_mode:
-            _set_certificate(module, restarts=seen.certificate)
+            _set_certificate(module, restart_mgrs=current.certificate)
     return {"changed": bool(changes), "changes": changes}
 
 
-def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
-    """Set the private key first, because later runs take the certificate as proof of both."""
+def _set_certificate(module: AnsibleModule, *, restart_mgrs: bool) -> None:
+    """Set the user's certificate. With `restart_mgrs`, store a request to restart each mgr.
+
+    The private key is set first, because later runs take the certificate as proof of both.
+    """
     with cluster.connect(module.params) as client:
         dump = client.command("mgr dump")
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]
-        for name in filter(None, names if restarts else ()):
-            intents.put(client, f"restart/mgr.{name}", {})
+        if restart_mgrs:
+            for name in filter(None, names):
+                intents.put(client, f"restart/mgr.{name}", {})
     Mgr(module).send("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
     Mgr(module).send("dashboard set-ssl-certificate", module.params["chain"].encode())
 

@@ -171,21 +171,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     with cluster.connect(module.params) as client:
         existing = observe(client)
-        until = time.monotonic() + module.params["wait"]
-        failures = [
-            failure
-            for filesystem in wanted
-            for failure in _ensure_filesystem(
-                client, filesystem, existing, done, None if module.check_mode else until
-            )
-        ]
-        failures += [
-            failure
-            for filesystem in module.params["removed"]
-            for failure in _remove_filesystem(
-                client, filesystem, existing, done, None if module.check_mode else until
-            )
-        ]
+        deadline = None if module.check_mode else time.monotonic() + module.params["wait"]
+        failures: list[Failure] = []
+        for filesystem in wanted:
+            failures += _ensure_filesystem(client, filesystem, existing, done, deadline)
+        for filesystem in module.params["removed"]:
+            failures += _remove_filesystem(client, filesystem, existing, done, deadline)
         serving = _serving(client) if wanted and not (failures or module.check_mode) else []
     return {**commands.result_or_fail(module, done, failures), "serving": serving}
 
@@ -242,10 +233,10 @@ def _remove_filesystem(
     if filesystem["preserve"] and not existing.get(name, {}).get("active"):
         return
     try:
-        left = _contents(client, existing[name], deadline) if name in existing else ""
-        if left:
-            yield Failure(f"filesystem {name}", NotEmptyError(left))
-        if left or filesystem["preserve"]:
+        contents = _contents(client, existing[name], deadline) if name in existing else ""
+        if contents:
+            yield Failure(f"filesystem {name}", NotEmptyError(contents))
+        if contents or filesystem["preserve"]:
             return
         rules = client.command("osd crush rule dump")
         existing_pools = {
@@ -278,8 +269,10 @@ def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float |
     if not existing["active"] and deadline is not None:
         name = existing["name"]
         client.command("fs set", fs_name=name, var="joinable", val="true")
-        observe, left = partial(_observe_until, deadline, client), deadline - time.monotonic()
-        if not polling.wait_until(lambda: observe()[name]["active"], left, _PAUSE_SECONDS):
+        seconds_left = deadline - time.monotonic()
+        if not polling.wait_until(
+            lambda: _observe_until(deadline, client)[name]["active"], seconds_left, _PAUSE_SECONDS
+        ):
             raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
     return filesystem_removal.describe_contents(client, existing["name"])
 

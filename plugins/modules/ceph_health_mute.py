@@ -102,6 +102,7 @@ def apply(
 def updated_record(
     old_record: owned.Owned, added_codes: Collection[str], removed_codes: Collection[str]
 ) -> owned.Owned:
+    """Return a copy of our stored list of muted codes, with codes added and removed."""
     after = owned.Owned(old_record.document())
     after.mutes = (after.mutes | set(added_codes)) - set(removed_codes)
     return after
@@ -113,20 +114,24 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return result({}, muted, [], changed=bool(muted))
     with cluster.connect(module.params) as client:
         current, record = observe(client), owned.read(client)
-        on, off = difference(current, muted, unmuted)
-        claimed = updated_record(record, on, ())
-        ended, errors = set(unmuted) - set(muted), dict[str, CephError]()
+        to_mute, to_unmute = difference(current, muted, unmuted)
+        unwanted = set(unmuted) - set(muted)
+        errors: dict[str, CephError] = {}
         if not module.check_mode:
-            owned.write(client, record, claimed)
-            errors = apply(client, on, off)
+            # Add the codes to our list before muting them, in case the run is interrupted.
+            planned_record = updated_record(record, to_mute, ())
+            owned.write(client, record, planned_record)
+            errors = apply(client, to_mute, to_unmute)
             # If Ceph's answer was lost, the mute may still take effect. So keep the code in our
             # list.
-            refused = {code for code in on if code in errors and errors[code].refused}
-            forgotten = (ended - errors.keys()) | (refused - record.mutes)
-            owned.write(client, claimed, updated_record(claimed, (), forgotten))
-    on, off = ([code for code in codes if code not in errors] for codes in (on, off))
-    is_released = not record.mutes.isdisjoint(ended - errors.keys())
-    done = result(current, on, off, changed=bool(on or off) or is_released)
+            refused = {code for code in to_mute if code in errors and errors[code].refused}
+            to_drop = (unwanted - errors.keys()) | (refused - record.mutes)
+            owned.write(client, planned_record, updated_record(planned_record, (), to_drop))
+    now_muted = [code for code in to_mute if code not in errors]
+    now_unmuted = [code for code in to_unmute if code not in errors]
+    dropped_from_record = record.mutes & (unwanted - errors.keys())
+    changed = bool(now_muted or now_unmuted or dropped_from_record)
+    done = result(current, now_muted, now_unmuted, changed=changed)
     if errors:
         failures = [Failure(f"health {code}", error) for code, error in errors.items()]
         module.fail_json(**report(failures), **done)

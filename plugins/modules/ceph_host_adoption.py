@@ -77,11 +77,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     conf_fsid = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {}).get("fsid", "")
     if conf_fsid.lower() not in ("", wanted):
         raise managed_file.HostError(f"{cluster.CONF} names the cluster {conf_fsid}, not {wanted}")
-    actions, diff = (_adopt if module.params["state"] == "adopted" else _release)(module)
+    if module.params["state"] == "adopted":
+        actions, diff = _adopt(module)
+    else:
+        actions, diff = _release(module)
     return {"changed": bool(actions), "actions": actions, "diff": diff}
 
 
 def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
+    """Save the host's state, remove `options` from ceph.conf, and set `running` in live daemons."""
     diff = _write(module, adoption.record_files())
     diff += _write(module, adoption.files_without(module.params["options"]))
     actions = [f"write {entry['after_header']}" for entry in diff]
@@ -97,8 +101,9 @@ def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
 
 def _write(module: AnsibleModule, files: list[managed_file.ManagedFile]) -> list[dict[str, str]]:
     diff = managed_file.diff(files)
-    for file in () if module.check_mode else files:
-        managed_file.write(file)
+    if not module.check_mode:
+        for file in files:
+            managed_file.write(file)
     return diff
 
 

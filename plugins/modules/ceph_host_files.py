@@ -96,6 +96,8 @@ class State:
     - `conf`: the text of ceph.conf
     - `whose`: the fsid in ceph.conf
     - `shared`: whether another cluster has data on this host
+    - `tools`: our helper programs, if no unit needs them any more
+    - `records`: the notes about unfinished OSD preparations
     """
 
     conf: str = ""
@@ -187,17 +189,17 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
 
     We keep a file that lists our own lines in ceph.conf. That file stays as long as ceph.conf does.
     """
-    mine = state.whose == fsid or (not state.whose and not state.shared)
-    left = conf_record.revert_our_lines(state.conf) if mine else state.conf
-    changed = left != state.conf
+    is_ours = state.whose == fsid or (not state.whose and not state.shared)
+    reverted_conf = conf_record.revert_our_lines(state.conf) if is_ours else state.conf
+    changed = reverted_conf != state.conf
     return Changes(
         folders=state.folders if data else (),
-        keyrings=state.keyrings if data and mine else (),
-        crashes=state.crashes if data and mine else (),
+        keyrings=state.keyrings if data and is_ours else (),
+        crashes=state.crashes if data and is_ours else (),
         records=state.records if data else (),
         tools=state.tools,
-        conf=ManagedFile(cluster.CONF, left, keep=True) if changed else None,
-        note=conf_record.PATH if mine and not left else "",
+        conf=ManagedFile(cluster.CONF, reverted_conf, keep=True) if changed else None,
+        note=conf_record.PATH if is_ours and not reverted_conf else "",
     )
 
 

@@ -1,4 +1,14 @@
-"""Pulls Ceph's container image on a host, or switches the host back to packages."""
+"""Pulls Ceph's container image on a host, or switches the host back to packages.
+
+The option `state` is one of these:
+
+- `pulled`: only pull the image
+- `used`: pull it, and run Ceph's commands and new daemons from it
+- `packages`: run them from the packages again
+- `pruned`: remove former images
+
+The host's state file (`host_image.record()`) names the image in use and the one pulled last.
+"""
 
 from __future__ import annotations
 
@@ -88,6 +98,7 @@ from ..module_utils.systemd import systemctl
 
 
 def _install(module: AnsibleModule) -> list[str]:
+    """Install the packages that containers need, and start Docker if the host uses it."""
     names = images.lacking_packages()
     if names and not (module.params["install"] and installation.manager_name()):
         raise HostError(f"install {', '.join(names)} on this host, whose packages are not managed")
@@ -105,9 +116,10 @@ def _pull_and_select(module: AnsibleModule) -> list[str]:
     name, uses = given["name"], given["state"] == "used"
     if bool(given["username"]) != bool(given["password"]):
         raise HostError("ceph_secrets.registry needs the keys username and password")
-    known = {
-        image["name"]: image["digest"] for image in map(before.get, ("image", "pulled")) if image
-    }
+    known = {}  # the digests of the images in the state file, by name
+    for field in ("image", "pulled"):
+        if stored_image := before.get(field):
+            known[stored_image["name"]] = stored_image["digest"]
     actions = _install(module)
     if module.check_mode:
         return actions if name in known else [*actions, f"pull {name}"]
@@ -121,8 +133,9 @@ def _pull_and_select(module: AnsibleModule) -> list[str]:
         images.use(image)
     elif image != before.get("image"):
         images.store(pulled=image)
-    changed = host_image.record() != before
-    return [*actions, *[f"{'use' if uses else 'pull'} {image['digest']}"] * changed]
+    if host_image.record() != before:
+        actions.append(f"{'use' if uses else 'pull'} {image['digest']}")
+    return actions
 
 
 def _switch_to_packages(module: AnsibleModule) -> list[str]:
@@ -146,9 +159,12 @@ def _prune(module: AnsibleModule) -> list[str]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    actions = {"packages": _switch_to_packages, "pruned": _prune}.get(
-        module.params["state"], _pull_and_select
-    )(module)
+    if module.params["state"] == "packages":
+        actions = _switch_to_packages(module)
+    elif module.params["state"] == "pruned":
+        actions = _prune(module)
+    else:
+        actions = _pull_and_select(module)
     return {"changed": bool(actions), "actions": actions}
 
 

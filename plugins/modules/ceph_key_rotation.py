@@ -1,6 +1,7 @@
 """Begins and finishes the rotation of cephx keys.
 
-Between these two steps, other modules write the new keys to keyring files or Secrets.
+Between these two steps, other modules write the new keys to keyring files or Secrets. A new key is
+first pending: Ceph accepts it beside the old key. Committing it invalidates the old key.
 """
 
 from __future__ import annotations
@@ -126,6 +127,10 @@ _MONS = "mon."
 
 
 def begin(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Create pending keys and return them. First wait until the daemon `restarted` may stop.
+
+    `instances` in the result identifies that daemon's process, so that `finish` can await the next.
+    """
     daemon = given["restarted"]
     if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
         restart_checks.wait_until_stoppable(given, daemon)
@@ -159,6 +164,7 @@ def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def finish(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Commit the new keys, wait until the restarted daemon is back, and store the progress."""
     if given["users"] and not given["commit_first"] and not _must_keep_mon_key(given):
         with cluster.connect(given) as client:
             _commit(client, given)
@@ -187,6 +193,7 @@ def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
 
 
 def _record(client: CephClient, given: Mapping[str, Any]) -> None:
+    """Store which users are done or, with `only_hosts`, which hosts have the new key so far."""
     for name in filter(None, given["users"] or [given["restarted"]]):
         if given["only_hosts"]:
             key_rotation.record_hosts(client, given["group"], name, given["only_hosts"])
@@ -198,8 +205,8 @@ def _record(client: CephClient, given: Mapping[str, Any]) -> None:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode:
         return {"changed": True, "new_keys": {}, "instances": []}
-    work = {"begun": begin, "told": send_keys, "finished": finish}[module.params["state"]]
-    return {"changed": True, **work(module.params)}
+    step = {"begun": begin, "told": send_keys, "finished": finish}[module.params["state"]]
+    return {"changed": True, **step(module.params)}
 
 
 def main() -> None:

@@ -1,4 +1,8 @@
-"""Writes daemons' keyring files without showing their keys."""
+"""Writes keyring files without showing their keys.
+
+Usually these are keyrings of daemons. With the option `noted` they are keyrings of applications,
+which may hold several users, and which are added to an index on the host.
+"""
 
 from __future__ import annotations
 
@@ -132,6 +136,7 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
 
 
 def _replaces_key(entry: dict[str, Any]) -> bool:
+    """Return whether a daemon that has read the old keyring must restart to get the new key."""
     return keyring.outdates_daemon(managed_file.read(entry["path"]), entry["entity"], entry["key"])
 
 
@@ -152,8 +157,10 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
                 )
             elif keyring.key_of(text, entity) != entry["key"]:
                 text = ceph_conf.edit(text, {entity: {"key": entry["key"]}})
-            closed = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
-            files[path] = managed_file.ManagedFile(path, text, 0o600, entry["owner"], keep=closed)
+            is_private = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
+            files[path] = managed_file.ManagedFile(
+                path, text, 0o600, entry["owner"], keep=is_private
+            )
     return list(files.values())
 
 
@@ -162,12 +169,12 @@ def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile
 
     Each service, such as the crash collector, has its own backup file.
     """
-    kept = [entry for entry in entries if entry["state"] == "present"]
+    present = [entry for entry in entries if entry["state"] == "present"]
     files = [
         keyring_record.build_record_file(
-            service, [_keyring_file(entry) for entry in kept if entry["service"] == service]
+            service, [_keyring_file(entry) for entry in present if entry["service"] == service]
         )
-        for service in sorted({entry["service"] for entry in kept} - {""})
+        for service in sorted({entry["service"] for entry in present} - {""})
     ]
     return [note for note in files if note]
 
@@ -196,10 +203,10 @@ def paths_to_remove(entries: list[dict[str, Any]]) -> list[str]:
     The backup of the original keyrings is not listed, because a rerun of this task needs it.
     The backup is removed later, together with the service.
     """
-    staying = {file.path for file in keyrings_to_restore(entries)}
+    preserved = {file.path for file in keyrings_to_restore(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]
-    staying |= set(filter(as_found.had_keyring, paths))
-    return [path for path in paths if path not in staying and Path(path).exists()]
+    preserved |= set(filter(as_found.had_keyring, paths))
+    return [path for path in paths if path not in preserved and Path(path).exists()]
 
 
 def apply(
@@ -215,12 +222,16 @@ def apply(
 def _update_keyrings(
     entries: list[dict[str, Any]], *, noted: bool, check: bool
 ) -> dict[str, list[Any]]:
+    """Write and remove keyrings of daemons or, with `noted`, of applications. List the changes."""
     records = managed_file.outdated_files(record_files(entries))
-    files = application_keyrings(entries) if noted else wanted_keyrings(entries)
-    emptied = [file.path for file in files if noted and not ceph_conf.parse(file.content)]
-    files = [file for file in files if file.path not in emptied]
+    if noted:
+        all_files = application_keyrings(entries)
+        # An application's keyring is deleted when its last user is removed.
+        removals = [file.path for file in all_files if not ceph_conf.parse(file.content)]
+        files = [file for file in all_files if file.path not in removals]
+    else:
+        files, removals = wanted_keyrings(entries), paths_to_remove(entries)
     changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
-    removals = emptied if noted else paths_to_remove(entries)
     rekeyed = [entry["entity"] for entry in filter(_replaces_key, entries)]
     diff = managed_file.diff(changes)
     if not check:
@@ -239,10 +250,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     """
     entries, check = module.params["keyrings"], module.check_mode
     program.require(module.params["programs"])
-    noted = module.params["noted"]
-    result = _update_keyrings([] if noted else entries, noted=False, check=check)
+    daemon_entries = [] if module.params["noted"] else entries
+    application_entries = entries if module.params["noted"] else []
+    result = _update_keyrings(daemon_entries, noted=False, check=check)
     failures: list[Failure] = []
-    for path in dict.fromkeys(entry["path"] for entry in entries if noted):
+    for path in dict.fromkeys(entry["path"] for entry in application_entries):
         with collect_failure(path, failures):
             of_file = [entry for entry in entries if entry["path"] == path]
             for name, items in _update_keyrings(of_file, noted=True, check=check).items():

@@ -127,14 +127,18 @@ def _write(
 
 
 def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    work = {obc["claim"]: obc for obc in given["claims"] if obc["claim"] in given["variables"]}
-    work.update(dict.fromkeys(given["released"]))
-    if check or not work:
-        return commands.result(list(work))
+    # A claim without variables is skipped, because its bucket could not be created. A released
+    # claim has the entry None.
+    entries_by_claim = {
+        obc["claim"]: obc for obc in given["claims"] if obc["claim"] in given["variables"]
+    }
+    entries_by_claim.update(dict.fromkeys(given["released"]))
+    if check or not entries_by_claim:
+        return commands.result(list(entries_by_claim))
     api = kubernetes_api.Api("")
     done: list[str] = []
     failures: list[Failure] = []
-    for claim, entry in work.items():
+    for claim, entry in entries_by_claim.items():
         try:
             done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
         except ANY_ERROR as error:  # noqa: PERF203 - continue with the others

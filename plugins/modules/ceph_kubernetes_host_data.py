@@ -114,19 +114,23 @@ def _osd_folders(namespace_dir: Path, fsid: str) -> tuple[list[Path], list[Path]
 
 
 def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+    """Remove this cluster's mon stores and OSD folders.
+
+    Logs and crash reports are removed only if no other cluster has data on the node.
+    """
     root = Path(parameters["root"])
-    home = root / parameters["namespace"]
+    namespace_dir = root / parameters["namespace"]
     mons = {
         store: belongs_to_cluster(store, parameters["mon_key"]) for store in mon_store_folders(root)
     }
-    osds, others = _osd_folders(home, parameters["fsid"])
+    osds, others = _osd_folders(namespace_dir, parameters["fsid"])
     kept = [*(store for store, is_ours in mons.items() if not is_ours), *others]
-    shared = [] if kept else [path for path in _folders(home) if path.name in _SHARED]
+    shared = [] if kept else [path for path in _folders(namespace_dir) if path.name in _SHARED]
     to_remove = [*(store for store, is_ours in mons.items() if is_ours), *osds, *shared]
     if not check:
         for path in to_remove:
             _remove(path)
-        _remove_if_empty(home)
+        _remove_if_empty(namespace_dir)
         kept += [path for path in to_remove if path.exists()]
         to_remove = [path for path in to_remove if path not in kept]
     paths = {"removed": [str(path) for path in to_remove], "kept": [str(path) for path in kept]}

@@ -120,7 +120,7 @@ class Writer:
         self._api, self._check = api, check
         self.written: list[str] = []
 
-    def create_or_complete(self, body: dict[str, Any], *, users: bool = False) -> None:
+    def create_or_complete(self, body: dict[str, Any], *, user_edited: bool = False) -> None:
         """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
         Also add missing metadata:
@@ -129,13 +129,13 @@ class Writer:
           after a restore by hand.
         - Our label, so that we notice changes. It is missing on a ConfigMap that Rook created.
 
-        Pass `users=True` for an object that people edit by hand. Such an object is written only
-        if data is missing.
+        Pass `user_edited=True` for an object that people edit by hand. Such an object is written
+        only if data is missing.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         live_data = live.get("data") or {}
         complete = bool(live) and not set(body["data"]) - set(live_data)
-        if complete and (users or not _lacks_owner_or_label(live, body)):
+        if complete and (user_edited or not _lacks_owner_or_label(live, body)):
             return
         self._record_write(body)
         if not self._check:
@@ -151,10 +151,8 @@ class Writer:
         A different order of the addresses is not a change.
         """
         live = self._api.get("Secret", body["metadata"]["name"])
-        existing, wanted = (
-            kubernetes_identity.secret_values(live),
-            kubernetes_identity.secret_values(body),
-        )
+        existing = kubernetes_identity.secret_values(live)
+        wanted = kubernetes_identity.secret_values(body)
         same = kubernetes_identity.has_same_mons(existing, wanted)
         if live is None or not same or _lacks_owner_or_label(live, body):
             self.ensure(body)
@@ -169,10 +167,10 @@ def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> b
     A missing label on a Secret is ignored. Adding the label would change the Secret, and Rook
     restarts a daemon when its Secret changes.
     """
-    theirs, ours = (resource["metadata"] for resource in (live, body))
-    owned = bool(theirs.get("ownerReferences")) or not ours.get("ownerReferences")
-    labelled = ours["labels"].items() <= (theirs.get("labels") or {}).items()
-    return not owned or not (labelled or body["kind"] == "Secret")
+    existing, wanted = live["metadata"], body["metadata"]
+    lacks_owner = bool(wanted.get("ownerReferences")) and not existing.get("ownerReferences")
+    has_labels = wanted["labels"].items() <= (existing.get("labels") or {}).items()
+    return lacks_owner or (not has_labels and body["kind"] != "Secret")
 
 
 def assign_mon_addresses(
@@ -207,7 +205,7 @@ def assign_mon_addresses(
     return assigned
 
 
-_FIXED = (
+_PRESERVED_SERVICE_FIELDS = (
     "clusterIP",
     "clusterIPs",
     "ipFamilies",
@@ -219,12 +217,16 @@ _FIXED = (
 
 
 def _ensure_mon_service(cluster: Cluster, writer: Writer, api: Api, mon: str, address: str) -> str:
-    writer.ensure(kubernetes_mon.service(cluster, mon, address), _FIXED)
+    writer.ensure(kubernetes_mon.service(cluster, mon, address), _PRESERVED_SERVICE_FIELDS)
     service = api.get("Service", kubernetes_cluster.deployment_name("mon", mon)) or {}
     return str((service.get("spec") or {}).get("clusterIP") or address)
 
 
 def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+    """Write the Secrets and ConfigMaps with the fsid, the keys and the mons' addresses.
+
+    Also update the CSI drivers' mon addresses, and the local ceph.conf that later tasks use.
+    """
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     problem = conflict_message(api.get("Secret", MON_SECRET), parameters)
@@ -234,17 +236,17 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     writer = Writer(api, check=check)
     for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
         writer.create_or_complete(body)
-    writer.create_or_complete(kubernetes_identity.override_config_map(cluster), users=True)
+    writer.create_or_complete(kubernetes_identity.override_config_map(cluster), user_edited=True)
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
-    known = kubernetes_client_conf.read_mon_map(api)
-    mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], known)
-    wanted = replace(known, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
+    current_map = kubernetes_client_conf.read_mon_map(api)
+    mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], current_map)
+    wanted = replace(current_map, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
     endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted)
-    if wanted != known or not stored or _lacks_owner_or_label(stored, endpoints):
+    if wanted != current_map or not stored or _lacks_owner_or_label(stored, endpoints):
         writer.ensure(endpoints)
     writer.config(kubernetes_identity.mon_host_secret(cluster, wanted))
     if not check:
-        if wanted != known:
+        if wanted != current_map:
             listed = kubernetes_identity.mon_endpoints(wanted)
             kubernetes_csi_objects.update_mon_addresses(api, cluster, listed)
         hosts = kubernetes_identity.mon_host(wanted)

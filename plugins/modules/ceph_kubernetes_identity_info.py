@@ -106,7 +106,11 @@ def result(
     node: str,
     new_identity: dict[str, str],
 ) -> dict[str, Any]:
-    epoch = int(mon_map.formed)
+    """Return the same fields as `ceph_identity_info` does for a host.
+
+    `formed` means that the mons have had a quorum. `offer` is an identity for a new cluster.
+    """
+    epoch = 1 if mon_map.formed else 0
     mons = [
         {"id": mon.name, "path": "", "fsid": identity.fsid, "epoch": epoch, "problem": ""}
         for mon in mon_map.mons.values()

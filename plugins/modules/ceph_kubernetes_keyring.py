@@ -90,7 +90,7 @@ from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity as kubernetes_identity
 from ..module_utils.kubernetes.clients import csi as kubernetes_csi
 
-_KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
+_PERMANENT_USERS = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
 """The Ceph users whose Secrets stay until the cluster is deleted.
 
 Some of these Secrets belong to the whole cluster. The others are shared by pods on
@@ -104,21 +104,26 @@ class Keyrings:
         self._api = kubernetes_api.Api(cluster.namespace)
         self.rekeyed: list[str] = []
 
-    def written(self, entry: dict[str, Any]) -> bool:
+    def write(self, entry: dict[str, Any]) -> bool:
+        """Write the user's Secret unless it has the key. Return whether a write was needed.
+
+        Add the user to `rekeyed` if its daemon must restart to get the new key.
+        """
         entity, key = entry["entity"], entry["key"]
         name = kubernetes_identity.keyring_name(entity)
         stored = kubernetes_identity.secret_values(self._api.get("Secret", name))
-        drivers = bool(kubernetes_csi.secret_name(entity))
-        if (
-            kubernetes_csi.secret_has_user(stored, entity, key)
-            if drivers
-            else keyring.key_of(stored.get("keyring", ""), entity) == key
-        ):
+        is_csi_user = bool(kubernetes_csi.secret_name(entity))  # its Secret has another format
+        if is_csi_user:
+            has_key = kubernetes_csi.secret_has_user(stored, entity, key)
+        else:
+            has_key = keyring.key_of(stored.get("keyring", ""), entity) == key
+        if has_key:
             return False
         if keyring.outdates_daemon(stored.get("keyring", ""), entity, key):
             self.rekeyed.append(entity)
+        # The Secret is owned by the daemon's resource (`object`), such as a CephFilesystem.
         cluster = self._cluster.for_daemon({"type": "", "object": entry.get("object")})
-        if drivers:
+        if is_csi_user:
             values = kubernetes_csi.user_secret_data(entity, key)
             wanted = kubernetes_identity.secret(self._cluster, name, values)
         else:
@@ -128,17 +133,24 @@ class Keyrings:
             self._api.ensure(wanted)
         return True
 
-    def removed(self, entry: dict[str, Any]) -> bool:
+    def remove(self, entry: dict[str, Any]) -> bool:
+        """Delete the user's Secret if the cluster owns it. Return whether it was deleted."""
         name = kubernetes_identity.keyring_name(entry["entity"])
         live = self._api.get("Secret", name)
-        if entry["entity"] in _KEPT or live is None or not self._is_owned_by_cluster(live):
+        if (
+            entry["entity"] in _PERMANENT_USERS
+            or live is None
+            or not self._is_owned_by_cluster(live)
+        ):
             return False
         return self._check or self._api.delete("Secret", name)
 
     def _is_owned_by_cluster(self, live: dict[str, Any]) -> bool:
         owners = live["metadata"].get("ownerReferences") or []
         uids = {str(owner["uid"]) for owner in owners}
-        return not uids if not self._cluster.uid else self._cluster.uid in uids
+        if not self._cluster.uid:  # without a uid we create Secrets without owners
+            return not uids
+        return self._cluster.uid in uids
 
 
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
@@ -150,8 +162,15 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     }
     present = [entry for entry in parameters["keyrings"] if entry["state"] == "present"]
     absent = [entry for entry in parameters["keyrings"] if entry["state"] == "absent"]
-    written = [names[entry["entity"]] for entry in present if secrets.written(entry)]
-    removed = [names[entry["entity"]] for entry in absent if secrets.removed(entry)]
+    written, removed = [], []
+    for entry in present:
+        was_written = secrets.write(entry)
+        if was_written:
+            written.append(names[entry["entity"]])
+    for entry in absent:
+        was_removed = secrets.remove(entry)
+        if was_removed:
+            removed.append(names[entry["entity"]])
     return {
         "changed": bool(written or removed),
         "written": written,

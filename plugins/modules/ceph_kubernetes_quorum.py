@@ -60,7 +60,9 @@ from ..module_utils.shared.well_known import MON_ENDPOINTS
 def with_raised_max_mon_id(
     mon_map: kubernetes_identity.MonMap, mons: list[str]
 ) -> kubernetes_identity.MonMap:
-    return replace(mon_map, highest=max([mon_map.highest, *map(letters.place, mons)]))
+    """Return the mon map with maxMonId (`highest`) raised to the highest index of these mons."""
+    indexes = [letters.place(name) for name in mons]  # "a" is 0, "b" is 1
+    return replace(mon_map, highest=max([mon_map.highest, *indexes]))
 
 
 def _record_quorum(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:

@@ -1,4 +1,7 @@
-"""Creates, enlarges and deletes the PVCs of OSDs and mons. Also manages the OSD prepare Jobs."""
+"""Creates, enlarges and deletes the PVCs of OSDs and mons. Also manages the OSD prepare Jobs.
+
+Each request in the option `orders` has an `action`, which names a method of `PvcReconciler`.
+"""
 
 from __future__ import annotations
 
@@ -94,15 +97,18 @@ class PvcReconciler:
         self.actions: list[str] = []
 
     def prepare(self, request: Mapping[str, Any]) -> None:
+        """Create the missing PVCs of one OSD (data, DB, WAL), and the Job that prepares it."""
         name, index = request["job"]["device_set"], request["index"]
         labels = {kubernetes_volume_claims.SET: name, kubernetes_volume_claims.INDEX: index}
         pvcs = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
         live = {kubernetes_volume_claims.role_of(pvc): pvc for pvc in pvcs}
-        claims = {
-            role: live.get(role)
-            or self._create(kubernetes_volume_claims.for_osd(self._cluster, name, index, template))
-            for role, template in request["templates"].items()
-        }
+        claims = {}
+        for role, template in request["templates"].items():
+            if role in live:
+                claims[role] = live[role]
+            else:
+                new_pvc = kubernetes_volume_claims.for_osd(self._cluster, name, index, template)
+                claims[role] = self._create(new_pvc)
         names = {role: pvc["metadata"]["name"] for role, pvc in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
             job, data = {**request["job"], "volumes": names}, claims["data"]
@@ -131,6 +137,7 @@ class PvcReconciler:
         )
 
     def delete(self, request: Mapping[str, Any]) -> None:
+        """Delete a PVC and the Secret with its key, if its annotation names this cluster."""
         metadata = (self._api.get(_KIND, request["name"]) or {}).get("metadata") or {}
         if (metadata.get("annotations") or {}).get(kubernetes_volume_claims.FSID) == self._fsid:
             if secret := self._key_secret(request["name"]):
@@ -138,6 +145,7 @@ class PvcReconciler:
             self._delete(_KIND, metadata)
 
     def discard(self, request: Mapping[str, Any]) -> None:
+        """Delete a PVC that never had a volume, and its key Secret if that is empty."""
         name = request["name"]
         live = self._api.get(_KIND, name)
         if live is None or not kubernetes_volume_claims.is_unbound(live):
@@ -156,6 +164,7 @@ class PvcReconciler:
             self._delete("Job", job["metadata"])
 
     def rotate(self, request: Mapping[str, Any]) -> None:
+        """Write the CronJob that rotates the encryption key of the OSD on a PVC."""
         if claim := self._api.get(_KIND, request["name"]):
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
             body = kubernetes_key_rotation.cron_job(
@@ -175,6 +184,7 @@ class PvcReconciler:
         return self._api.list("Job", fields=f"metadata.name={name}")
 
     def _create(self, body: Object) -> Object:
+        """Create and return the object. In check mode, return it with a stand-in name and uid."""
         named = {"name": body["metadata"].get("generateName"), "uid": "", **body["metadata"]}
         made = {**body, "metadata": named} if self._check else self._api.create(body)
         self.actions.append(f"create {body['kind']} {made['metadata']['name']}")
@@ -199,14 +209,14 @@ class PvcReconciler:
 _ACTIONS = {
     method.__name__: method
     for method in (
-        *(
-            PvcReconciler.prepare,
-            PvcReconciler.note,
-            PvcReconciler.grow,
-            PvcReconciler.delete,
-            PvcReconciler.remove_job,
-        ),
-        *(PvcReconciler.discard, PvcReconciler.rotate, PvcReconciler.remove_rotation),
+        PvcReconciler.prepare,
+        PvcReconciler.note,
+        PvcReconciler.grow,
+        PvcReconciler.delete,
+        PvcReconciler.remove_job,
+        PvcReconciler.discard,
+        PvcReconciler.rotate,
+        PvcReconciler.remove_rotation,
     )
 }
 
@@ -223,11 +233,10 @@ def _try_operation(reconciler: PvcReconciler, request: Mapping[str, Any]) -> str
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     reconciler = PvcReconciler(parameters, check=check)
-    refusals = [
-        why for request in parameters["orders"] if (why := _try_operation(reconciler, request))
-    ]
-    if refusals:
-        raise kubernetes_api.KubernetesError("; ".join(refusals))
+    outcomes = [_try_operation(reconciler, request) for request in parameters["orders"]]
+    errors = [message for message in outcomes if message]
+    if errors:
+        raise kubernetes_api.KubernetesError("; ".join(errors))
     return {"changed": bool(reconciler.actions), "actions": reconciler.actions}
 
 

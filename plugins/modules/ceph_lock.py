@@ -1,4 +1,7 @@
-"""Makes sure that only one orchestrator at a time works on a cluster."""
+"""Makes sure that only one orchestrator at a time works on a cluster.
+
+A claim (`LockAttempt`) is the entry of one run that holds or requests the lock. `mine` is our own.
+"""
 
 from __future__ import annotations
 
@@ -89,7 +92,7 @@ class Locks:
     """The cluster lock: a file on this host, and optionally an entry in the config-key store."""
 
     def __init__(self, own_claim: LockAttempt, store: lock_attempts.Store | None) -> None:
-        self._here = locks.HostStore(locks.FILE)
+        self._host_store = locks.HostStore(locks.FILE)
         self._store = store
         self.mine = own_claim
 
@@ -98,9 +101,9 @@ class Locks:
 
         Each entry belongs to an orchestrator run that has acquired or requested the lock.
         """
-        here = self._here.claim()
+        host_lock = self._host_store.claim()  # reads the file
         stored = self._store.claims() if self._store else {}
-        return {**stored, **({here.id: here} if here else {})}
+        return {**stored, **({host_lock.id: host_lock} if host_lock else {})}
 
     def take(self) -> LockAttempt | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
@@ -108,14 +111,14 @@ class Locks:
         Return None on success. If another orchestrator run holds or requests one of the two locks,
         return its lock entry. We then hold neither lock.
         """
-        with self._here.alone():
-            host_lock = self._here.claim()
+        with self._host_store.alone():  # no other process may use the lock file meanwhile
+            host_lock = self._host_store.claim()
             holder = lock_attempts.find_competing_claim(
                 [host_lock] if host_lock else [], self.mine.id, time.time()
             )
             if holder:
                 return holder
-            self._here.put(replace(self.mine, expires=time.time() + self.mine.seconds))
+            self._host_store.put(replace(self.mine, expires=time.time() + self.mine.seconds))
         if self._store:
             holder = lock_attempts.acquire_lock(self._store, self.mine, time.time, time.sleep)
         if holder:
@@ -128,12 +131,12 @@ class Locks:
             self._store.remove(self.mine.id)
 
     def _release_host_lock(self) -> None:
-        if self._here.claim() is None:
+        if self._host_store.claim() is None:
             return
-        with self._here.alone():
-            host_lock = self._here.claim()
+        with self._host_store.alone():
+            host_lock = self._host_store.claim()
             if host_lock and host_lock.id == self.mine.id:
-                self._here.remove()
+                self._host_store.remove()
 
 
 @contextmanager
@@ -165,38 +168,30 @@ def difference(
     Both names are the same if the lock keeps its owner.
     """
     competitor = lock_attempts.find_competing_claim(current_claims.values(), own_claim.id, now)
-    ours = (
-        own_claim.owner
-        if own_claim.id in current_claims
-        and lock_attempts.seconds_left(current_claims[own_claim.id], now)
-        else ""
-    )
+    stored_claim = current_claims.get(own_claim.id)
+    is_ours = stored_claim is not None and lock_attempts.seconds_left(stored_claim, now)
     if competitor:
         return {"before": competitor.owner, "after": competitor.owner}
-    return {"before": ours, "after": own_claim.owner if state == "present" else ""}
+    return {
+        "before": own_claim.owner if is_ours else "",
+        "after": own_claim.owner if state == "present" else "",
+    }
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, now = module.params["state"], time.time()
-    with open_locks(module.params, check=module.check_mode) as places:
-        seen, mine = places.observe(), places.mine
-        diff = difference(seen, mine, wanted, now)
-        holder = (
-            lock_attempts.find_competing_claim(seen.values(), mine.id, now)
-            if wanted == "present"
-            else None
-        )
-        ours = mine.id in seen
-        if module.check_mode:
-            pass
-        elif wanted == "absent" and ours:
-            places.release()
-        elif (
-            wanted == "present"
-            and not _has_acquired_lock(holder)
-            and (ours or not module.params["renew"])
-        ):
-            holder = places.take()
+    with open_locks(module.params, check=module.check_mode) as cluster_lock:
+        entries, mine = cluster_lock.observe(), cluster_lock.mine
+        diff = difference(entries, mine, wanted, now)
+        has_own_claim = mine.id in entries
+        holder = None
+        if wanted == "present":
+            holder = lock_attempts.find_competing_claim(entries.values(), mine.id, now)
+            may_take = has_own_claim or not module.params["renew"]  # `renew` only extends a lock
+            if may_take and not _has_acquired_lock(holder) and not module.check_mode:
+                holder = cluster_lock.take()
+        elif has_own_claim and not module.check_mode:
+            cluster_lock.release()
     return {
         "changed": diff["before"] != diff["after"] and not holder,
         "holder": lock_attempts.describe_claim(holder, now) if holder else None,

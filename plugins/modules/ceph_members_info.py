@@ -111,6 +111,7 @@ def _describe(view: monmap.MonView) -> dict[str, Any]:
 
 
 def _own_addresses() -> list[str]:
+    """Return the host's IP addresses: first the one that Ansible uses, and virtual ones last."""
     known = sorted(addresses.collect(), key=lambda address: address.moves)
     connected = addresses.connection_address(known)
     texts = (address.text.partition("/")[0] for address in known)

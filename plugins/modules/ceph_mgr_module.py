@@ -1,4 +1,7 @@
-"""Turns mgr modules on and off, even before the first mgr runs."""
+"""Turns mgr modules on and off, even before the first mgr runs.
+
+`patience` is the number of seconds to wait for a mgr that is starting.
+"""
 
 from __future__ import annotations
 
@@ -170,10 +173,10 @@ def modules_to_restart(current: Modules, wanted: Sequence[Mapping[str, Any]]) ->
 
 
 def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
-    url, place = current.services.get(module["name"], ""), module["serves"] or {}
+    url, wanted_url = current.services.get(module["name"], ""), module["serves"] or {}
     if module["restart"]:
         return current.available
-    return bool(url) and not _url_matches(url, place)
+    return bool(url) and not _url_matches(url, wanted_url)
 
 
 def _url_matches(url: str, wanted_parts: Mapping[str, Any]) -> bool:
@@ -213,14 +216,17 @@ def restart(
     for name in names:
         with collect_failure(_subject(name), failures):
             client.command("mgr module disable", module=name)
-    off, until = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
-    while time.monotonic() < until and _is_disable_pending(now(), off, before):
+    disabled, deadline = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
+    while time.monotonic() < deadline and _is_disable_pending(now(), disabled, before):
         time.sleep(_PAUSE / 4)
     for name in names:  # even a failed command may have disabled the module
-        with collect_failure(_subject(name), failures if name in off else []):
+        # Report only the first failure of each module.
+        with collect_failure(_subject(name), failures if name in disabled else []):
             _force_enable(client, name)
-    on, until = _without_failed(names, failures), time.monotonic() + patience
-    while on and time.monotonic() < until and not _are_modules_serving(now(), on, before):
+    enabled, deadline = _without_failed(names, failures), time.monotonic() + patience
+    while (
+        enabled and time.monotonic() < deadline and not _are_modules_serving(now(), enabled, before)
+    ):
         time.sleep(_PAUSE)
     return failures
 
@@ -292,6 +298,10 @@ def _try_enable(client: CephClient, name: str, *, last: bool) -> bool:
 def _recording(
     client: CephClient, changes: Mapping[str, bool], wanted: Sequence[Mapping[str, Any]]
 ) -> AbstractContextManager[None]:
+    """Return a context that first stores the modules' original states (1 is on, 0 is off).
+
+    On success it deletes the stored state of `released` modules, which we no longer manage.
+    """
     after = {name: int(on) for name, on in changes.items() if name not in _ALWAYS_NAMED}
     before = {name: 1 - state for name, state in after.items()}
     released = [entry["name"] for entry in wanted if entry["released"]]
@@ -323,8 +333,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             failures += _change_modules(client, current, changes, module.params)
             failures += restart(client, restarts, current, patience=patience)
-    made = {name: changes[name] for name in _without_failed(changes, failures)}
-    result = _result(made, _without_failed(restarts, failures))
+    applied = {name: changes[name] for name in _without_failed(changes, failures)}
+    result = _result(applied, _without_failed(restarts, failures))
     if failures:
         module.fail_json(**report(failures), **result)
     return result

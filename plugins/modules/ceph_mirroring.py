@@ -1,4 +1,9 @@
-"""Mirrors pools, RADOS namespaces and filesystems to other clusters."""
+"""Mirrors pools, RADOS namespaces and filesystems to other clusters.
+
+Each is named `pool/NAME`, `pool/NAME/NAMESPACE` or `filesystem/NAME`. Its "record" is a config-key
+entry with the mirroring settings that we applied. `session.do(text, action)` logs the text, and
+runs the action unless this is check mode.
+"""
 
 from __future__ import annotations
 
@@ -189,9 +194,8 @@ class MirroringSetup:
         is higher than the key's current generation number.
         """
         client, user = self._client, RBD_PEER_USER
-        generation, key_type = (
-            self._parameters[f"peer_key_{field}"] for field in ("generation", "type")
-        )
+        generation = self._parameters["peer_key_generation"]
+        key_type = self._parameters["peer_key_type"]
         needed = any(
             _is_pool(entry) and entry["state"] == "present"
             for entry in self._parameters["mirrored"]
@@ -211,8 +215,17 @@ class MirroringSetup:
             key_rotation.record_client(client, user, generation)
 
     def apply(self, entry: Entry) -> None:
+        """Bring the mirroring of one entry into its `state`.
+
+        - `present`: turn mirroring on.
+        - `absent`: turn it off, if we have a record of it.
+        - `deleting`: the same for a filesystem that is deleted next. Refuse if it is not empty.
+        - `released`: only delete our record.
+        - `deleted`: delete our record if the pool or namespace no longer exists.
+        """
         name, state = entry["name"], entry["state"]
         stored = self._records.get(name, {})
+        # A record of an earlier pool or filesystem with the same name does not count.
         current = stored if mirror_records.is_current(name, stored, self._ids) else {}
         record = mirror_records.MirrorRecord(self._client, name, current, check=self._session.check)
         place = name.partition("/")[2]
@@ -227,16 +240,17 @@ class MirroringSetup:
         elif stored and (state == "released" or not current or not self._exists(name)):
             self._session.do(f"forget the mirroring of {name}", partial(self._forget, name, record))
         elif stored and state != "deleted":
-            if state == "deleting" and (
-                left := filesystem_removal.describe_contents(self._client, place)
-            ):
-                raise NotEmptyError(left, "the filesystem")
+            if state == "deleting":
+                contents = filesystem_removal.describe_contents(self._client, place)
+                if contents:
+                    raise NotEmptyError(contents, "the filesystem")
             mirroring.turn_off()
 
     def _exists(self, name: str) -> bool:
         __, pool, *namespace = name.split("/")
-        there = mirror_records.parent(name) in self._ids
-        return there and (not namespace or namespace[0] in pool_removal.namespaces(pool))
+        if mirror_records.parent(name) not in self._ids:  # the pool or filesystem is missing
+            return False
+        return not namespace or namespace[0] in pool_removal.namespaces(pool)
 
     def _with_tokens_and_defaults(self, entry: Entry) -> Entry:
         tokens = {token["secret"]: token for token in self._parameters["tokens"]}
@@ -304,10 +318,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return commands.result([f"turn on the mirroring of {entry['name']}" for entry in entries])
     with cluster.connect(module.params) as client:
         session = mirror_steps.Session(client, check=module.check_mode)
-        work = MirroringSetup(session, module.params)
-        failures = list(_attempt(f"key of {RBD_PEER_USER}", work.ensure_peer_key))
+        setup = MirroringSetup(session, module.params)
+        failures = list(_attempt(f"key of {RBD_PEER_USER}", setup.ensure_peer_key))
         for entry in entries:
-            failures += _attempt(_subject(entry["name"]), partial(work.apply, entry))
+            failures += _attempt(_subject(entry["name"]), partial(setup.apply, entry))
     return commands.result_or_fail(module, session.done, failures)
 
 

@@ -104,7 +104,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-_FEWEST = 2
+_MIN_REMAINING_MONS = 2
 _REJOIN_SECONDS = 30.0
 _ADDRESS = re.compile(r"(v[12]|any):(\[[^\[\]]+\]|[^:,\[\]]+):(\d+)")
 
@@ -169,7 +169,7 @@ def _removal_blocker(current: Members, removals: Sequence[str]) -> str:
     staying = [name for name in current.all if name not in removals]
     voting = [name for name in current.quorum if name not in removals]
     names = ", ".join(removals)
-    if len(staying) < _FEWEST:
+    if len(staying) < _MIN_REMAINING_MONS:
         return f"refused to remove mon {names}: {len(staying)} of {len(current.all)} would stay"
     if 2 * len(voting) <= len(staying):
         return (

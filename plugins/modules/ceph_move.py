@@ -1,4 +1,8 @@
-"""Moves data to new OSDs, and away from OSDs that are being removed, at a throttled rate."""
+"""Moves data to new OSDs, and away from OSDs that are being removed, at a throttled rate.
+
+The action `hold` pins the placement groups where they are, and `advance` lets the next ones move.
+`pause`, `undo` and `resume` only store the user's request, which the next `advance` follows.
+"""
 
 from __future__ import annotations
 
@@ -74,6 +78,7 @@ _TRIES = 20
 
 
 def _store_request(module: AnsibleModule) -> dict[str, Any]:
+    """Store the request in the config-key store, if a move is under way (`MOVE_INTENT`)."""
     request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
@@ -123,9 +128,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.run_and_exit(
-        module, _move if module.params["action"] in actions[:2] else _store_request
-    )
+    moves_data = module.params["action"] in ("hold", "advance")
+    cluster.run_and_exit(module, _move if moves_data else _store_request)
 
 
 if __name__ == "__main__":

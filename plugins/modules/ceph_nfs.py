@@ -1,4 +1,8 @@
-"""Prepares the pool `.nfs` and its RADOS objects for NFS servers, and unregisters old servers."""
+"""Prepares the pool `.nfs` and its RADOS objects for NFS servers, and unregisters old servers.
+
+A "record" is a config-key entry that marks an NFS cluster or server as ours. A cluster's record
+has the hash of its manifest (the option `record`), and ends with `-<pool id>`.
+"""
 
 from __future__ import annotations
 
@@ -149,8 +153,9 @@ class _Task:
         needed = _pool_commands(
             _find_pool(self._client), create=given["create_pool"] or self._check
         )
-        for command in () if self._check else needed:
-            self._client.command(command.prefix, **command.arguments)
+        if not self._check:
+            for command in needed:
+                self._client.command(command.prefix, **command.arguments)
         self.done += [command.shown for command in needed]
         if pool := _find_pool(self._client):
             for wanted in given["clusters"]:
@@ -164,8 +169,9 @@ class _Task:
             if not check:
                 _request_restart_for_new_pool(client, name, pool_id)
             made_objects.OwnerMark(client, KIND, name, pool_id, check=check).write(wanted["record"])
-            for server in () if check else wanted["servers"]:
-                made_objects.write_record(client, SERVER, server, name)
+            if not check:
+                for server in wanted["servers"]:
+                    made_objects.write_record(client, SERVER, server, name)
 
     def remove(self, given: Mapping[str, Any]) -> None:
         client, check = self._client, self._check
@@ -173,10 +179,13 @@ class _Task:
         for server in given["former_servers"]:
             with self._isolate_errors(f"nfs.{server}"):
                 removal = partial(rados_objects.remove_server, server=server, check=check)
-                self.done += client.call(removal) if has_pool else []
+                if has_pool:
+                    self.done += client.call(removal)
                 if not check:
                     made_objects.delete_record(client, SERVER, server)
-        for name in () if check else given["former_clusters"]:
+        if check:
+            return
+        for name in given["former_clusters"]:
             with self._isolate_errors(f"NFS cluster {name}"):
                 made_objects.delete_record(client, export_changes.REMOUNT, name)
                 made_objects.delete_record(client, KIND, name)

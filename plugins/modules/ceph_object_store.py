@@ -1,4 +1,9 @@
-"""Creates, updates and removes the realm, zone group and zone of object stores."""
+"""Creates, updates and removes the realm, zone group and zone of object stores.
+
+Usually all three have the store's name. A store with the option `zone` serves a zone that the
+module `ceph_object_zone` manages, so here it is only checked and registered. An external store has
+gateways that run elsewhere: only its address and keys are saved in the config-key store.
+"""
 
 from __future__ import annotations
 
@@ -167,7 +172,10 @@ if TYPE_CHECKING:
 
     from ..module_utils.ceph.ceph_client import CephClient
 
-_RECORDS = {"gateway_options": gateway_options.KIND, "hidden_options": gateway_options.SECRETS}
+_OPTION_LIST_KINDS = {
+    "gateway_options": gateway_options.KIND,
+    "hidden_options": gateway_options.SECRETS,
+}
 _SHARED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
@@ -179,7 +187,7 @@ _STORE = {
     "layout": {"type": "dict", "default": {}},
     "record": {"type": "str", "default": ""},
     "default": {"type": "bool", "default": False},
-    **{option: {"type": "list", "elements": "str"} for option in _RECORDS},
+    **{option: {"type": "list", "elements": "str"} for option in _OPTION_LIST_KINDS},
 }
 
 
@@ -189,20 +197,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
     with external.connect(module.params) as client:
-        there = {
+        pool_ids = {
             pool["pool_name"]: pool.get("pool") for pool in client.command("osd dump")["pools"]
         }
-        failures = [
-            failure
-            for store in wanted
-            for failure in _ensure_store(client, store, there, done, check=module.check_mode)
-        ]
-        failures += [
-            failure
-            for store in module.params["removed"]
-            if not store["zone"]
-            for failure in _remove_store(client, store, done, check=module.check_mode)
-        ]
+        failures: list[Failure] = []
+        for store in wanted:
+            failures += _ensure_store(client, store, pool_ids, done, check=module.check_mode)
+        for store in module.params["removed"]:
+            if not store["zone"]:
+                failures += _remove_store(client, store, done, check=module.check_mode)
         failures += _update_external_stores(module, client, done)
         failures += zone_stores.record_and_check_stores(
             client, module.params, check=module.check_mode
@@ -216,7 +219,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 def _update_gateway_options(
     client: CephClient, store: Mapping[str, Any], *, check: bool
 ) -> Iterator[str]:
-    for option, kind in _RECORDS.items():
+    """Remove the gateway options that we set earlier and that the store no longer lists."""
+    for option, kind in _OPTION_LIST_KINDS.items():
         if (names := store[option]) is not None:
             yield from gateway_options.remove_stale_options(
                 client, store["name"], names, check=check, kind=kind
@@ -227,9 +231,10 @@ def _update_external_stores(
     module: AnsibleModule, client: CephClient, done: list[str]
 ) -> list[Failure]:
     failures: list[Failure] = []
-    for name in () if module.check_mode else module.params["forgotten"]:
-        with collect_failure(f"object store {name}", failures):
-            external.forget(client, name)
+    if not module.check_mode:
+        for name in module.params["forgotten"]:
+            with collect_failure(f"object store {name}", failures):
+                external.forget(client, name)
     for store in module.params["external"]:
         with collect_failure(f"object store {store['name']}", failures):
             external.save_connection(

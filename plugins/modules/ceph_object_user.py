@@ -1,4 +1,10 @@
-"""Creates, updates and removes the users of object stores."""
+"""Creates, updates and removes the users and accounts of object stores.
+
+A "record" (`OwnerMark`) is a config-key entry that marks a user or account as ours. It stores the
+hash of the applied manifest, which the task passes as the option `record`. A "tenant" is another
+Kubernetes namespace than the cluster's. It may take over an existing user only if the Secret named
+in the option `proof` already has that user's keys. `foreign` lists users that are not ours.
+"""
 
 from __future__ import annotations
 
@@ -305,14 +311,16 @@ def _reconcile_account(
 ) -> Iterator[Failure]:
     """Create, update or remove one account. Yield a message if that fails."""
     key = f"{account['store']}/{account['name']}"
-    there = pools.get(object_stores.meta_pool(account))
+    pool_id = pools.get(object_stores.meta_pool(account))
     subject = f"account {account['name']} of object store {account['store']}"
     check, absent = module.check_mode, account.get("absent")
-    if there is None:
-        yield from () if check or absent else [Failure(subject, "there is no such object store")]
+    if pool_id is None:
+        if not (check or absent):
+            yield Failure(subject, "there is no such object store")
         return
-    record = made_objects.OwnerMark(client, accounts.KIND, key, there, check=check)
-    leaving = [user["name"] for user in module.params["removed"] if check]
+    record = made_objects.OwnerMark(client, accounts.KIND, key, pool_id, check=check)
+    # In check mode the removed users still exist, but must not block the account's removal.
+    leaving = [user["name"] for user in module.params["removed"]] if check else []
     try:
         pending = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
         _run(account, pending, command_log, check=check)
@@ -339,22 +347,24 @@ def _ensure_user(
     for this change are logged in the list `command_log`.
     """
     name, store = user["name"], user["store"]
-    there = pools.get(object_stores.meta_pool(user))
-    if there is None and not check:
+    pool_id = pools.get(object_stores.meta_pool(user))
+    if pool_id is None and not check:
         yield Failure(f"user {name} of object store {store}", f"there is no object store {store}")
         return
-    existing = None if there is None else _read_user(user)
+    existing = None if pool_id is None else _read_user(user)
     if existing and user["account_id"] not in {"", existing.get("account_id")}:
         raise made_objects.ForeignError(
             "it exists outside this account. A move into an account cannot be undone, so do it "
             "with radosgw-admin, or choose another name"
         )
-    record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", there or 0, check=check)
+    record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", pool_id or 0, check=check)
     if user["record"]:
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
     if user["record"] and existing:
-        pending += () if record.taken or user["keys"] else object_users.key_commands(name, existing)
+        # A user that we created gets a key if it has none, unless the task gives its keys.
+        may_generate_key = not record.taken and not user["keys"]
+        pending += object_users.key_commands(name, existing) if may_generate_key else ()
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # mark the user as ours only after we have created it
@@ -383,8 +393,10 @@ def _check_ownership(
     check: bool,
 ) -> None:
     """Check and mark the user's ownership. Raise ForeignError if it is somebody else's."""
-    if present and user["proof"] and record.read().rpartition("-")[0] in ("", NEW_MARK):
-        tenant_users.check(user, present)
+    if present and user["proof"]:
+        stored_hash = record.read().rpartition("-")[0]
+        if stored_hash in ("", NEW_MARK):  # we never finished creating or adopting this user
+            tenant_users.check(user, present)
     if not check:  # the tenant's entry is valid only together with the owner marker
         tenant_users.note(client, user)
     differing = []

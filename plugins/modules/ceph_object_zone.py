@@ -263,20 +263,21 @@ class _Task:
         for realm in self._given["realms"]:
             with self._attempt(realm["name"]) as admin:
                 realms.ensure_realm(admin, self._records, realm, self._keys(realm))
-        for realm in self._given["zonegroups"]:
-            with self._attempt(realm["realm"], realm["name"]) as admin:
-                realms.ensure_group(admin, self._records, realm)
-        for realm in self._given["zones"]:
-            self._create_zone(realm)
+        for zonegroup in self._given["zonegroups"]:
+            with self._attempt(zonegroup["realm"], zonegroup["name"]) as admin:
+                realms.ensure_group(admin, self._records, zonegroup)
+        for zone in self._given["zones"]:
+            self._create_zone(zone)
 
     def _create_zone(self, zone: Entry) -> None:
-        before, joined = len(self.failures), False
+        """Create or update a zone. If that fails and the zone is unusable, add it to `missing`."""
+        failure_count, joined = len(self.failures), False
         with self._attempt(zone["realm"], zone["zonegroup"], zone["name"]) as admin:
             absent = [name for name in zone["pools"] if name not in self._pools]
             if absent and not admin.check:
                 raise HostError(f"the pools {', '.join(absent)} are not there")
             zones.ensure_zone(admin, self._records, zone, self._keys(zone))
-        if len(self.failures) == before:
+        if len(self.failures) == failure_count:
             return
         with suppress(ANY_ERROR):  # a zone that was there before the failure still serves
             joined = zones.has_joined(admin)
@@ -284,27 +285,34 @@ class _Task:
             self.missing.append(zone["name"])
 
     def remove(self) -> None:
+        """Remove the zones first, then the zone groups, and then the realms."""
         entries = sorted(
             self._given["removed"], key=lambda entry: (not entry["zone"], not entry["zonegroup"])
         )
-        gone: list[str] = []
+        removed_zones: list[str] = []
         for removed in entries:
             with self._attempt(removed["realm"], removed["zonegroup"], removed["zone"]) as admin:
                 if admin.zone:
                     removal.remove_zone(admin, self._records, removed)
-                    gone.append(admin.zone)
+                    removed_zones.append(admin.zone)
                 elif admin.zonegroup:
-                    removal.remove_group(admin, self._records, gone)
+                    removal.remove_group(admin, self._records, removed_zones)
                 elif RGW_ROOT_POOL in removal.read_pools(self._records.client):
-                    removal.remove_realm(admin, self._records, gone)
+                    removal.remove_realm(admin, self._records, removed_zones)
 
     @contextmanager
     def _attempt(self, realm: str, zonegroup: str = "", zone: str = "") -> Iterator[Admin]:
+        """Yield a runner of radosgw-admin for these names, and save an error in `failures`."""
         try:
             yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
         except ANY_ERROR as error:
-            noun = "zone" if zone else "zone group" if zonegroup else "realm"
-            self.failures.append(Failure(f"{noun} {zone or zonegroup or realm}", error))
+            if zone:
+                subject = f"zone {zone}"
+            elif zonegroup:
+                subject = f"zone group {zonegroup}"
+            else:
+                subject = f"realm {realm}"
+            self.failures.append(Failure(subject, error))
 
     def _keys(self, entry: Entry) -> Keys | None:
         if not entry["keys_from"]:

@@ -58,11 +58,15 @@ _SECONDS = 120.0
 
 def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
     """Write the snapshot as one entry for each host, because the mons limit a value's size."""
+    # The entry `cluster` lists the hosts, so it is written after them. Other entries are deleted.
     for name in sorted(snapshot, key=lambda name: name == "cluster"):
         config_keys.put(client, f"{_PREFIX}{name}", snapshot[name])
-    kept = {*snapshot, *(f"host/{name}" for name in snapshot.get("cluster", {}).get("hosts", ()))}
+    current_names = {
+        *snapshot,
+        *(f"host/{name}" for name in snapshot.get("cluster", {}).get("hosts", ())),
+    }
     for key in client.command("config-key dump", key=_PREFIX):
-        if key[len(_PREFIX) :] not in kept:
+        if key[len(_PREFIX) :] not in current_names:
             client.command("config-key rm", key=key)
 
 
@@ -113,13 +117,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             done.append(f"ceph config-key set {_PREFIX}*")
             if not module.check_mode:
                 _store(client, given["snapshot"])
-        if enabled is not None and {
-            ORCH_MODULE in client.command("mgr dump")["modules"],
-            _is_backend(client),
-        } != {enabled}:
-            done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {ORCH_MODULE}")
-            if not module.check_mode:
-                _enable(client, given) if enabled else _disable(client)
+        if enabled is not None:
+            is_enabled = ORCH_MODULE in client.command("mgr dump")["modules"]
+            is_selected = _is_backend(client)
+            if is_enabled != enabled or is_selected != enabled:
+                done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {ORCH_MODULE}")
+                if enabled and not module.check_mode:
+                    _enable(client, given)
+                elif not module.check_mode:
+                    _disable(client)
     return commands.result(done)
 
 

@@ -233,12 +233,12 @@ def difference(
     refused = []
     for entry in wanted:
         inspection = inspections[entry["path"]]
-        there = len(prepare_planner.osds_on_device(on_volumes, inspection.device, fsid))
-        if osd_prepare.is_finished_cluster_osd(inspection.label, fsid) or there >= (
-            entry.get("osds_per_device") or 1
-        ):
+        osd_count = len(prepare_planner.osds_on_device(on_volumes, inspection.device, fsid))
+        has_all_osds = osd_count >= (entry.get("osds_per_device") or 1)
+        if osd_prepare.is_finished_cluster_osd(inspection.label, fsid) or has_all_osds:
             continue
-        reason = "" if there else blank.refusal_reason(inspection, allow_loop=allow_loop)
+        # A device that already has some of its OSDs need not be blank.
+        reason = "" if osd_count else blank.refusal_reason(inspection, allow_loop=allow_loop)
         reason = reason or ceph_volume_commands.refusal_reason(
             entry, inspection.type, inspection.size
         )
@@ -254,9 +254,9 @@ def _lvm_osds(inspections: Mapping[str, blank.Inspection]) -> list[lvm_list.LvmO
 
     ceph-volume is slow, so it runs only if one of the task's devices has logical volumes.
     """
-    marks = {"LVM2_member", "crypto_LUKS"}
+    lvm_signatures = {"LVM2_member", "crypto_LUKS"}
     if any(
-        marks & set(inspection.signatures) or inspection.type == "lvm"
+        lvm_signatures & set(inspection.signatures) or inspection.type == "lvm"
         for inspection in inspections.values()
     ):
         return prepare_planner.list_lvm_osds()
@@ -268,13 +268,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     program.require(["ceph-volume", "ceph-osd", "ceph-bluestore-tool"])
     with osd_prepare.hold_host_lock() as lock:
         settled = [] if module.check_mode else _recover_unfinished_osds(parameters)
-        seen = observe(parameters["devices"])
+        inspections = observe(parameters["devices"])
         plan = difference(
-            seen,
+            inspections,
             parameters["devices"],
             parameters["fsid"],
             allow_loop=parameters["allow_loop_devices"],
-            on_volumes=_lvm_osds(seen),
+            on_volumes=_lvm_osds(inspections),
         )
         attempts = [] if module.check_mode else _prepare_devices(plan, parameters, lock)
         new = [attempt.path for attempt in attempts if not attempt.reason]
@@ -285,6 +285,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _recover_unfinished_osds(parameters: Mapping[str, Any]) -> list[str]:
+    """Clean up after OSD preparations that were interrupted, and return what was done."""
     osd_prepare.remove_leftover_secrets()
     records = prepare_records.all_records()
     if not records:

@@ -150,25 +150,25 @@ def decide_lvm_removals(
 
 
 def apply(
-    verdicts: Sequence[sanitize.WipeDecision],
+    decisions: Sequence[sanitize.WipeDecision],
     owner: sanitize.Owner,
     wipe_options: sanitize.WipeOptions,
 ) -> list[WipeResult]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
-        return list(pool.map(lambda verdict: _wipe_disk(verdict, owner, wipe_options), verdicts))
+        return list(pool.map(lambda decision: _wipe_disk(decision, owner, wipe_options), decisions))
 
 
 def _wipe_disk(
-    verdict: sanitize.WipeDecision, owner: sanitize.Owner, wipe_options: sanitize.WipeOptions
+    decision: sanitize.WipeDecision, owner: sanitize.Owner, wipe_options: sanitize.WipeOptions
 ) -> WipeResult:
-    if not verdict.clear:
-        return WipeResult(verdict.path, reason=verdict.refusal)
+    if not decision.clear:
+        return WipeResult(decision.path, reason=decision.refusal)
     try:
-        sanitize.clear(verdict.device, owner, wipe_options)
+        sanitize.clear(decision.device, owner, wipe_options)
     except HostError as error:
-        return WipeResult(verdict.path, reason=str(error))
-    return WipeResult(verdict.path, changed=True)
+        return WipeResult(decision.path, reason=str(error))
+    return WipeResult(decision.path, changed=True)
 
 
 def _partition_blockers(osd: lvm_list.LvmOsd) -> dict[str, str]:
@@ -182,7 +182,7 @@ def _partition_blockers(osd: lvm_list.LvmOsd) -> dict[str, str]:
 
 
 def _zap_lvm_osd(
-    osd: lvm_list.LvmOsd, wipe_options: sanitize.WipeOptions, kept: Collection[str]
+    osd: lvm_list.LvmOsd, wipe_options: sanitize.WipeOptions, protected: Collection[str]
 ) -> WipeResult:
     """Remove an OSD's logical volumes with `ceph-volume lvm zap`.
 
@@ -190,10 +190,10 @@ def _zap_lvm_osd(
     OSD loses its keys, so its content can no longer be read.
 
     With the uuid, ceph-volume also deletes each partition that the tags name. So if partitions
-    must be `kept`, it gets the paths of the other devices.
+    are `protected`, it gets the paths of the other devices.
     """
-    paths = [path for path in (osd.wal, osd.db, osd.path) if path and path not in kept]
-    targets = paths if kept else ["--osd-fsid", osd.uuid]
+    paths = [path for path in (osd.wal, osd.db, osd.path) if path and path not in protected]
+    targets = paths if protected else ["--osd-fsid", osd.uuid]
     command = ["ceph-volume", "lvm", "zap", "--destroy", *targets]
     try:
         _raise_if_running(osd)
@@ -225,20 +225,26 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given: SanitizeArguments = module.params
     owner = owner_of(given["fsid"])
     decisions = observe(owner, given["devices"])
-    known = _list_lvm_osds(module) if given["osds"] else []
-    volumes = decide_lvm_removals(given["osds"], given["fsid"], known)
-    ready = {volume.path for volume in volumes if volume.changed}
-    refusals = {osd: _partition_blockers(osd) for osd in known if osd.uuid in ready}
+    lvm_osds = _list_lvm_osds(module) if given["osds"] else []
+    volumes = decide_lvm_removals(given["osds"], given["fsid"], lvm_osds)
+    uuids_to_zap = {volume.path for volume in volumes if volume.changed}  # `path` is the uuid here
+    protected_by_osd = {
+        osd: _partition_blockers(osd) for osd in lvm_osds if osd.uuid in uuids_to_zap
+    }
     if module.check_mode:
         done = [WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
     else:
-        way = sanitize.WipeOptions(given["method"], given["data_source"], given["iteration"])
-        done = apply(decisions, owner, way) + [volume for volume in volumes if not volume.changed]
-        done += [_zap_lvm_osd(osd, way, kept) for osd, kept in refusals.items()]
+        wipe_options = sanitize.WipeOptions(
+            given["method"], given["data_source"], given["iteration"]
+        )
+        done = apply(decisions, owner, wipe_options) + [
+            volume for volume in volumes if not volume.changed
+        ]
+        for osd, protected in protected_by_osd.items():
+            done.append(_zap_lvm_osd(osd, wipe_options, protected))
         _rescan_devices([disk.device for disk in decisions if disk.clear])
-    done += [
-        WipeResult(path, reason=why) for kept in refusals.values() for path, why in kept.items()
-    ]
+    for protected in protected_by_osd.values():
+        done += [WipeResult(path, reason=why) for path, why in protected.items()]
     return {
         "changed": any(outcome.changed for outcome in done),
         "cleared": [outcome.path for outcome in done if outcome.changed],
@@ -250,10 +256,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 def _list_lvm_osds(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
     errors: list[str] = []
-    known = lvm_list.list_osds(_LIST_SECONDS, errors)
+    lvm_osds = lvm_list.list_osds(_LIST_SECONDS, errors)
     if errors:
         module.fail_json(msg="; ".join(errors))
-    return known
+    return lvm_osds
 
 
 def _rescan_devices(devices: Sequence[str]) -> None:

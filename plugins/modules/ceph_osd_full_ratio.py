@@ -107,8 +107,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         current = observe(client)
         kinds = difference(current, wanted)
         if not module.check_mode:
-            ours, released = wanted if module.params["record"] else {}, module.params["released"]
-            with earlier_values.recording(client, "full-ratios", current, ours, released):
+            # With `record`, store the original ratios first. Those of `released` ratios, which we
+            # no longer manage, are deleted.
+            managed = wanted if module.params["record"] else {}
+            released = module.params["released"]
+            with earlier_values.recording(client, "full-ratios", current, managed, released):
                 apply(client, kinds, wanted)
     return result(current, kinds, wanted)
 

@@ -87,7 +87,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-_SAME = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
+_TOLERANCE = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
 
 
 @dataclass(frozen=True)
@@ -129,13 +129,14 @@ def difference(
 ) -> Changes:
     """Choose the weights and affinities to set.
 
-    OSDs that Ceph does not know are skipped, because setting a weight would create them.
+    OSDs that Ceph does not know are skipped, because setting a weight would create them. With
+    `placing`, an OSD that is not in the CRUSH map yet gets its initial weight.
     """
     known = [osd for osd in osds if osd["id"] in current.affinities]
     affinities = {
         osd["id"]: float(osd["primary_affinity"]) for osd in known if osd["primary_affinity"]
     }
-    first = {
+    initial_weights = {
         osd["id"]: float(osd["initial_weight"])
         for osd in known
         if placing and osd["initial_weight"] and osd["id"] not in current.weights
@@ -147,17 +148,17 @@ def difference(
     }
     return Changes(
         placed=placed,
-        weights={**first, **placed},
+        weights={**initial_weights, **placed},
         affinities={
             osd_id: wanted
             for osd_id, wanted in affinities.items()
-            if abs(wanted - current.affinities[osd_id]) > _SAME
+            if abs(wanted - current.affinities[osd_id]) > _TOLERANCE
         },
     )
 
 
 def _differs(wanted: float, current: float | None) -> bool:
-    return current is not None and abs(wanted - current) > _SAME
+    return current is not None and abs(wanted - current) > _TOLERANCE
 
 
 def apply(client: CephClient, changes: Changes, crush_location: str) -> None:

@@ -1,4 +1,8 @@
-"""Creates and updates pools. Removes unwanted pools if they are empty."""
+"""Creates and updates pools. Removes unwanted pools if they are empty.
+
+With the option `record`, the config-key store gets a record of each pool: which settings we manage,
+and their earlier values. A pool with an `owner` gets a tag that names its resource.
+"""
 
 from __future__ import annotations
 
@@ -227,10 +231,12 @@ def send_batch(
     client: CephClient, command_by_pool: Mapping[str, commands.Command]
 ) -> dict[str, Exception]:
     """Send one Ceph command per pool, all at the same time. Return the errors by pool."""
-    new = [pool for pool, command in command_by_pool.items() if command.prefix == pool_setup.INIT]
-    others = {pool: command for pool, command in command_by_pool.items() if pool not in new}
+    to_init = [
+        pool for pool, command in command_by_pool.items() if command.prefix == pool_setup.INIT
+    ]
+    others = {pool: command for pool, command in command_by_pool.items() if pool not in to_init}
     answers = client.together([(command.prefix, command.arguments) for command in others.values()])
-    pairs = (*zip(others, answers), *zip(new, _init_rbd_pools(new)))
+    pairs = (*zip(others, answers), *zip(to_init, _init_rbd_pools(to_init)))
     return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
 
 
@@ -262,26 +268,30 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         existing, rules = observe(client)
         owned = any(pool["owner"] for pool in wanted)
-        begun = client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
+        # Config-key entries mark the pools whose creation an interrupted run has begun.
+        creations_begun = (
+            client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
+        )
         pending: dict[str, list[commands.Command]] = {}
         failures: list[Failure] = []
         for pool in wanted:
             name = pool["name"]
             with collect_failure(f"pool {name}", failures):
-                pending[name] = list(pool_setup.commands(pool, existing.get(name), rules, begun))
+                pending[name] = list(
+                    pool_setup.commands(pool, existing.get(name), rules, creations_begun)
+                )
         wanted = [pool for pool in wanted if pool["name"] in pending]
-        recorded = bool(wanted) and module.params["record"] and not module.check_mode
-        if recorded:
+        is_recording = bool(wanted) and module.params["record"] and not module.check_mode
+        if is_recording:
             _record_earlier_values(client, wanted, existing)
-        steps = {name: {command.shown for command in pending[name]} for name in pending}
+        planned = {name: {command.shown for command in pending[name]} for name in pending}
         failures += _add_crush_rules(client, pending, done, check=module.check_mode)
         failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
         failures += _send_commands(client, pending, done, check=module.check_mode)
-        if recorded:
+        if is_recording:
             sent = set(done)
-            failures += _record_pools(
-                client, [pool for pool in wanted if steps[pool["name"]] <= sent]
-            )
+            finished = [pool for pool in wanted if planned[pool["name"]] <= sent]
+            failures += _record_pools(client, finished)
         if not module.check_mode:
             failures += _start_emptying_pools(
                 client, set(module.params["emptied"]) & existing.keys()
@@ -289,9 +299,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += _remove_pools(
             client, module.params["removed"], existing, done, check=module.check_mode
         )
-        stay = {failure.object for failure in failures}
-        gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
-        failures += _set_rbd_statistics(client, wanted, gone, done, check=module.check_mode)
+        failed = {failure.object for failure in failures}
+        deleted = [name for name in module.params["removed"] if f"pool {name}" not in failed]
+        failures += _set_rbd_statistics(client, wanted, deleted, done, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
 
@@ -384,12 +394,12 @@ def _remove_pools(
     for name in names:
         used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name}
         try:
-            left = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
+            contents = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
         except ANY_ERROR as error:
             yield Failure(f"pool {name}", error)
             continue
-        if left:
-            yield Failure(f"pool {name}", NotEmptyError(left))
+        if contents:
+            yield Failure(f"pool {name}", NotEmptyError(contents))
         else:
             pending = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
             yield from _send_commands(client, pending, command_log, check=check)

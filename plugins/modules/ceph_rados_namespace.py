@@ -122,7 +122,7 @@ class Namespaces:
         record = made_objects.OwnerMark(
             self._client, KIND, key, self._pools[pool], check=self._check
         )
-        record.claim(exists=exists)
+        record.claim(exists=exists)  # for a new namespace, this stores that we are creating it
         if not exists:
             self._run("create", pool, name)
         record.write()
@@ -171,16 +171,16 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         )
     with cluster.connect(module.params) as client:
         pools = {pool["pool_name"]: pool["pool"] for pool in client.command("osd dump")["pools"]}
-        work = Namespaces(client, pools, check=module.check_mode)
-        forced = [
+        namespaces = Namespaces(client, pools, check=module.check_mode)
+        to_empty = [
             namespace for namespace in removed if namespace["emptied"] and not module.check_mode
         ]
         failures = [
-            *_apply_to_each(work.ensure, wanted),
-            *_apply_to_each(work.empty, forced),
-            *_apply_to_each(work.remove, removed),
+            *_apply_to_each(namespaces.ensure, wanted),
+            *_apply_to_each(namespaces.empty, to_empty),
+            *_apply_to_each(namespaces.remove, removed),
         ]
-    return commands.result_or_fail(module, work.done, failures)
+    return commands.result_or_fail(module, namespaces.done, failures)
 
 
 def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Failure]:  # noqa: ANN401 - a method

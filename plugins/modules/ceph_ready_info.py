@@ -164,11 +164,15 @@ def observe(client: CephClient, parameters: Mapping[str, Any]) -> ProbeResult:
 
 
 def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], ProbeResult]:
-    hastener = readiness.ElectionRestarter()
+    """Return a function that asks this host's mon whether the task's mons are in quorum.
+
+    For a new cluster, it also restarts an election that is stuck.
+    """
+    election_restarter = readiness.ElectionRestarter()
 
     def probe() -> ProbeResult:
         if parameters["first_quorum"]:
-            hastener.look()
+            election_restarter.look()
         return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
 
     return probe
@@ -187,8 +191,9 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
             try:
                 client = stack.enter_context(cluster.connect(parameters))
             except CephError as error:
-                early = parameters["mons"] and error.errno in _NOT_YET
-                if not (early or error.errno == errno.ETIMEDOUT) or time.monotonic() >= until:
+                awaits_quorum = parameters["mons"] and error.errno in _NOT_YET
+                may_retry = awaits_quorum or error.errno == errno.ETIMEDOUT
+                if not may_retry or time.monotonic() >= until:
                     raise
                 time.sleep(_PAUSE)
                 continue
@@ -197,6 +202,11 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
 
 
 def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, float]:
+    """Wait up to `seconds` for the daemons. Return the last check's result and the time waited.
+
+    First wait for the quorum through a local mon, then ask the cluster about all daemons. For
+    restarted OSDs, also wait until their placement groups have peered.
+    """
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
         probe, waited = readiness.wait_until_ready(_local_quorum_check(parameters), seconds)
@@ -205,28 +215,32 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
     start = time.monotonic()
     with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
-        left = max(0.0, seconds - waited)
-        read = partial(read_until, time.monotonic() + left, client)
-        probe, longer = readiness.wait_until_ready(
-            lambda: read(lambda: observe(client, parameters)), left
+        seconds_left = max(0.0, seconds - waited)
+        read = partial(read_until, time.monotonic() + seconds_left, client)
+        probe, waited_for_daemons = readiness.wait_until_ready(
+            lambda: read(lambda: observe(client, parameters)), seconds_left
         )
         probe.found["fsid"] = read(lambda: cluster.fsid_of(client))
         classes = read(lambda: readiness.device_classes(client)) if probe.found["osds"] else {}
         restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
-        if restarted and not probe.missing and left > longer:
-            longer += _wait_for_peering(client, restarted, min(left - longer, _PEERING_SECONDS))
+        if restarted and not probe.missing and seconds_left > waited_for_daemons:
+            waited_for_daemons += _wait_for_peering(
+                client, restarted, min(seconds_left - waited_for_daemons, _PEERING_SECONDS)
+            )
         is_ready = seconds and not probe.missing
         probe.found["ready"] = _ready(client, parameters, probe) if is_ready else {}
     for osd in probe.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
-    return probe, waited + longer
+    return probe, waited + waited_for_daemons
 
 
 def _ready(client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult) -> dict[str, str]:
+    """Map the names of the ready mgrs to "", and the names of the ready OSDs to their devices."""
     known = {osd["id"] for osd in probe.found["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
     mgrs = parameters["mgrs"]
-    if any(osd["joined"] for osd in parameters["osds"]):  # a new cluster has no wait for its mgrs
+    # `joined` marks new OSDs. A new cluster has no separate wait for its mgrs, so list them here.
+    if any(osd["joined"] for osd in parameters["osds"]):
         with contextlib.suppress(CephError):
             dump = client.command("mgr dump")
             mgrs = readiness.mgr_names(dump) if dump["available"] else ()

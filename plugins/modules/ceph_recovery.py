@@ -1,4 +1,7 @@
-"""Does one step of `orchestrator recover` on a host."""
+"""Does one step of `orchestrator recover` on a host, after the mons have lost their quorum.
+
+The option `step` names a method of `host_steps.Steps`, such as `rebuild` for a new mon store.
+"""
 
 from __future__ import annotations
 

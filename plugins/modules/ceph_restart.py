@@ -78,6 +78,7 @@ _IN_MAPS = ("mon.", "mgr.", "osd.")
 
 
 def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
+    """Wait until a running mon, mgr or OSD may stop. Return the ids of its current process."""
     if not daemon.startswith(_IN_MAPS):
         return []
     with cluster.connect(given) as client:
@@ -93,6 +94,7 @@ def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
 
 
 def _finish(given: Mapping[str, Any], daemon: str) -> None:
+    """Wait for a new process of a mon, mgr or OSD. Then delete the stored restart request."""
     if daemon.startswith(_IN_MAPS):
         restart_checks.wait_until_back(given, daemon, given["instances"])
     with cluster.connect(given) as client:

@@ -1,6 +1,8 @@
 """Runs the Ceph commands for OSD removal, OSD replacement, host drain and maintenance.
 
-The requests for this work are stored in the mons' config-key store.
+The requests for this work are stored in the mons' config-key store. Each of the `orders` names a
+request (`key`) and an `action` to run for it. The action `check` changes nothing: it returns an
+"objection" if the OSD is not safe to destroy.
 """
 
 from __future__ import annotations

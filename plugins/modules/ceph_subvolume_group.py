@@ -1,4 +1,9 @@
-"""Creates, updates and removes CephFS subvolume groups."""
+"""Creates, updates and removes CephFS subvolume groups.
+
+A "record" (`OwnerMark`) is a config-key entry that marks a group as ours. It stores the hash of the
+applied manifest, which the task passes as the option `record`. With the option `ours`, an existing
+group counts as ours. With `exact`, other pinnings and an unwanted quota are removed too.
+"""
 
 from __future__ import annotations
 
@@ -174,19 +179,19 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         )
     done: list[str] = []
     with cluster.connect(module.params) as client:
-        ids = {
+        filesystem_ids = {
             filesystem["mdsmap"]["fs_name"]: filesystem["id"]
             for filesystem in client.command("fs dump")["filesystems"]
         }
         failures = [
             failure
             for group in wanted
-            for failure in _ensure_group(client, group, ids, done, check=check)
+            for failure in _ensure_group(client, group, filesystem_ids, done, check=check)
         ]
         failures += [
             failure
             for group in module.params["removed"]
-            for failure in _remove_group(client, group, ids, done, check=check)
+            for failure in _remove_group(client, group, filesystem_ids, done, check=check)
         ]
     return commands.result_or_fail(module, done, failures)
 
@@ -209,13 +214,12 @@ def _ensure_group(
         existing = (
             None if check and group["filesystem"] not in filesystem_ids else observe(client, group)
         )
-        name, parent = (
-            f"{group['filesystem']}/{group['name']}",
-            filesystem_ids.get(group["filesystem"], 0),
-        )
+        name = f"{group['filesystem']}/{group['name']}"
+        parent = filesystem_ids.get(group["filesystem"], 0)
         record = made_objects.OwnerMark(client, KIND, name, parent, check=check)
         if group["record"] and not group["ours"]:
             differing = list(subvolume_groups.differences(group, existing)) if existing else []
+            # This raises an error if somebody else created the group and it differs.
             record.claim(
                 exists=existing is not None, differences=[] if group["take_over"] else differing
             )

@@ -1,7 +1,8 @@
 """Runs Ceph daemons as systemd units.
 
 The Ansible roles describe each daemon independently of systemd. This module adds the systemd
-details.
+details. A daemon's `place` says where it runs: from packages, or in a container. Only a place in a
+container has an `fsid`. A daemon's `record` is the hash of its configuration.
 """
 
 from __future__ import annotations
@@ -226,6 +227,10 @@ _DAEMON: dict[str, dict[str, Any]] = {
 
 
 def _with_location(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
+    """Return the entry with the host's paths for the daemon's place.
+
+    An existing daemon changes between packages and a container only if it is listed in `renewed`.
+    """
     kind, name = entry["type"], entry["id"]
     fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
     layout.CALLER.fsid = fsid
@@ -317,20 +322,20 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries: dict[tuple[str, ...], list[dict[str, Any]]] = {}
     for entry in module.params["daemons"]:
         entries.setdefault(_group_of(entry), []).append(entry)
-    sets = [_DaemonGroup(module, of_set) for of_set in entries.values()] or [
-        _DaemonGroup(module, [])
-    ]
+    groups = [_DaemonGroup(module, group_entries) for group_entries in entries.values()]
+    if not groups:
+        groups = [_DaemonGroup(module, [])]  # without daemons, only ceph.conf is written
     # Run each step for all groups before the next step. Removed daemons then free their ports
     # first, and new daemons start together.
     for step in (_DaemonGroup.read, _DaemonGroup.remove, _DaemonGroup.start, _DaemonGroup.wait):
-        for group in sets:
+        for group in groups:
             group.run_step(step)
-    parts = [part for group in sets for part in group.results]
+    parts = [part for group in groups for part in group.results]
     result: dict[str, Any] = {
         "changed": any(part.get("changed", False) for part in parts),
         **{key: [item for part in parts for item in part.get(key, ())] for key in _LISTS},
     }
-    if failures := [failure for group in sets for failure in group.failures]:
+    if failures := [failure for group in groups for failure in group.failures]:
         module.fail_json(**report_messages(failures), **result)
     return result
 
@@ -347,12 +352,12 @@ def _remove_daemons(
             [daemon for daemon in daemons if daemon.unit in changes.stop]
         )
         removal.apply(changes, module.params["wait"], module.params["fsid"])
-    still = set() if not module.check_mode else set(changes.stop)
+    still_running = set(changes.stop) if module.check_mode else set()
     return {
         "changed": bool(changes.actions()),
         "actions": changes.actions(),
         "daemons": [
-            {"name": daemon.name, "unit": daemon.unit, "active": daemon.unit in still}
+            {"name": daemon.name, "unit": daemon.unit, "active": daemon.unit in still_running}
             for daemon in daemons
         ],
         "diff": shown,
@@ -363,16 +368,14 @@ def _start_daemons(
     module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
 ) -> Callable[[], dict[str, Any]]:
     """Set the daemons up. Return a function that waits for them and returns the result."""
-    given = module.params["descriptions"]
-    known = [
-        replace(
-            daemon,
-            described=records.read(daemon.type, daemon.id).description_for(daemon.record, given),
-        )
-        for daemon in map(daemon_setup.fill_from_record, wanted_daemons)
-    ]
-    waiting = daemon_setup.with_postponed_restart(known)
-    daemons = [daemon for daemon in known if daemon not in waiting]
+    descriptions = module.params["descriptions"]  # the settings behind each config hash
+    all_daemons = []
+    for daemon in map(daemon_setup.fill_from_record, wanted_daemons):
+        stored = records.read(daemon.type, daemon.id)
+        described = stored.description_for(daemon.record, descriptions)
+        all_daemons.append(replace(daemon, described=described))
+    waiting = daemon_setup.with_postponed_restart(all_daemons)  # they may not restart now
+    daemons = [daemon for daemon in all_daemons if daemon not in waiting]
     program.require(sorted({daemon.program for daemon in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
     prepared = _prepare_runtimes(module, daemons)

@@ -75,12 +75,13 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
         files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)
         # Update our record of the keyring files that we created. Otherwise they would not be
         # removed together with the service.
-        ours = [
+        created_by_us = [
             file
             for file in files
             if keyring_record.content_after_removal("crash", file.path) is None
         ]
-        return [*filter(None, [keyring_record.build_record_file("crash", ours)]), *files]
+        record_file = keyring_record.build_record_file("crash", created_by_us)
+        return [record_file, *files] if record_file else files
     return _daemon_files(user, key)
 
 
@@ -123,8 +124,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         restarts += [
             container.name for container in layout.containers() if container.type == "crash"
         ]
-    for daemon in () if module.check_mode else restarts:
-        _restart(daemon)
+    if not module.check_mode:
+        for daemon in restarts:
+            _restart(daemon)
     return {"changed": bool(written or restarts), "written": written}
 
 

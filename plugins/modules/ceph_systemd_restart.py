@@ -50,8 +50,9 @@ _SECONDS = 3600.0  # an OSD may take long to open its disks, and its unit has a 
 
 def _restart(module: AnsibleModule) -> dict[str, Any]:
     daemons = module.params["daemons"]
-    for daemon in () if module.check_mode else daemons:
-        SUPERVISOR.restart(daemon["type"], daemon["id"], _SECONDS)
+    if not module.check_mode:
+        for daemon in daemons:
+            SUPERVISOR.restart(daemon["type"], daemon["id"], _SECONDS)
     actions = [f"restart {daemon['type']}.{daemon['id']}" for daemon in daemons]
     return {"changed": bool(actions), "actions": actions}
 

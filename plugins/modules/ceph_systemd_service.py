@@ -145,19 +145,17 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         entry["program"] for entry in entries if entry["state"] == "present" and entry["program"]
     }
     program.require(sorted(wanted))
-    services, contained = (
-        list(map(container_services.for_containers, services)),
-        container_setup.uses_containers(),
-    )
-    for crash in (
-        service for service in services if service.name == "crash" and not module.check_mode
-    ):
-        if crash.present and contained:
-            container_services.prepare_collector()
-        else:
-            container_services.remove_collector()
+    services = [container_services.for_containers(service) for service in services]
+    uses_containers = container_setup.uses_containers()
+    for service in services:
+        # On a host with containers, the crash collector runs in a container of its own.
+        if service.name == "crash" and not module.check_mode:
+            if service.present and uses_containers:
+                container_services.prepare_collector()
+            else:
+                container_services.remove_collector()
     state = service_setup.observe(services)
-    service_setup.check(state, [] if contained else services)
+    service_setup.check(state, [] if uses_containers else services)
     changes = service_setup.difference(state, services)
     shown = service_setup.diff(changes)
     if not module.check_mode:

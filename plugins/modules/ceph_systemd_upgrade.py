@@ -1,4 +1,7 @@
-"""Restarts daemons that do not run the installed version of Ceph."""
+"""Restarts daemons that do not run the installed version of Ceph.
+
+With `only_ended`, no process is stopped: only daemons that exit by themselves are started again.
+"""
 
 from __future__ import annotations
 

@@ -93,6 +93,8 @@ def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds:
 
 
 class _NextOsds:
+    """Checks whether the next OSDs may stop, and asks the restarted daemons for fresh reports."""
+
     def __init__(self, restarted: Sequence[str], osds: Sequence[int]) -> None:
         self._restarted, self._osds = restarted, osds
         self._next_request = 0.0
