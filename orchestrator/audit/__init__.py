@@ -22,11 +22,6 @@ __all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "s
 METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
 _NOT_ASKED = Forecast(error="the PGs were not looked at")
-_RECOVERIES_PER_LEVEL = 1
-"""For how many losses per CRUSH level the recovery is simulated.
-
-Those that leave the least free space are chosen.
-"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +57,8 @@ def audit(
     if may_fill or any(
         loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
     ):
-        forecast = ask({"each": levels, "healings": _RECOVERIES_PER_LEVEL * may_fill})
+        recoveries = {"only_overfull": True} if may_fill else {"healings": 0}
+        forecast = ask({"each": levels, **recoveries})
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast, ask) for level in levels}
     if not all(osd.up for osd in cluster.osds) or today.damage.may_stop:

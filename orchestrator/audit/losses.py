@@ -7,7 +7,7 @@ Each public function is one check of `table.py`. A "part" is an OSD or a CRUSH b
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.audit import remedies
+from orchestrator.audit import remedies, state
 from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks.forecast import Damage
@@ -19,21 +19,28 @@ _TREE = "ceph osd df tree"
 
 
 def lost_data(inputs: CheckInputs) -> Iterator[Problem]:
-    pools_with_data = {
-        pool.name
-        for pool in inputs.cluster.pools or ()
-        if redundancy.has_data(pool, inputs.cluster)
-    }
+    """Yield the losses that destroy data. Only a certain loss of clients' data is critical."""
+    pools = inputs.cluster.pools or ()
+    with_data = {pool.name for pool in pools if redundancy.has_data(pool, inputs.cluster)}
+    of_mgr = set(filter(state.is_mgr_pool, with_data))
+    all_results = (result for results in inputs.losses.values() for result in results)
+    uncertain = with_data.difference(*(result.damage.lost_pgs for result in all_results))
+    yield from _data_losses(inputs, with_data - of_mgr, Severity.CRITICAL, is_certain=True)
+    yield from _data_losses(inputs, of_mgr, Severity.WARNING, is_certain=True)
+    yield from _data_losses(inputs, uncertain, Severity.WARNING, is_certain=False)
 
-    def pools(result: LossResult) -> set[str]:
-        return pools_with_data & {*result.damage.lost_pgs, *result.damage.may_lose}
 
-    for level, names, results in _newly_affected_by_level(inputs, pools):
-        verb = "loses" if any(result.pools_losing_data for result in results) else "can lose"
-        text = f"{_describe_loss(results, inputs)} {verb} data of {_pools(names)}"
+def _data_losses(
+    inputs: CheckInputs, pools: set[str], worst: Severity, *, is_certain: bool
+) -> Iterator[Problem]:
+    def harmed_pools(result: LossResult) -> set[str]:
+        return pools.intersection(result.damage.lost_pgs if is_certain else result.damage.may_lose)
+
+    verb = "loses" if is_certain else "can lose"
+    for level, names, results in _newly_affected_by_level(inputs, harmed_pools):
         yield Problem(
-            _severity(level, Severity.CRITICAL, inputs),
-            text,
+            _severity(level, worst, inputs),
+            f"{_describe_loss(results, inputs)} {verb} data of {_pools(names)}",
             _commands_for_pools(names, inputs),
             _affected_names(results, names),
         )
@@ -86,15 +93,29 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
-    for level, _, results in _newly_affected_by_level(
-        inputs, lambda result: {"room"} if result.healing.overfull else set()
-    ):
-        osd = results[0].healing.fullest
+    """Yield the losses whose recovery overfills an OSD, for each level that makes it worse."""
+    reported_fill = -1.0
+    for level, all_results in inputs.losses.items():
+        overfilling = (result for result in all_results if result.healing.overfull)
+        results = sorted(overfilling, key=_highest_fill, reverse=True)
+        if not results or _highest_fill(results[0]) <= reported_fill:
+            continue
+        osd, reported_fill = results[0].healing.fullest, _highest_fill(results[0])
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
-        text = f"to recover from {_describe_loss(results, inputs)}, Ceph would have to fill {fill}"
+        worst = _describe_loss(results[:1], inputs)
+        others = join_limited(_affected_names(results[1:]), _MAX_NAMES)
+        text = f"to recover from {worst}, Ceph would have to fill {fill}"
         yield Problem(
-            _severity(level, Severity.WARNING, inputs), text, [_TREE], _affected_names(results)
+            _severity(level, Severity.WARNING, inputs),
+            f"{text}; capacity is also lacking without {others}" if others else text,
+            [_TREE],
+            _affected_names(results),
         )
+
+
+def _highest_fill(result: LossResult) -> float:
+    osd = result.healing.fullest
+    return (osd and osd.after) or 0.0
 
 
 def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:

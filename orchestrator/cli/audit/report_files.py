@@ -1,32 +1,32 @@
 """Reads a saved `ceph report`, which may be compressed, in UTF-16, or surrounded by other text."""
 
-import bz2
-import gzip
-import io
 import json
-import lzma
 import re
-import sys
-import zipfile
-import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from datetime import UTC, datetime
 from pathlib import Path
-from typing import IO, Any
+from typing import Any
 
-import click
+from orchestrator.cli.audit import bundles, old_reports
+from orchestrator.cli.audit.bundles import UnreadableError
+from orchestrator.cli.common import ending, texts
+from orchestrator.model.formats.raw import text_at
+from orchestrator.shared.wording import join_limited
 
-from orchestrator.cli.common import texts
+Json = dict[str, Any]
+
+_MAX_VALUES = 5_000_000
+"""A report of 1,000 OSDs has about 150,000. Each needs up to 80 bytes of memory."""
 
 _HEADING = re.compile(r"^#ceph (.{1,20})\n", re.MULTILINE)
-MOST_MIB = 200
-"""A report of 1,000 OSDs has about 5 MiB."""
-OLDEST = 16
-
-_MAX_BYTES = MOST_MIB << 20
 _REMEDY = "make it with `ceph report > report.json`"
-_SECTIONS = ("monmap", "osdmap", "crushmap", "fsmap", "pool_stats", "num_pg_by_state", "version")
+_SECTIONS = ("version", "monmap", "osdmap", "crushmap", "fsmap")
+_STATISTICS = ("pool_stats", "num_pg_by_state")
 _BEGINNING = re.compile(r'\{\s{0,64}"cluster_fingerprint"')
+_CHECKSUM_LINE = re.compile(r"report \d{1,10}\r?\n")
+"""Ceph prints this to stderr. With `2>&1` it can land anywhere, even inside a word."""
+
 _NO_NUMBER = re.compile(r'(?<=":) ?-?(?:inf|nan)\b')  # some releases print these
 _OTHER_COMMANDS = {
     "pgmap": "status",
@@ -36,105 +36,113 @@ _OTHER_COMMANDS = {
 }
 
 
-class UnreadableError(click.ClickException):
-    exit_code = 2
-
-
-def _largest_zip_member(packed: IO[bytes]) -> IO[bytes]:
-    archive = zipfile.ZipFile(packed)
-    return archive.open(max(archive.infolist(), key=lambda member: member.file_size))
-
-
-_DECOMPRESSORS: Mapping[bytes, Callable[[IO[bytes]], Any]] = {
-    b"\x1f\x8b": gzip.open,
-    b"BZh": bz2.open,
-    b"\xfd7zXZ": lzma.open,
-    b"PK\x03\x04": _largest_zip_member,
-}
-_ZSTD = b"\x28\xb5\x2f\xfd"
-
-
-def read(path: Path) -> dict[str, Any]:
+def read(path: Path) -> Json:
+    """Return the report in a file or bundle, or the newest of several of one cluster."""
     name = texts.source_name(path)
-    content = _unpacked(_content(path, name), name)
-    return parse(content.decode(texts.encoding_of(content), "replace"), name)
-
-
-def _content(path: Path, name: str) -> bytes:
-    if path == texts.STANDARD_INPUT:
-        if sys.stdin.isatty():
-            raise UnreadableError("nothing is piped in; write `ceph report | orchestrator audit -`")
-        return _limited(sys.stdin.buffer, name)
+    reports: list[tuple[str, Json]] = []
     try:
-        _refuse_if_large(path.stat().st_size, name)
-        with path.open("rb") as file:
-            return _limited(file, name)
-    except OSError as error:
-        raise UnreadableError(f"{name} cannot be read: {error.strerror}") from error
+        for member, text in bundles.texts_in(path):
+            for report in _reports_in(text, member):
+                if all(report != other for _, other in reports):
+                    reports.append((member, report))
+    except MemoryError:
+        raise UnreadableError(f"{name} needs more memory than this process may use") from None
+    if not reports:
+        raise UnreadableError(f"{name} has no file with a report; {_REMEDY}")
+    return _newest(reports, name) if reports[1:] else reports[0][1]
 
 
-def _limited(file: IO[bytes], name: str) -> bytes:
-    content = file.read(_MAX_BYTES + 1)
-    _refuse_if_large(len(content), name)
-    return content
+def _newest(reports: Sequence[tuple[str, Json]], name: str) -> Json:
+    members = join_limited(list(dict.fromkeys(member for member, _ in reports)))
+    several = f"{name} has {len(reports)} reports" + (f" ({members})" if members != name else "")
+    clusters = {text_at(report, "monmap", "fsid") for _, report in reports}
+    by_time = {time: report for _, report in reports if (time := made_at(report))}
+    if len(clusters) > 1:
+        raise UnreadableError(f"{several}, of {len(clusters)} clusters; give each on its own")
+    if len(by_time) < len(reports):
+        raise UnreadableError(f"{several}, and their times give no order; give each on its own")
+    ending.print_to_stderr(
+        f"Warning: {several}; only the newest is judged, of {max(by_time):%Y-%m-%d %H:%M:%S} UTC"
+    )
+    return by_time[max(by_time)]
 
 
-def _refuse_if_large(size: int, name: str) -> None:
-    if size > _MAX_BYTES:
-        raise UnreadableError(f"{name} has more than {MOST_MIB} MiB, the limit for a report")
+def made_at(report: Mapping[str, Any]) -> datetime | None:
+    """Return when a report was made. Before Ceph 15 it has no time zone, and UTC is assumed."""
+    try:
+        time = datetime.fromisoformat(text_at(report, "timestamp"))
+        return time.astimezone(UTC) if time.tzinfo else time.replace(tzinfo=UTC)
+    except (OverflowError, ValueError):
+        return None
 
 
-def _unpacked(content: bytes, name: str) -> bytes:
-    if content.startswith(_ZSTD):
-        raise UnreadableError(
-            f"{name} is packed with zstd; use `zstdcat FILE | orchestrator audit -`"
-        )
-    for opened in (opened for mark, opened in _DECOMPRESSORS.items() if content.startswith(mark)):
-        try:
-            return _limited(opened(io.BytesIO(content)), name)
-        except (
-            EOFError,
-            OSError,
-            RuntimeError,
-            ValueError,
-            lzma.LZMAError,
-            zipfile.BadZipFile,
-            zlib.error,
-        ) as error:
-            raise UnreadableError(f"{name} cannot be unpacked ({error}); copy it again") from error
-    return content
-
-
-def parse(text: str, name: str) -> dict[str, Any]:
-    """Parse and validate a report. Lines around it, such as Ceph's `report 1234`, are skipped."""
+def _reports_in(text: str, name: str) -> Iterator[Json]:
+    """Parse and validate each report in a text. Lines around them are skipped."""
     if not text.strip():
         raise UnreadableError(f"{name} is empty; {_REMEDY}, and look at its error")
+    if sum(map(text.count, ",[{")) > _MAX_VALUES:
+        raise UnreadableError(
+            f"{name} has more than {_MAX_VALUES:,} values, the limit for a report"
+        )
+    rest = _CHECKSUM_LINE.sub("", text)
+    while True:
+        report, rest = _first_object(rest, name)
+        yield _validated(report, name)
+        if bundles.FIRST_FIELD not in rest:
+            return
+
+
+def _first_object(text: str, name: str) -> tuple[Json, str]:
+    """Return the first report in a text, or else its first JSON object, and the text after it."""
     beginning = _BEGINNING.search(text)
+    if beginning and text.find(bundles.FIRST_FIELD, 0, beginning.start()) >= 0:
+        beginning = None  # a program has sorted the fields of an earlier report
     try:
-        report = decoded(text[beginning.start() if beginning else text.index("{") :])
+        return _decoded_with_rest(text[beginning.start() if beginning else text.index("{") :])
     except (ValueError, RecursionError) as error:
-        raise UnreadableError(
-            f"{name} {_describe_parse_error(text, error, is_report=bool(beginning))}; {_REMEDY}"
-        ) from error
-    if lacking := [section for section in _SECTIONS if section not in report]:
-        other = next(
-            (f"`ceph {_OTHER_COMMANDS[key]}`" for key in _OTHER_COMMANDS if key in report), ""
-        )
-        what = f"is the output of {other}" if other else f"is no report, as it has no {lacking[0]}"
-        raise UnreadableError(f"{name} {what}; {_REMEDY}")
-    major = str(report["version"]).partition(".")[0]
-    if major.isdecimal() and int(major) < OLDEST:
-        raise UnreadableError(
-            f"{name} is of Ceph {major}, and only Ceph {OLDEST} and newer are known"
-        )
-    return dict(report)
+        why = _describe_parse_error(text, error, is_report=bundles.FIRST_FIELD in text)
+        raise UnreadableError(f"{name} {why}; {_REMEDY}") from error
 
 
-def decoded(text: str) -> Any:  # noqa: ANN401 - JSON
+def _validated(report: Json, name: str) -> Json:
+    """Return the report in today's format, or raise UnreadableError if that is not possible."""
+    if "cluster_fingerprint" not in report and "osdmap_first_committed" not in report:
+        for field in (field for field in _OTHER_COMMANDS if field in report):
+            what = f"is the output of `ceph {_OTHER_COMMANDS[field]}`"
+            raise UnreadableError(f"{name} {what}; {_REMEDY}")
+    version = text_at(report, "version").partition("-")[0]
+    digits = version.partition(".")[0][:3]
+    major = int(digits) if digits.isdecimal() else old_reports.CURRENT_FORMAT
+    what = (
+        f"{name} is a report of Ceph {version}, and" if version else f"{name} is no report, as it"
+    )
+    if major < old_reports.OLDEST:
+        raise UnreadableError(f"{what} only Ceph {old_reports.OLDEST} and newer are known")
+    _require(report, _SECTIONS, what)
+    if not report["monmap"]:
+        raise UnreadableError(f"{what} has an empty monmap; {_REMEDY}")
+    if major < old_reports.CURRENT_FORMAT:
+        try:
+            report = old_reports.converted(report)
+        except (AttributeError, LookupError, TypeError, ValueError) as error:
+            why = f"{type(error).__name__}: {error}"
+            raise UnreadableError(f"{what} is not understood ({why}); {_REMEDY}") from error
+    _require(report, _STATISTICS, what)
+    return report
+
+
+def _require(report: Json, sections: Sequence[str], what: str) -> None:
+    if missing := [section for section in sections if section not in report]:
+        raise UnreadableError(f"{what} has no {missing[0]}; {_REMEDY}")
+
+
+def _decoded_with_rest(text: str) -> tuple[Any, str]:
     try:
-        return json.JSONDecoder().raw_decode(text.lstrip())[0]
+        value, end = json.JSONDecoder().raw_decode(text)
     except ValueError:
-        return json.JSONDecoder(strict=False).raw_decode(_NO_NUMBER.sub("null", text.lstrip()))[0]
+        text = _NO_NUMBER.sub("null", text)
+        value, end = json.JSONDecoder(strict=False).raw_decode(text)
+    return value, text[end:]
 
 
 def _describe_parse_error(text: str, error: Exception, *, is_report: bool) -> str:
@@ -145,12 +153,12 @@ def _describe_parse_error(text: str, error: Exception, *, is_report: bool) -> st
     return f"is damaged in line {error.lineno} of the report"
 
 
-def split_answers(printed: str, name: str) -> dict[str, Any]:
+def split_answers(printed: str, name: str) -> Json:
     """Split the output of ask_ceph.sh by command, and parse each part. Skip unparsable parts."""
     _, *parts = _HEADING.split(printed)
     given = dict(zip(parts[::2], parts[1::2], strict=True))
-    answers: dict[str, Any] = {"report": parse(given.pop("report", ""), f"the report of {name}")}
+    answers: Json = {"report": next(_reports_in(given.pop("report", ""), f"the report of {name}"))}
     for command, text in given.items():
         with suppress(ValueError):
-            answers[command] = text if command == "pg ls" else decoded(text)
+            answers[command] = text if command == "pg ls" else _decoded_with_rest(text.lstrip())[0]
     return answers

@@ -35,7 +35,20 @@ USAGE = (
 # Seconds to wait before each attempt. After a PG split or a mgr failover, the PGs need a few
 # seconds to report their state.
 _PAUSES = (0, 5, 10, 15)
-_FILE_ENDINGS = (".json", ".txt", ".log", ".gz", ".bz2", ".xz", ".zip", ".zst", ".yml", ".yaml")
+_FILE_ENDINGS = (
+    ".json",
+    ".txt",
+    ".log",
+    ".gz",
+    ".bz2",
+    ".xz",
+    ".zip",
+    ".zst",
+    ".tar",
+    ".tgz",
+    ".yml",
+    ".yaml",
+)
 _UNKNOWN_WITHOUT = {
     "pg ls": "the size of each PG and the fill of each OSD, which are estimated",
     "config dump": "the options for memory and cephx",
@@ -43,16 +56,22 @@ _UNKNOWN_WITHOUT = {
 }
 """For each Ceph command, what is unknown if its output is missing."""
 
+_UNPROVED = "whether the PGs are where they were computed to be: an estimate without num_pg_by_osd"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """The facts of a cluster, and a way to query it. `lacks` lists what is not known."""
+    """The facts of a cluster, and a way to query it. `lacks` lists what is not known.
+
+    `report` is the output of `ceph report`, if the facts are derived from it.
+    """
 
     name: str
     facts: Facts
     cluster: Cluster
     ask: Ask
     lacks: tuple[str, ...] = ()
+    report: Mapping[str, Any] | None = None
 
 
 def source_options(command: Callable[..., R]) -> Callable[..., R]:
@@ -80,8 +99,8 @@ def opened(
 
     if named and folder.is_cluster_on_command_line():
         raise click.UsageError(f"give {named} alone, or -f, -i and --kubeconfig without it")
-    if named and Path(named).is_dir():
-        raise click.UsageError(f"{named} is a folder; go there, and omit its name")
+    if named and folder.is_of_a_cluster(Path(named)):
+        raise click.UsageError(f"{named} is a cluster's folder; go there, and omit its name")
     if named:
         yield _of_answers(named, _answers(named, ssh_words, target))
     elif target.kubeconfig and by_kubectl:
@@ -139,10 +158,14 @@ def _files_like(named: str) -> list[str]:
     return [stem + suffix for suffix in endings if Path(stem + suffix).is_file()]
 
 
+def of_report(name: str, report: Mapping[str, Any]) -> Source:
+    return _of_answers(name, {"report": report})
+
+
 def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     from orchestrator.ansible import content
     from orchestrator.ansible.results import facts as parsing
-    from orchestrator.cli.audit.report_files import UnreadableError
+    from orchestrator.cli.audit.bundles import UnreadableError
     from orchestrator.model.facts import Facts
     from orchestrator.planning.moves.what_if import OTHER_SERVICES
 
@@ -162,12 +185,15 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
     facts = _require_osds(Facts(hosts=hosts, cluster=cluster))
     lacks = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]
+    if not answers.get("pg ls") and "num_pg_by_osd" not in answers["report"]:
+        lacks.append(_UNPROVED)
     return Source(
         name=cluster.fsid if name == "-" else name,
         facts=facts,
         cluster=cluster,
         ask=lambda question: parsing.parse_forecast(report.ask(question)),
         lacks=tuple(lacks),
+        report=answers["report"],
     )
 
 

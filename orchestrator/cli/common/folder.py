@@ -18,8 +18,12 @@ def default(name: str) -> tuple[str, ...]:
     could be applied to another cluster's hosts. click processes the given options before the
     defaults, so they are all known here.
     """
-    is_here = Path(INVENTORY).is_file() and Path(MANIFESTS).is_dir()
-    return (name,) if is_here and not is_cluster_on_command_line() else ()
+    return (name,) if is_of_a_cluster(Path()) and not is_cluster_on_command_line() else ()
+
+
+def is_of_a_cluster(path: Path) -> bool:
+    """Return whether `path` is a folder as `init` writes it."""
+    return (path / INVENTORY).is_file() and (path / MANIFESTS).is_dir()
 
 
 def is_cluster_on_command_line() -> bool:

@@ -88,6 +88,7 @@ class Forecast:
     - `harms`: why a group of edits should not be applied, by the key of the group
     - `no_upmaps`: why the backfill cannot be throttled with upmap entries
     - `error`, `transient`: why there is no answer, and whether waiting helps
+    - `estimate`: why the places of the PGs, and so all figures, are only an estimate
     - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
     - `flags`: cluster flags that stop data movement, such as `nobackfill`
     """
@@ -99,6 +100,7 @@ class Forecast:
     no_upmaps: str = ""
     error: str = ""
     transient: bool = False
+    estimate: str = ""
     asked: tuple[Edit, ...] = ()
     pace: float = 0
     flags: tuple[str, ...] = ()

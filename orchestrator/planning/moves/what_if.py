@@ -120,6 +120,7 @@ class LossResult:
             len(self.damage.may_lose),
             len(self.unknown),
             self.cannot_heal,
+            bool(self.damage.healing and self.healing.unknown),
             bool(self.healing.held_by),
             (fullest.after or 0) if fullest else -1,
         )
@@ -162,6 +163,18 @@ def _risks(damage: Damage) -> Iterator[str]:
         yield f"whether these pools stop: {names}"
     if names := join_limited([pool for pool in damage.may_lose if pool not in damage.lost_pgs]):
         yield f"whether these pools lose data: {names}"
+
+
+def _as_possible(damage: Damage) -> Damage:
+    """Turn the outages and the data loss of an estimate into risks that cannot be ruled out."""
+    return replace(
+        damage,
+        may_stop=tuple(sorted({*damage.may_stop, *damage.inactive_pgs})),
+        may_lose=tuple(sorted({*damage.may_lose, *damage.lost_pgs})),
+        inactive_pgs={},
+        lost_pgs={},
+        lost_bytes=0,
+    )
 
 
 class LossEvaluator:
@@ -270,7 +283,7 @@ class LossEvaluator:
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
             return self.by_rules(parts, forecast.error), forecast
-        return self._from_pg_placement(parts, forecast.losses[0]), forecast
+        return self._from_pg_placement(parts, forecast.losses[0], forecast.estimate), forecast
 
     def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossResult]:
         """Evaluate each part of a level, the worst first. `forecast` covers their buckets."""
@@ -281,7 +294,9 @@ class LossEvaluator:
                 return self.by_rules([part], forecast.error)
             if len(self.items(part)) > 1:
                 return self.lose([part], ask)[0]
-            return self._from_pg_placement([part], known.get(part.item, Damage()))
+            return self._from_pg_placement(
+                [part], known.get(part.item, Damage()), forecast.estimate
+            )
 
         parts = self.representatives(level) if forecast.error else self._of_level(level)
         return sorted(map(evaluate, parts), key=lambda result: result.rank, reverse=True)
@@ -316,11 +331,14 @@ class LossEvaluator:
         healing = self.rules.healing(osds, why) if why else None
         return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
 
-    def _from_pg_placement(self, parts: Sequence[Part], damage: Damage) -> LossResult:
+    def _from_pg_placement(
+        self, parts: Sequence[Part], damage: Damage, estimate: str
+    ) -> LossResult:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
-        return self.verdict(parts, replace(damage, doubt=self.rules.damage_today))
+        damage = replace(damage, doubt=self.rules.damage_today or estimate)
+        return self.verdict(parts, _as_possible(damage) if estimate else damage)
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
         """Return what clients notice, given the `damage` to PGs and the daemons that are lost."""

@@ -5,6 +5,7 @@ An "attempt" is a pair (x, r): x stands for the PG, and r counts its replicas an
 
 from __future__ import annotations
 
+from collections import defaultdict
 from functools import cached_property
 from itertools import accumulate, cycle
 from operator import floordiv, mul
@@ -14,7 +15,7 @@ from ..common.managed_file import HostError
 from .crush_hash import draws, hash_of, negative_logs
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
     Json = Mapping[str, Any]
     Attempts = Sequence[tuple[int, int]]
@@ -37,6 +38,14 @@ class Bucket:
         ] or [self._weights]
         self.last_position = len(self._weights_by_position) - 1
         self._straw_calc_version = straw_calc_version
+        self._known_choices: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)
+
+    def choose_again(self, attempts: Attempts, position: int) -> list[int]:
+        """Do the same as `choose`, but remember the choices. Each loss repeats most of them."""
+        known = self._known_choices[position]
+        if new := [attempt for attempt in attempts if attempt not in known]:
+            known.update(zip(new, self.choose(new, position)))
+        return [known[attempt] for attempt in attempts]
 
     def choose(self, attempts: Attempts, position: int) -> list[int]:
         """Return the chosen item for each attempt. `position` selects a row of the weight set."""
@@ -58,7 +67,10 @@ class Bucket:
         if len(weighted) <= 1:
             return [weighted[0][0] if weighted else self.items[0]] * len(attempts)
         items, hashed_ids, weights = zip(*weighted)
-        logs = map(negative_logs().__getitem__, draws(attempts, hashed_ids))
+        numbers = draws(attempts, hashed_ids)
+        if len(set(weights)) == 1:
+            return [items[_highest_draw(row, weights[0])] for row in _rows(numbers, len(items))]
+        logs = map(negative_logs().__getitem__, numbers)
         return _winners(items, map(floordiv, logs, cycle(weights)), min)
 
     def _by_straw(self, attempts: Attempts) -> list[int]:
@@ -114,5 +126,20 @@ def _winners(
     items: Sequence[int], scores: Iterable[int], best: Callable[[Sequence[int]], int]
 ) -> list[int]:
     """Return the item with the best score in each row of `len(items)` scores."""
-    rows = zip(*[iter(scores)] * len(items))
-    return [items[row.index(best(row))] for row in rows]
+    return [items[row.index(best(row))] for row in _rows(scores, len(items))]
+
+
+def _rows(numbers: Iterable[int], width: int) -> Iterator[tuple[int, ...]]:
+    return zip(*[iter(numbers)] * width)
+
+
+def _highest_draw(row: Sequence[int], weight: int) -> int:
+    """Return the index of straw2's winner among items of the same weight.
+
+    The highest draw wins, unless Ceph's rounded logarithm cannot tell it from the next one.
+    """
+    logs, ascending = negative_logs(), sorted(row)
+    if logs[ascending[-2]] - logs[ascending[-1]] >= weight:
+        return row.index(ascending[-1])
+    scores = [logs[draw] // weight for draw in row]
+    return scores.index(min(scores))

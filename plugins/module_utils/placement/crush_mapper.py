@@ -62,9 +62,9 @@ class _Choice:
 
 
 class Mapper:
-    """Runs the CRUSH rule of one pool. `reweights` has the OSDs whose reweight is below 1."""
+    """Runs the CRUSH rule of one pool."""
 
-    def __init__(self, crush: Json, pool: Json, reweights: Mapping[int, float]) -> None:
+    def __init__(self, crush: Json, pool: Json) -> None:
         weight_sets = crush.get("choose_args", {})
         weight_set = weight_sets.get(str(pool["pool"]), weight_sets.get(_DEFAULT_WEIGHT_SET, ()))
         overrides = {entry["bucket_id"]: entry for entry in weight_set}
@@ -74,16 +74,20 @@ class Mapper:
             for bucket in crush["buckets"]
         }
         self._types = {bucket["id"]: bucket["type_id"] for bucket in crush["buckets"]}
-        self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
+        self._reweights: dict[int, int] = {}
+        self._has_run = False
         self._size = pool["size"]
         rule = {rule["rule_id"]: rule for rule in crush["rules"]}[pool["crush_rule"]]
         self._steps = list(_parse_steps(rule, crush, self._size))
 
-    def places(self, inputs: Sequence[int]) -> list[list[int]]:
-        """Return the OSDs for each x in `inputs`."""
+    def places(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
+        """Return the OSDs for each x in `inputs`. `reweights` has the reweights below 1."""
+        self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
         starts = range(0, len(inputs), _PGS_AT_ONCE)
         batches = (inputs[first : first + _PGS_AT_ONCE] for first in starts)
-        return [osds for batch in batches for osds in self._run_together(batch)]
+        places = [osds for batch in batches for osds in self._run_together(batch)]
+        self._has_run = True
+        return places
 
     def _run_together(self, inputs: Sequence[int]) -> list[list[int]]:
         places: list[list[int]] = [[] for __ in inputs]
@@ -101,7 +105,9 @@ class Mapper:
                     waiting[bucket, row].append((index, r))
             answers = []
             for (bucket, row), requests in waiting.items():
-                items = bucket.choose([(inputs[index], r) for index, r in requests], row)
+                # The choices of the first run, which has all PGs, would need too much memory.
+                choose = bucket.choose_again if self._has_run else bucket.choose
+                items = choose([(inputs[index], r) for index, r in requests], row)
                 answers += zip([index for index, __ in requests], items)
         return places
 

@@ -6,7 +6,7 @@ Only for the steps of MSR rules, the dump is converted to text, compiled and giv
 from __future__ import annotations
 
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..common.managed_file import HostError
 from . import crush_edits, crush_hash, crush_map
@@ -26,6 +26,12 @@ _TUNABLES = (
 _RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
 
 
+class _Mapping(NamedTuple):
+    mapper: Mapper
+    inputs: Sequence[int]
+    places: list[list[int]]
+
+
 class DumpedCrush(CrushMap):
     """A CRUSH map from a JSON dump, which is edited and evaluated in Python.
 
@@ -37,7 +43,7 @@ class DumpedCrush(CrushMap):
 
     def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
         self.dump, self._reweights = dump, reweights or {}
-        self._mapped: dict[tuple[object, ...], tuple[Sequence[int], list[list[int]]]] = {}
+        self._mapped: dict[tuple[object, ...], _Mapping] = {}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
         return self.with_osd(osd, weight, {})
@@ -73,22 +79,21 @@ class DumpedCrush(CrushMap):
         self, pool: Json, seeds: range, reweights: Mapping[int, float]
     ) -> list[list[int]]:
         """Map the PGs. A lower reweight can only move the PGs of its OSD, so only those are."""
-        mapper = Mapper(self.dump, pool, reweights)
-        if any(reweights.get(osd, 1) > today for osd, today in self._reweights.items()):
-            return mapper.places(_inputs(pool, seeds))
-        inputs, today = self._places_today(pool, seeds)
+        mapper, inputs, today = self._mapping_today(pool, seeds)
+        if any(reweights.get(osd, 1) > weight for osd, weight in self._reweights.items()):
+            return mapper.places(inputs, reweights)
         lowered = {osd for osd, weight in reweights.items() if weight != self._reweights.get(osd)}
         affected = [pg for pg, osds in enumerate(today) if not lowered.isdisjoint(osds)]
         places = list(today)
-        for pg, osds in zip(affected, mapper.places([inputs[pg] for pg in affected])):
+        for pg, osds in zip(affected, mapper.places([inputs[pg] for pg in affected], reweights)):
             places[pg] = osds
         return places
 
-    def _places_today(self, pool: Json, seeds: range) -> tuple[Sequence[int], list[list[int]]]:
+    def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
         key = (pool["pool"], pool["crush_rule"], pool["size"], seeds)
         if key not in self._mapped:
-            inputs = _inputs(pool, seeds)
-            self._mapped[key] = inputs, Mapper(self.dump, pool, self._reweights).places(inputs)
+            mapper, inputs = Mapper(self.dump, pool), _inputs(pool, seeds)
+            self._mapped[key] = _Mapping(mapper, inputs, mapper.places(inputs, self._reweights))
         return self._mapped[key]
 
     @cached_property

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from itertools import chain
+from functools import cached_property
+from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
 from ..common import erasure_codes
 from ..common.managed_file import HostError
 from .forecast import Forecast
 from .maps import HOLE, UNKNOWN
+from .recovery_estimate import RecoveryEstimate
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -25,12 +27,16 @@ OPTIONS = {
 }
 """The options that decide whether the mons mark a dead OSD out, with Ceph's defaults."""
 
-_PG_BUDGET_PER_BUCKET_TYPE = 300_000
-_CRUSHTOOL_START_COST = 3_000
-"""The cost of starting crushtool, expressed as a number of PGs to map.
+_BUDGET_PER_BUCKET_TYPE = 300_000
+"""How much work the recovery forecasts of one level may take, as a number of PGs to map."""
 
-Each recovery forecast maps all PGs, and starts crushtool once for each pool.
-"""
+_NEGLIGIBLE_COST = 100_000
+"""Up to this much work, recoveries are forecast even if the estimate calls them harmless."""
+
+_COST_OF_LOST_REPLICA = 10
+_NOT_FORECAST = (
+    "the cluster is too large to try each loss that may overfill an OSD; use `what-if --lose`"
+)
 
 
 class Losses:
@@ -61,7 +67,8 @@ class Losses:
     def answer(self, question: Json) -> dict[str, Any]:
         if "lose" in question:
             return self.together(question["lose"])
-        return self.each(question["each"], question.get("healings"))
+        only_overfull = bool(question.get("only_overfull"))
+        return self.each(question["each"], question.get("healings"), only_overfull=only_overfull)
 
     def together(self, names: Sequence[str]) -> dict[str, Any]:
         """Simulate that the named OSDs and CRUSH buckets all fail at the same time."""
@@ -70,40 +77,75 @@ class Losses:
         healing, figures = self._forecast_recovery(osds)
         return {**figures, "losses": [{"name": "", **self._damage(osds), "healing": healing}]}
 
-    def each(self, levels: Collection[str], limit: int | None = None) -> dict[str, Any]:
+    def each(
+        self, levels: Collection[str], limit: int | None = None, *, only_overfull: bool = False
+    ) -> dict[str, Any]:
         """Simulate the failure of each OSD or bucket of the given types, one at a time.
 
-        In a large cluster, recovery (`healing`) is forecast only for the worst losses. `limit` is
-        their maximum number for each type.
+        Recovery (`healing`) is forecast for each loss that may overfill an OSD. Without
+        `only_overfull`, it is also forecast for each that may be the worst of its type. `limit` is
+        the maximum number of forecasts for each type.
         """
         crush, losses = self._maps.crush, []
-        cost = sum(len(pool.pgs) + _CRUSHTOOL_START_COST for pool in self._maps.pools.values())
         for level in levels:
-            candidates = [
-                (item, {"name": name, **self._damage(set(crush.osds_in(item)))})
+            loss_by_item = {
+                item: {"name": name, **self._damage(set(crush.osds_in(item)))}
                 for name, item in crush.ids.items()
                 if "~" not in name
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
-            ]
-            candidates.sort(key=lambda pair: self._severity(*pair), reverse=True)
-            for item, loss in candidates[: max(1, _PG_BUDGET_PER_BUCKET_TYPE // (cost or 1))][
-                :limit
-            ]:
-                loss["healing"] = self._forecast_recovery(set(crush.osds_in(item)))[0]
-            losses += [loss for __, loss in candidates]
+            }
+            if limit != 0:
+                healings = self._healings(loss_by_item, only_overfull=only_overfull)
+                for item, healing in islice(healings, limit):
+                    loss_by_item[item]["healing"] = healing
+            losses += loss_by_item.values()
         return {"losses": losses}
 
-    def _severity(self, item: int, loss: Json) -> tuple[int, int, float]:
-        maps, lost_osds = self._maps, set(self._maps.crush.osds_in(item))
-        parent = maps.crush.parents.get(item)
-        used: Counter[str] = Counter()
-        capacity: Counter[str] = Counter()
-        for osd in maps.sizes.keys() & maps.crush.osds_in(parent["id"] if parent else item):
-            used[maps.crush.classes[osd]] += maps.used[osd]
-            capacity[maps.crush.classes[osd]] += 0 if osd in lost_osds else maps.sizes[osd]
-        kinds = {maps.crush.classes[osd] for osd in lost_osds}
-        pressure = max((used[kind] / (capacity[kind] or 1) for kind in kinds), default=0.0)
-        return sum(loss["lost_pgs"].values()), sum(loss["inactive_pgs"].values()), pressure
+    def _healings(
+        self, items: Collection[int], *, only_overfull: bool
+    ) -> Iterator[tuple[int, dict[str, Any]]]:
+        """Yield the recovery from the loss of each item that matters, the most dangerous first."""
+        if isinstance(self._estimate, HostError):
+            yield from ((item, {"unknown": str(self._estimate)}) for item in items)
+            return
+        peaks = {item: self._estimate.peak(item) for item in items}
+        backfillfull, fullest, spent = self._maps.dump["backfillfull_ratio"], 0.0, 0
+        for item in sorted(peaks, key=peaks.__getitem__, reverse=True):
+            osds = set(self._maps.crush.osds_in(item))
+            is_first, spent = not spent, spent + self._cost(osds)
+            may_overfill = peaks[item] >= backfillfull
+            may_be_worst = not only_overfull and peaks[item] >= fullest
+            if not (may_overfill or may_be_worst or spent <= _NEGLIGIBLE_COST):
+                return
+            if is_first or spent <= _BUDGET_PER_BUCKET_TYPE:
+                healing = self._forecast_recovery(osds)[0]
+                fullest = max(fullest, (healing.get("fullest") or {}).get("after", 0.0))
+                yield item, healing
+            elif may_overfill:
+                yield item, {"unknown": _NOT_FORECAST}
+
+    def _cost(self, osds: Collection[int]) -> int:
+        """Return the work for the forecast of one recovery, as a number of PGs to map."""
+        pools, start_cost = self._maps.pools.values(), self._maps.crush.start_cost
+        lost_replicas = sum(len(self._pgs_on[osd]) for osd in osds)
+        every_pg = sum(len(pool.pgs) + start_cost for pool in pools)
+        return 1 + every_pg + _COST_OF_LOST_REPLICA * lost_replicas
+
+    @cached_property
+    def _estimate(self) -> RecoveryEstimate | HostError:
+        try:
+            forecast = self._forecast_without(())
+        except HostError as error:
+            return error
+        osds = forecast.figures()["osds"]
+        fills = {osd["id"]: osd["after"] for osd in osds if osd["after"] is not None}
+        sized = {osd: fill for osd, fill in fills.items() if osd in self._maps.sizes}
+        return RecoveryEstimate(self._maps, forecast.places, sized)
+
+    def _forecast_without(self, lost: Collection[int]) -> Forecast:
+        """Forecast the placement once these OSDs, and all that are down, are marked out."""
+        unavailable = self._maps.osds.keys() & {*lost, *self._down}
+        return Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in unavailable])
 
     def _damage(self, osds: set[int]) -> dict[str, Any]:
         unavailable = osds | self._down
@@ -161,13 +203,12 @@ class Losses:
         return enough and len(spanned) >= pool.entry["peering_crush_bucket_count"]
 
     def _forecast_recovery(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
-        """Forecast the backfill after these OSDs are marked out. Only this step needs crushtool.
+        """Forecast the backfill after these OSDs are marked out. Only this step runs CRUSH.
 
         Return its summary, and the figures of all pools and OSDs.
         """
-        unavailable = self._maps.osds.keys() & (osds | self._down)
         try:
-            forecast = Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in unavailable])
+            forecast = self._forecast_without(osds)
         except HostError as error:
             return {"unknown": str(error)}, {}
         figures = forecast.figures()

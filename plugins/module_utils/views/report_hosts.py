@@ -54,15 +54,26 @@ class Hosts:
 
     def _add_osds(self) -> None:
         osds = {osd["osd"]: osd for osd in self._report["osdmap"]["osds"]}
-        for about in self._report.get("osd_metadata", ()):
-            osd = osds.get(about["id"])
-            if osd and "hostname" in about and "destroyed" not in osd["state"]:
-                self._add(about["hostname"], "osd", about["id"], about)
-                for address in (
-                    monmap.ip_of(osd[field]) for field in ("public_addr", "cluster_addr")
-                ):
-                    if osd["up"] or address not in self._at:
-                        self._at[address] = about["hostname"]
+        metadata = {about["id"]: about for about in self._report.get("osd_metadata", ())}
+        existing = [number for number, osd in osds.items() if "destroyed" not in osd["state"]]
+        described = [number for number in existing if "hostname" in metadata.get(number, ())]
+        for number in described:
+            self._add_osd(osds[number], metadata[number]["hostname"], metadata[number])
+        buckets = self._report["crushmap"]["buckets"]
+        hosts = (
+            host for host in buckets if host["type_name"] == "host" and "~" not in host["name"]
+        )
+        crush_hosts = {item["id"]: host["name"] for host in hosts for item in host["items"]}
+        for number in sorted((crush_hosts.keys() & existing) - set(described)):
+            osd = osds[number]
+            at_same_address = osd["up"] and self._at.get(monmap.ip_of(osd["public_addr"]))
+            self._add_osd(osd, at_same_address or crush_hosts[number], {})
+
+    def _add_osd(self, osd: Json, host: str, about: Json) -> None:
+        self._add(host, "osd", osd["osd"], about)
+        for address in (monmap.ip_of(osd[field]) for field in ("public_addr", "cluster_addr")):
+            if osd["up"] or address not in self._at:
+                self._at[address] = host
 
     def _add_gateways(self) -> None:
         for gateway in gateways(self._report):

@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
-from collections import Counter
+import math
+from collections import Counter, defaultdict
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ..common import erasure_codes
 from ..common.managed_file import HostError
 from ..placement import maps
+from ..placement.crush_map import ONE
 from ..placement.future import Future
 from ..placement.maps import HOLE, Maps, Pg, Pool
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping
 
     from ..placement.crush_map import CrushMap
 
     Json = Mapping[str, Any]
 
 _MOST_PGS = 1_000_000
+_USUAL_BYTES_PER_WEIGHT = (1 << 40) / ONE
+_SIZE_TOLERANCE = 0.05
+_MOST_AMPLIFICATION = 2
+"""What OSDs use beyond this many times the pools' replicas is taken to be outside the pools."""
 
 
 def read(answers: Json, crush: CrushMap) -> Maps:
@@ -28,13 +34,13 @@ def read(answers: Json, crush: CrushMap) -> Maps:
     dump, stats = report["osdmap"], {entry["poolid"]: entry for entry in report["pool_stats"]}
     if sum(entry["pg_num"] for entry in dump["pools"]) > _MOST_PGS:
         raise HostError(f"the cluster has more than {_MOST_PGS} PGs")
+    raw = _raw_bytes_by_pool(report)
     pools = {
-        pool["pool"]: Pool(
-            pool, erasure_codes.of_pool(pool, dump).data, (), raw_bytes(stats.get(pool["pool"]))
-        )
+        pool["pool"]: Pool(pool, erasure_codes.of_pool(pool, dump).data, (), raw[pool["pool"]])
         for pool in dump["pools"]
     }
-    bare = Maps(dump, crush, sorted({*crush.classes.values()} - {""}), pools, sizes(answers), {})
+    classes = sorted({*crush.classes.values()} - {""})
+    bare = Maps(dump, crush, classes, pools, sizes(answers, crush), {})
     if listed := maps.parse_pgs(answers.get("pg ls", "")):
         pgs = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
     else:
@@ -45,23 +51,79 @@ def read(answers: Json, crush: CrushMap) -> Maps:
     return replace(with_pgs, used=measured(answers) or _estimated(with_pgs, report))
 
 
-def raw_bytes(stats: Json | None) -> int:
-    store = stats["store_stats"] if stats else {}
-    return int(store.get("allocated", 0) + store.get("omap_allocated", 0))
+def raw_bytes(report: Json) -> int:
+    """Return the raw bytes that all pools use."""
+    return sum(_raw_bytes_by_pool(report).values())
+
+
+def _raw_bytes_by_pool(report: Json) -> Counter[int]:
+    """Return the raw bytes of each pool.
+
+    OSDs that were created before Ceph 14, or with FileStore, do not count by pool. The used bytes
+    of all OSDs are then divided in proportion to what the pools store.
+    """
+    total, stats = report["osd_sum"], {pool["poolid"]: pool for pool in report["pool_stats"]}
+    stores = {number: stats[number].get("store_stats") for number in stats}
+    if all(stores.values()) and total.get("num_per_pool_osds") == total.get("num_osds"):
+        return Counter(
+            {
+                number: store.get("allocated", 0) + store.get("omap_allocated", 0)
+                for number, store in stores.items()
+            }
+        )
+    nominal = {
+        pool["pool"]: stored_bytes(stats[pool["pool"]])
+        * pool["size"]
+        // (erasure_codes.of_pool(pool, report["osdmap"]).data or 1)
+        for pool in report["osdmap"]["pools"]
+        if pool["pool"] in stats
+    }
+    used, all_nominal = (total.get("kb_used_data") or total["kb_used"]) << 10, sum(nominal.values())
+    most = min(used, _MOST_AMPLIFICATION * all_nominal)
+    return Counter({number: most * size // (all_nominal or 1) for number, size in nominal.items()})
 
 
 def stored_bytes(stats: Json) -> int:
-    return max(0, int(stats["stat_sum"]["num_bytes"] + stats["stat_sum"]["num_omap_bytes"]))
+    return max(0, int(stats["stat_sum"]["num_bytes"] + stats["stat_sum"].get("num_omap_bytes", 0)))
 
 
-def sizes(answers: Json) -> dict[int, int]:
+def sizes(answers: Json, crush: CrushMap) -> dict[int, int]:
     """Return the size of each OSD in bytes. Like `osd df`, leave out the OSDs that are out."""
     if nodes := answers.get("osd df", {}).get("nodes"):
         return {node["id"]: node["kb"] << 10 for node in nodes if node["kb"]}
     report = answers["report"]
     inside = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
     listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in inside)
-    return {osd["id"]: size for osd in listed if (size := int(osd.get("bluestore_bdev_size", 0)))}
+    known = {osd["id"]: size for osd in listed if (size := _size_of_devices(osd))}
+    weights = {osd: crush.weights[osd] for osd in inside - known.keys() if crush.weights.get(osd)}
+    bytes_per_weight = _bytes_per_weight(report, known, weights)
+    return {**known, **{osd: int(weight * bytes_per_weight) for osd, weight in weights.items()}}
+
+
+def _size_of_devices(metadata: Json) -> int:
+    """Return an OSD's size as Ceph counts it, with its DB device, or 0 if that is not known."""
+    size = int(metadata.get("bluestore_bdev_size", 0))
+    has_db = size and metadata.get("bluefs_dedicated_db") == "1"
+    return size + (int(metadata.get("bluefs_db_size", 0)) if has_db else 0)
+
+
+def _bytes_per_weight(report: Json, known: Mapping[int, int], weights: Mapping[int, int]) -> float:
+    """Return the bytes that a unit of CRUSH weight stands for, on the OSDs of unknown size.
+
+    Ceph's weights are sizes in TiB. If the cluster's capacity contradicts that, they are scaled.
+    """
+    up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
+    capacity = report["osd_sum"]["kb"] << 10
+
+    def scale_if_reported_by(osds: Collection[int]) -> float:
+        weight = sum(weights[osd] for osd in osds if osd in weights)
+        unexplained = capacity - sum(known[osd] for osd in osds if osd in known)
+        return unexplained / weight / _USUAL_BYTES_PER_WEIGHT if weight and unexplained > 0 else 1
+
+    # OSDs that are down may or may not be a part of the capacity.
+    scales = scale_if_reported_by({*known, *weights}), scale_if_reported_by(up)
+    scale = min(scales, key=lambda scale: abs(math.log(scale)))
+    return _USUAL_BYTES_PER_WEIGHT * (1 if abs(scale - 1) < _SIZE_TOLERANCE else scale)
 
 
 def measured(answers: Json) -> dict[int, int]:
@@ -90,8 +152,6 @@ def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, 
             Pg(0, size, state, wanted, _alive(now, pool, future) if now else wanted)
             for wanted, now in zip(up, acting)
         ]
-    if "num_pg_by_osd" in report:
-        _compare(pgs, report)
     return pgs
 
 
@@ -106,24 +166,45 @@ def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
     return shards if pool.data_chunks else future.up_osds(osds)
 
 
-def _compare(pgs: Mapping[int, Sequence[Pg]], report: Json) -> None:
-    """Raise HostError if the computed PGs do not match the report's count of PGs for each OSD."""
-    ours = Counter(osd for pool in pgs.values() for pg in pool for osd in pg.acting)
-    up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
-    theirs = {entry["osd"]: entry["num_acting_pg"] for entry in report["num_pg_by_osd"]}
-    if any(ours[osd] != theirs.get(osd, 0) for osd in up):
-        raise HostError("the report was made while PGs changed their OSDs; make a new one")
+def contradiction(cluster_maps: Maps, report: Json) -> str:
+    """Say how the computed PGs differ from the report's count of PGs for each OSD, if they do."""
+    pgs = (pg for pool in cluster_maps.pools.values() for pg in pool.pgs)
+    computed = Counter(osd for pg in pgs for osd in pg.acting)
+    reported = {entry["osd"]: entry["num_acting_pg"] for entry in report["num_pg_by_osd"]}
+    up = (number for number, osd in cluster_maps.osds.items() if osd["up"])
+    differing = [osd for osd in up if computed[osd] != reported.get(osd, 0)]
+    if not differing:
+        return ""
+    osd = differing[0]
+    counts = f"{reported.get(osd, 0)} on osd.{osd}, and its maps give {computed[osd]}"
+    return f"the places of the PGs are an estimate (the report counts {counts}); make a new report"
 
 
 def _estimated(maps: Maps, report: Json) -> dict[int, int]:
-    """Estimate each OSD's used bytes. Usage outside pools, such as the DB, is spread evenly."""
-    bytes_by_osd: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
+    """Estimate each OSD's used bytes from its PGs, and fit them to the sum of its device class."""
+    pg_bytes: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
     for pool in maps.pools.values():
         share = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
         for osd, count in Counter(osd for pg in pool.pgs for osd in pg.acting).items():
-            if osd in bytes_by_osd:
-                bytes_by_osd[osd] += count * share
-    rest = max(0, (report["osd_sum"]["kb_used"] << 10) - sum(bytes_by_osd.values())) / (
-        len(bytes_by_osd) or 1
-    )
-    return {osd: int(size + rest) for osd, size in bytes_by_osd.items()}
+            if osd in pg_bytes:
+                pg_bytes[osd] += count * share
+    totals = report.get("osd_sum_by_class", {})
+    osds_by_class: dict[str, list[int]] = defaultdict(list)
+    has_all_classes = all(maps.crush.classes.get(osd) in totals for osd in maps.sizes)
+    for osd in (osd for osd in maps.sizes if maps.osds[osd]["up"]):
+        osds_by_class[maps.crush.classes[osd] if has_all_classes else ""].append(osd)
+    for device_class, osds in osds_by_class.items():
+        total = totals.get(device_class, report["osd_sum"])
+        used = sum(maps.sizes[osd] for osd in osds) * total["kb_used"] / (total["kb"] or 1)
+        pg_bytes.update(_fitted({osd: pg_bytes[osd] for osd in osds}, used, maps.sizes))
+    return {osd: int(size) for osd, size in pg_bytes.items()}
+
+
+def _fitted(
+    pg_bytes: Mapping[int, float], used: float, sizes: Mapping[int, int]
+) -> dict[int, float]:
+    """Make the OSDs' bytes add up to `used`. Bytes outside pools are spread by the OSDs' sizes."""
+    in_pools, capacity = sum(pg_bytes.values()), sum(sizes[osd] for osd in pg_bytes)
+    if in_pools > used:
+        return {osd: size * used / in_pools for osd, size in pg_bytes.items()}
+    return {osd: size + (used - in_pools) * sizes[osd] / capacity for osd, size in pg_bytes.items()}

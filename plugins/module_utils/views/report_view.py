@@ -60,7 +60,7 @@ class Report:
         if isinstance(self._maps, HostError):
             raise self._maps
         if "edits" in question:
-            return forecast.answer(self._maps, question["edits"])
+            return {**forecast.answer(self._maps, question["edits"]), "estimate": self.estimate}
         stored = {
             option["name"]: option["value"]
             for section in ("global", "mon")
@@ -71,7 +71,15 @@ class Report:
         for loss in () if "pg ls" in self._answers else answer["losses"]:
             most = report_maps.recovering(self._report)
             loss["recovering_pgs"] = min(loss["recovering_pgs"], most)
-        return answer
+        return {**answer, "estimate": self.estimate}
+
+    @cached_property
+    def estimate(self) -> str:
+        """Why the computed places of the PGs may be wrong, or "" if nothing contradicts them."""
+        is_listed = bool(self._answers.get("pg ls"))
+        if is_listed or "num_pg_by_osd" not in self._report or isinstance(self._maps, HostError):
+            return ""
+        return report_maps.contradiction(self._maps, self._report)
 
     @cached_property
     def _maps(self) -> Maps | HostError:
@@ -130,24 +138,26 @@ class Report:
 
     def _usage(self) -> dict[str, dict[str, int]] | None:
         """Return each OSD's size and use: None while the pools are nearly empty, {} if unknown."""
-        raw = sum(map(report_maps.raw_bytes, self._report["pool_stats"]))
+        raw = report_maps.raw_bytes(self._report)
         used = report_maps.measured(self._answers)
         if not used and raw < NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
             return None
         if not used and not isinstance(self._maps, HostError):
             used = dict(self._maps.used)
-        sizes = report_maps.sizes(self._answers)
+        sizes = report_maps.sizes(self._answers, self._crush)
         return {str(osd): {"size": sizes[osd], "used": used[osd]} for osd in used}
 
     def _versions(self) -> Json:
         """Count the daemons by version. Of the mons, only the report's author has a version."""
         report = self._report
         up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
-        release = report["monmap"]["min_mon_release_name"]
+        release = report["monmap"].get("min_mon_release_name", "")
         texts = {
             "mon": [f"ceph version {report['version']} ({report['commit']}) {release}"],
             "osd": [
-                osd["ceph_version"] for osd in report.get("osd_metadata", ()) if osd["id"] in up
+                osd["ceph_version"]
+                for osd in report.get("osd_metadata", ())
+                if osd["id"] in up and "ceph_version" in osd
             ],
             "rgw": [rgw["metadata"]["ceph_version"] for rgw in report_hosts.gateways(report)],
         }

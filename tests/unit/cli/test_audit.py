@@ -14,7 +14,7 @@ from bench import reports
 from orchestrator.ansible import content
 from orchestrator.audit import audit
 from orchestrator.cli import cli
-from orchestrator.cli.audit import report_files, sources
+from orchestrator.cli.audit import bundles, sources
 from orchestrator.workstation.shells import any_cluster
 
 SHAPE = reports.Shape(hosts=4, pools={"data": 128})
@@ -208,7 +208,10 @@ def test_a_report_is_read_however_it_was_saved(saved):
         (gzip.compress(TEXT.encode())[:300], "cannot be unpacked"),
         ('{"fsid": "x", "pgmap": {}}', "is the output of `ceph status`"),
         ("Error initializing cluster client", "begins with 'Error initializing"),
-        (TEXT.replace('"version": "20.2.5"', '"version": "14.2.22"'), "is of Ceph 14"),
+        (
+            TEXT.replace('"version": "20.2.5"', '"version": "9.2.1"'),
+            "report of Ceph 9.2.1, and only",
+        ),
         (TEXT.replace('"buckets"', '"pails"'), "is not understood (KeyError: 'buckets')"),
     ],
     ids=range(8),
@@ -219,7 +222,7 @@ def test_what_is_no_report_gets_its_cause(saved, cause):
 
 
 def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
-    monkeypatch.setattr(report_files, "_MAX_BYTES", 5000)
+    monkeypatch.setattr(bundles, "_MAX_BYTES", 5000)
     assert "the limit for a report" in call(gzip.compress(TEXT.encode())).stderr
 
 
