@@ -1,11 +1,16 @@
-"""A gentle move that release 0.2 has begun, with a tiny weight and upmaps, still ends."""
+"""The stored state of a throttled backfill: that of release 0.2, and one that cannot be written."""
 
+import errno
+import itertools
 import json
 from unittest import mock
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 
-from tests.fakes.machines import crush
+from tests.fakes.machines import commands, crush
 from tests.simulation import lives
 from tests.simulation.life import Life
 
@@ -35,3 +40,21 @@ def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
         life.end()
 
     assert KEY not in life.ceph.keys
+
+
+@pytest.mark.parametrize("good_writes", range(3, 6))
+def test_a_write_that_fails_leaves_no_flag_behind(good_writes):
+    writes, write = itertools.count(), commands.Client.do_config_key_set
+
+    def write_until_the_store_is_full(client, key, content):
+        if key == KEY and next(writes) >= good_writes:
+            raise CephError(errno.ENOSPC, "the store is full")
+        write(client, key, content)
+
+    with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
+        life = Life(3, 1, 3, gently=True)
+        with mock.patch.object(commands.Client, "do_config_key_set", write_until_the_store_is_full):
+            life.play(lives.of_text("add_host run"))
+        assert next(writes) > good_writes
+        assert "norebalance" not in life.ceph.data.flags
+        life.end()

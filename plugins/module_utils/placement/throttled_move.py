@@ -224,24 +224,35 @@ class Move:
         pins = list(pinning_upmaps(Future(self.maps, _zero_weight_edits(already_weighted)), after))
         for edit in additions:
             record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
+        # The state is complete before the first command. So it need not be written again while
+        # the flag is set, and a write that fails cannot leave the flag behind.
+        sets_flag = bool(pins) and _FLAG not in self.maps.dump["flags_set"]
+        record.has_flag = record.has_flag or sets_flag
+        _add_pgs(record.sent, pins)
         if pins:
             self._override_option(_BALANCER)
-        if pins and _FLAG not in self.maps.dump["flags_set"]:
-            record.has_flag = True
+        if sets_flag:
             self._send("osd set", key=_FLAG)
         self._apply(additions, after)
-        self._dispatch(pins)
+        self._send_upmaps(pins)
         if record.has_flag:
             self._send("osd unset", key=_FLAG)
+        self._note_refused_upmaps(pins)
         record.entered.update(record.entering)
         record.entering, record.has_flag = {}, False
         self._save()
 
     def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
         _add_pgs(self.record.sent, remaps)
+        self._send_upmaps(remaps)
+        self._note_refused_upmaps(remaps)
+
+    def _send_upmaps(self, remaps: Sequence[PgRemap]) -> None:
         self._send_all([_upmap("pg-upmap", remap.name, remap.osds) for remap in remaps])
         swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
         self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
+
+    def _note_refused_upmaps(self, remaps: Sequence[PgRemap]) -> None:
         if not self._check:
             accepted = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
             _add_pgs(
