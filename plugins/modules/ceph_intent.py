@@ -50,7 +50,6 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph import config_keys
 from ..module_utils.cluster import cluster, commands, intents
 
 
@@ -61,10 +60,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         return _result(list(wanted), [])
     with cluster.connect(module.params) as client:
-        stored = {
-            name: config_keys.get(client, f"{intents.PREFIX}{name}")
-            for name in (*wanted, *module.params["removed"])
-        }
+        stored = {name: intents.get(client, name) for name in (*wanted, *module.params["removed"])}
         written = [name for name in wanted if stored[name] != wanted[name]]
         removed = [name for name in module.params["removed"] if stored[name] is not None]
         if days and wanted:  # this parses all entries, so it fails if any entry is invalid

@@ -12,7 +12,7 @@ import shlex
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..ceph import config_keys
+from ..ceph import large_entries
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -23,11 +23,16 @@ PREFIX = "ceph-orchestrator/intents/"
 
 
 def put(client: CephClient, name: str, intent: Mapping[str, Any]) -> None:
-    config_keys.put(client, f"{PREFIX}{name}", intent)
+    large_entries.put(client, f"{PREFIX}{name}", intent)
 
 
 def remove(client: CephClient, name: str) -> None:
-    client.command("config-key rm", key=f"{PREFIX}{name}")
+    large_entries.remove(client, f"{PREFIX}{name}")
+
+
+def get(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
+    """Return one stored request, even an expired or invalid one, or None if there is none."""
+    return large_entries.get(client, f"{PREFIX}{name}")
 
 
 def lifetime(days: int) -> dict[str, Any]:
@@ -65,7 +70,7 @@ def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 def _parse_all(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     return {
         key[len(PREFIX) :]: _parse_one(key, text)
-        for key, text in dumped.items()
+        for key, text in large_entries.joined(dumped).items()
         if key.startswith(PREFIX)
     }
 

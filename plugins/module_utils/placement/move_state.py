@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 class MoveState:
     """The stored state of a move. The names of its fields are the stored keys.
 
-    Sets of numbers are stored as bitmaps (`packed`), because an entry holds only 64 KiB.
+    Sets of numbers are stored as bitmaps (`packed`), to keep the entry small.
 
     - `share`: the largest fraction of objects that may be misplaced
     - `hours`: the daily time window in which data may move

@@ -132,6 +132,11 @@ class Client:
     def ask_config_key_dump(self, key):
         return {name: text for name, text in self._cluster.keys.items() if name.startswith(key)}
 
+    def ask_config_key_get(self, key):
+        if key not in self._cluster.keys:
+            raise CephError(errno.ENOENT, "no such key")
+        return json.loads(self._cluster.keys[key])
+
     def ask_auth_get(self, entity):
         return [self._cluster.secrets.setdefault(entity, {"key": "first"})]
 
