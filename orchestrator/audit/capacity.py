@@ -15,8 +15,8 @@ _NEARLY_FULL = 0.8
 _FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
 _LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 _DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-_RATIO_MARGIN = 0.02
-"""How far below a ratio each OSD must be before the ratio is lowered."""
+_RATIO_MARGIN = 0.05
+"""How far below a ratio each OSD must be before it is lowered. A report gives only estimates."""
 _WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 1 << 30
 
 

@@ -66,8 +66,10 @@ def audit(  # noqa: PLR0913 - one for each option
         )
     if page and not page.parent.is_dir():
         raise click.UsageError(f"--report {page}: its folder does not exist; make it")
-    with sources.opened(named, ssh_words, target, by_kubectl=True) as source:
-        audited = checks.audit(source.facts, source.cluster, source.ask)
+    with sources.opened(named, ssh_words, target, by_kubectl=True) as opened:
+        source = sources.with_details(opened)
+        shows_hints = whole or bool(page) or output != "text"
+        audited = checks.audit(source.facts, source.cluster, source.ask, advises_hints=shows_hints)
     shown = findings.AuditReport(
         cluster=source.cluster,
         findings=[finding for finding in audited.findings if finding.check.name not in codes],

@@ -26,6 +26,8 @@ if TYPE_CHECKING:
     from orchestrator.planning.moves.what_if import Ask
     from orchestrator.workstation import on_hosts
 
+    Query = Callable[[Mapping[str, Any]], Cluster | None]
+
 R = TypeVar("R")
 
 USAGE = (
@@ -71,6 +73,7 @@ class Source:
     cluster: Cluster
     ask: Ask
     lacks: tuple[str, ...] = ()
+    query: Query | None = None
     report: Mapping[str, Any] | None = None
 
 
@@ -207,19 +210,23 @@ def _source_from_manifest(target: options.Target) -> Source:
         target, reading.quiet_progress_view(), reads_secrets=False
     )
     return _source_from_facts(
-        str(workstation.cluster.key), daemons.gather_facts(workstation), asker(workstation)
+        str(workstation.cluster.key), daemons.gather_facts(workstation), _querier(workstation)
     )
 
 
 def asker(workstation: on_hosts.Workstation) -> Ask:
     """Return a function that asks the cluster for a forecast of its data placement."""
+    return partial(_forecast_with_retries, _querier(workstation))
+
+
+def _querier(workstation: on_hosts.Workstation) -> Query:
     from orchestrator.reconcile import one_round
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
         with workstation.interruption.catch_signals():
             return one_round.ask(workstation.world, question)
 
-    return lambda question: _forecast_with_retries(query, question)
+    return query
 
 
 def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
@@ -237,14 +244,10 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
             hosts.observe(FactsQuery(placement_question=question))
         )
 
-    return _source_from_facts(
-        str(target.inventories[0]),
-        hosts.facts(),
-        lambda question: _forecast_with_retries(query, question),
-    )
+    return _source_from_facts(str(target.inventories[0]), hosts.facts(), query)
 
 
-def _source_from_facts(name: str, facts: Facts, ask: Ask) -> Source:
+def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     lacks = tuple(
         f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
@@ -253,7 +256,27 @@ def _source_from_facts(name: str, facts: Facts, ask: Ask) -> Source:
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
     return Source(
-        name=name, facts=_require_osds(facts), cluster=facts.cluster, ask=ask, lacks=lacks
+        name=name,
+        facts=_require_osds(facts),
+        cluster=facts.cluster,
+        ask=partial(_forecast_with_retries, query),
+        lacks=lacks,
+        query=query,
+    )
+
+
+def with_details(source: Source) -> Source:
+    """Add the facts that only the audit needs. A source that is a report has them already."""
+    cluster, lacks = source.cluster, source.lacks
+    if source.query:
+        answer = source.query({"details": True})
+        cluster = replace(cluster, details=answer.details) if answer else cluster
+        if not cluster.details.date:
+            lacks += ("the OSDs' formats, the OSD maps and the tunables, as `ceph report` failed",)
+    if cluster.details.disks is None:
+        lacks += ("the wear of the disks",)
+    return replace(
+        source, facts=replace(source.facts, cluster=cluster), cluster=cluster, lacks=lacks
     )
 
 
@@ -265,9 +288,7 @@ def _require_osds(facts: Facts) -> Facts:
     return facts
 
 
-def _forecast_with_retries(
-    query: Callable[[Mapping[str, Any]], Cluster | None], question: Mapping[str, Any]
-) -> Forecast:
+def _forecast_with_retries(query: Query, question: Mapping[str, Any]) -> Forecast:
     from orchestrator.model.disks.forecast import Forecast
 
     for pause in _PAUSES:

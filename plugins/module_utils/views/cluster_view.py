@@ -140,6 +140,10 @@ def _placement_facts(
     is_moving = isinstance(stored, dict) and f"{intents.PREFIX}move/current" in stored
     if not (is_moving or question):
         return {}
+    if question and "details" in question:
+        from . import audit_details  # noqa: PLC0415 - imported only where needed
+
+        return {"details": audit_details.query(client)}
     from ..placement import placement_view  # noqa: PLC0415 - imported only where needed
 
     return placement_view.sections(client, question, is_moving=is_moving)

@@ -18,7 +18,7 @@ from ..mon import monmap
 from ..placement import forecast, losses, placement_view
 from ..placement.crush_map import ONE
 from ..placement.dumped_crush import DumpedCrush
-from . import cluster_view, report_hosts, report_maps
+from . import audit_details, cluster_view, report_hosts, report_maps
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -51,6 +51,7 @@ class Report:
         hosts = {
             name: {**host, **conf} for name, host in report_hosts.Hosts(self._answers).found.items()
         }
+        sections["details"] = audit_details.from_answers(self._answers)
         return {"hosts": hosts, "cluster": {**mons, **sections, "errors": errors}}
 
     def ask(self, question: Json) -> dict[str, Any]:

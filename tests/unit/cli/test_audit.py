@@ -16,6 +16,7 @@ from orchestrator.audit import audit
 from orchestrator.cli import cli
 from orchestrator.cli.audit import bundles, sources
 from orchestrator.workstation.shells import any_cluster
+from tests.fakes.ceph_reports import set_metadata
 
 SHAPE = reports.Shape(hosts=4, pools={"data": 128})
 
@@ -31,7 +32,7 @@ def call(given, *words, command="audit"):
 
 
 def changed(shape=SHAPE, **pool):
-    report = reports.report(shape)
+    report = set_metadata(reports.report(shape), container_image="quay.io/ceph/ceph")
     report["osdmap"]["pools"][0] |= pool
     return report
 

@@ -1,0 +1,104 @@
+"""Reports of Ceph for the tests of the audit, and functions that change them in place."""
+
+import json
+import lzma
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+from bench import reports
+from orchestrator import audit
+from orchestrator.audit.findings import Finding
+from orchestrator.cli.audit import sources
+
+Json = dict[str, Any]
+
+_RISKY_POOLS = ("backups", "scratch_old", "ec-data")
+
+
+def made_up(*, pgs: int = 64, **shape: Any) -> Json:
+    """Return the report of a healthy cluster of cephadm with the pool `data`, on 4 hosts."""
+    report = reports.report(reports.Shape(**{"hosts": 4, "pools": {"data": pgs}, **shape}))
+    return set_metadata(report, container_image="quay.io/ceph/ceph")
+
+
+def real() -> Json:
+    """Return the report of a real cluster of cephadm, with a filesystem and an object store."""
+    packed = Path(__file__).with_name("cephadm_report.json.xz").read_bytes()
+    return dict(json.loads(lzma.decompress(packed)))
+
+
+def real_and_sound() -> Json:
+    """Return the real report without its risky pools, so that it has only hints."""
+    report = real()
+    pools = [pool for pool in report["osdmap"]["pools"] if pool["pool_name"] not in _RISKY_POOLS]
+    report["osdmap"]["pools"] = pools
+    report["health"] = {"status": "HEALTH_OK", "checks": {}, "mutes": []}
+    del report["num_pg_by_osd"]
+    return set_pg_states(report, {"active+clean": sum(pool["pg_num"] for pool in pools)})
+
+
+def findings(report: Json, **answers: Any) -> dict[str, Finding]:
+    """Audit a report, and return the worst finding of each check. `answers` are a host's."""
+    named = {command.replace("_", " "): answer for command, answer in answers.items()}
+    source = sources._of_answers("-", {"report": report, **named})
+    worst_first = audit.audit(source.facts, source.cluster, source.ask).findings
+    return {finding.check.name: finding for finding in reversed(worst_first)}
+
+
+def set_pool(report: Json, index: int = 0, **fields: Any) -> Json:
+    report["osdmap"]["pools"][index] |= fields
+    return report
+
+
+def set_osd_map(report: Json, **fields: Any) -> Json:
+    report["osdmap"] |= fields
+    return report
+
+
+def set_osds(report: Json, osds: Iterable[int], **fields: Any) -> Json:
+    ids = set(osds)
+    for osd in report["osdmap"]["osds"]:
+        if osd["osd"] in ids:
+            osd.update(fields)
+    return report
+
+
+def set_metadata(report: Json, **fields: Any) -> Json:
+    for metadata in report["osd_metadata"]:
+        metadata |= {name: str(value) for name, value in fields.items()}
+    return report
+
+
+def set_version(report: Json, version: str, release: str) -> Json:
+    report["version"], report["monmap"]["min_mon_release_name"] = version, release
+    set_metadata(report, ceph_version=f"ceph version {version} (0123abc) {release} (stable)")
+    return set_osd_map(report, require_osd_release=release)
+
+
+def set_pg_states(report: Json, counts: dict[str, int]) -> Json:
+    report["num_pg_by_state"] = [{"state": state, "num": num} for state, num in counts.items()]
+    return report
+
+
+def raise_check(report: Json, code: str, severity: str = "WARN", *, muted: bool = False) -> Json:
+    health = report["health"]
+    check = {"severity": f"HEALTH_{severity}", "summary": {"message": "so"}, "muted": muted}
+    health["checks"][code] = check
+    if muted:
+        health.setdefault("mutes", []).append({"code": code, "sticky": False})
+    elif health["status"] != "HEALTH_ERR":
+        health["status"] = check["severity"]
+    return report
+
+
+def set_mds_state(report: Json, state: str) -> Json:
+    for filesystem in report["fsmap"]["filesystems"]:
+        for mds in filesystem["mdsmap"]["info"].values():
+            mds["state"] = state
+    return report
+
+
+def remove_gateways(report: Json) -> Json:
+    report.get("servicemap", {}).get("services", {}).pop("rgw", None)
+    return report

@@ -1,0 +1,229 @@
+"""Each check of the audit finds its fault with the right severity, and passes a sound cluster."""
+
+import pytest
+
+from orchestrator.audit import Severity
+from orchestrator.audit.table import CHECKS
+from orchestrator.planning.upgrades import known_versions
+from tests.fakes.ceph_reports import (
+    findings,
+    made_up,
+    raise_check,
+    real_and_sound,
+    remove_gateways,
+    set_mds_state,
+    set_metadata,
+    set_osd_map,
+    set_osds,
+    set_pg_states,
+    set_pool,
+    set_version,
+)
+
+GIB = 1 << 30
+HINT, WARNING, CRITICAL = Severity
+
+
+def all_osds_down():
+    return set_pg_states(set_osds(real_and_sound(), range(5), up=0), {"stale+down": 100})
+
+
+def with_pool_stats(**sums):
+    report = made_up(fill=0.2)
+    report["pool_stats"][0]["stat_sum"] |= sums
+    return report
+
+
+def with_heavy_host(fill):
+    report = made_up(hosts=3, fill=fill)
+    root, first_host, *_ = report["crushmap"]["buckets"]
+    for item in (*first_host["items"], root["items"][0]):
+        item["weight"] *= 3
+    return report
+
+
+def with_class_rule():
+    """Return a report whose second pool has a rule with a device class."""
+    report = made_up(pools={"data": 32, "fast": 32})
+    crush = report["crushmap"]
+    for bucket in list(crush["buckets"]):
+        items = [item | {"id": item["id"] - 100 * (item["id"] < 0)} for item in bucket["items"]]
+        shadow = {"id": bucket["id"] - 100, "name": f"{bucket['name']}~hdd", "items": items}
+        crush["buckets"].append(bucket | shadow)
+    crush["rules"][1]["steps"] = [
+        {"op": "take", "item": -101, "item_name": "default~hdd"},
+        *crush["rules"][0]["steps"][1:],
+    ]
+    return set_pool(report, 1, crush_rule=1, pg_autoscale_mode="on")
+
+
+def with_old_tunable():
+    report = made_up()
+    report["crushmap"]["tunables"] = report["crushmap"]["tunables"] | {"chooseleaf_stable": 0}
+    return report
+
+
+def with_erasure_code(report):
+    set_osd_map(report, erasure_code_profiles={"ec": {"k": "2", "m": "2", "plugin": "isa"}})
+    return set_pool(report, type=3, size=4, min_size=3, erasure_code_profile="ec")
+
+
+def created_by(version):
+    return set_metadata(made_up(), ceph_version_when_created=f"ceph version {version} (0a) squid")
+
+
+def with_maps(count):
+    return made_up() | {"osdmap_first_committed": 1, "osdmap_last_committed": 1 + count}
+
+
+def with_sticky_mute():
+    report = made_up()
+    report["health"]["mutes"] = [{"code": "OSD_FULL", "sticky": True}]
+    return report
+
+
+CASES = [
+    ("ClusterStopped", CRITICAL, "1 of 3 mons", made_up() | {"quorum": [0]}),
+    ("ClusterStopped", CRITICAL, "pause", set_osd_map(made_up(), flags_set=["pausewr"])),
+    ("ClusterStopped", CRITICAL, "on osd.2", set_osds(made_up(), [2], state=["up", "full"])),
+    ("ClusterStopped", CRITICAL, "(muted)", raise_check(made_up(), "OSD_FULL", "ERR", muted=True)),
+    ("PoolStopped", CRITICAL, "is stopped", all_osds_down()),
+    ("PoolStopped", CRITICAL, "pool data is stopped", set_osds(made_up(), range(4), up=0)),
+    ("PoolStopped", CRITICAL, "1 PG as incomplete", set_pg_states(made_up(), {"incomplete": 1})),
+    ("PoolStopped", WARNING, "PG_AVAILABILITY", raise_check(made_up(), "PG_AVAILABILITY")),
+    ("PoolStopped", WARNING, "quota", set_pool(made_up(), flags_names="hashpspool,full")),
+    ("PoolStopped", WARNING, ".mgr", set_osds(made_up(pools={".mgr": 1}), range(8), up=0)),
+    ("FilesystemStopped", CRITICAL, "no MDS", set_mds_state(real_and_sound(), "up:replay")),
+    ("FilesystemStopped", CRITICAL, "so is its pool", all_osds_down()),
+    ("ObjectStoreStopped", CRITICAL, "so is its pool", all_osds_down()),
+    ("ObjectStoreStopped", WARNING, "no RGW", remove_gateways(real_and_sound())),
+    ("DataDamaged", CRITICAL, "2 unfound objects", with_pool_stats(num_objects_unfound=2)),
+    ("DataDamaged", CRITICAL, "OBJECT_UNFOUND", raise_check(made_up(), "OBJECT_UNFOUND")),
+    ("DataDamaged", CRITICAL, "(muted)", raise_check(made_up(), "PG_DAMAGED", "ERR", muted=True)),
+    ("DataDamaged", CRITICAL, "1 PG", set_pg_states(made_up(), {"active+inconsistent": 1})),
+    ("HealthCheckRaised", CRITICAL, "HEALTH_ERR", raise_check(made_up(), "OF_TOMORROW", "ERR")),
+    ("HealthCheckRaised", WARNING, "HEALTH_ERR", raise_check(made_up(), "MGR_MODULE_ERROR", "ERR")),
+    ("HealthCheckRaised", WARNING, "NEARFULL", raise_check(made_up(), "OSD_NEARFULL", muted=True)),
+    ("HealthCheckRaised", HINT, "RECENT_CRASH", raise_check(made_up(), "RECENT_CRASH")),
+    ("RedundancyReduced", WARNING, "1 of 8 OSDs", set_osds(made_up(), [3], up=0)),
+    ("RedundancyReduced", WARNING, "mon.c", made_up() | {"quorum": [0, 1]}),
+    ("RedundancyReduced", WARNING, "MGR_DOWN", raise_check(made_up(), "MGR_DOWN")),
+    ("SeriousCheckMuted", WARNING, "OSD_FULL is muted", with_sticky_mute()),
+    ("NearlyFull", WARNING, "all OSDs are 82% full", made_up(fill=0.82)),
+    ("FullRatiosRaised", WARNING, "full is 0.97", set_osd_map(made_up(), full_ratio=0.97)),
+    ("FullRatiosRaised", HINT, "nearfull is 0.88", set_osd_map(made_up(), nearfull_ratio=0.88)),
+    ("OsdMapsNotTrimmed", WARNING, "33,433", with_maps(33_433)),
+    ("OsdMapsNotTrimmed", HINT, "1,501", with_maps(1_501)),
+    ("VersionWithFault", WARNING, "53729", set_version(made_up(), "16.2.10", "pacific")),
+    ("VersionWithFault", WARNING, "fixed in 17.2.4", set_version(made_up(), "17.2.3", "quincy")),
+    ("VersionWithFault", HINT, "57627", set_version(made_up(), "16.2.11", "pacific")),
+    ("VersionWithFault", WARNING, "after an upgrade", with_erasure_code(created_by("19.2.2"))),
+    (
+        "VersionWithFault",
+        WARNING,
+        "erasure-coded",
+        with_erasure_code(set_version(made_up(), "19.2.2", "squid")),
+    ),
+    ("VersionEndOfLife", WARNING, "2025-01-13", set_version(made_up(), "17.2.9", "quincy")),
+    ("VersionEndOfLife", HINT, "planned", made_up() | {"timestamp": "2027-07-01T00:00:00+0000"}),
+    ("CephxInsecure", WARNING, "CVE-2025-30156", set_version(made_up(), "20.2.3", "tentacle")),
+    ("CephxInsecure", WARNING, "fixed in 19.2.6", set_version(made_up(), "19.2.5", "squid")),
+    ("MemoryOverpromised", WARNING, "whatever", set_metadata(made_up(), mem_total_kb=3 << 20)),
+    ("MemoryOverpromised", HINT, "its default", set_metadata(made_up(), mem_total_kb=6 << 20)),
+    ("FileStoreInUse", WARNING, "8 OSDs", set_metadata(made_up(), osd_objectstore="filestore")),
+    (
+        "CacheTierInUse",
+        WARNING,
+        "of pool a",
+        set_pool(made_up(pools={"a": 8, "b": 8}), 1, tier_of=1),
+    ),
+    ("FailureDomainsUnequal", WARNING, "cannot use 40%", with_heavy_host(0.5)),
+    ("FailureDomainsUnequal", HINT, "host h0 weighs 6.0", with_heavy_host(0.1)),
+    ("AutoscalerBlocked", HINT, "skips fast, as the rule by_host", with_class_rule()),
+    ("PoolWastesCapacity", WARNING, "takes 1.6 TiB", with_pool_stats(num_bytes=100 * GIB)),
+    ("PoolWastesCapacity", HINT, "need 1.2 TiB", with_pool_stats(num_bytes=400 * GIB)),
+    (
+        "AllocationUnitLarge",
+        HINT,
+        "64.0 KiB",
+        set_metadata(made_up(), bluestore_min_alloc_size=65536),
+    ),
+    ("OsdDbSlowOrSmall", HINT, "on an HDD", set_metadata(made_up(), rotational=1)),
+    (
+        "OsdDbSlowOrSmall",
+        HINT,
+        "2.0 GiB for 1.0 TiB",
+        set_metadata(made_up(), bluefs_dedicated_db=1, bluefs_db_size=2 * GIB),
+    ),
+    ("TunablesOld", HINT, "chooseleaf_stable is 0", with_old_tunable()),
+    ("TunablesOld", HINT, "pglog_hardlimit", set_osd_map(made_up(), flags_set=["sortbitwise"])),
+    ("ReweightsLeftOver", HINT, "osd.1 0.80", set_osds(made_up(), [1], weight=0.8)),
+]
+
+
+@pytest.mark.parametrize(
+    ("code", "severity", "evidence", "report"), CASES, ids=[case[0] for case in CASES]
+)
+def test_a_fault_is_found(code, severity, evidence, report):
+    finding = findings(report)[code]
+    assert (finding.severity, evidence in " ".join(finding.evidence)) == (severity, True), finding
+
+
+def test_each_check_has_a_case():
+    in_tests_of_the_command = {
+        *("OneLossLosesData", "OneLossEndsQuorum", "OneLossStopsPool", "OneLossStopsService"),
+        *("NoRoomToRecover", "TooFewCopies", "MinSizeTooLow", "RuleSpreadsTooLittle"),
+        *("FlagLeftOn", "MixedVersions", "UpgradeUnfinished", "CapacityLostToImbalance"),
+        *("TooFewPGs", "TooManyPGs", "NoSpareFailureDomain"),
+    }
+    covered = {case[0] for case in CASES} | in_tests_of_the_command | {"DiskWorn"}
+    assert covered == {check.name for check in CHECKS}
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        made_up(),
+        created_by("19.2.2"),
+        raise_check(made_up(), "RECENT_CRASH", muted=True),
+        set_pg_states(made_up(), {"active+clean": 60, "peering": 2, "creating+activating": 2}),
+        set_osds(made_up(), [0], up=0, weight=0, **{"in": 0}),
+        set_metadata(made_up(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB),
+        with_maps(1_500),
+    ],
+    ids=range(7),
+)
+def test_what_is_harmless_is_no_finding(report):
+    assert findings(report) == {}
+
+
+def test_a_real_sound_cluster_has_only_hints():
+    """It has three hosts, of which one has a single OSD."""
+    severities = {code: found.severity for code, found in findings(real_and_sound()).items()}
+    assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
+
+
+@pytest.mark.parametrize(
+    ("disk", "severity"),
+    [
+        ({"wear_level": 0.74}, None),
+        ({"wear_level": 0.8}, HINT),
+        ({"wear_level": 0.95}, WARNING),
+        ({"wear_level": 0.95, "daemons": []}, None),
+        ({"life_expectancy_max": "2027-02-01T00:00:00.000000+0000"}, WARNING),
+        ({"life_expectancy_max": "0.000000"}, None),
+    ],
+)
+def test_a_worn_disk_is_found_through_a_host(disk, severity):
+    listed = [{"devid": "SSD_1", "daemons": ["osd.1"], **disk}]
+    finding = findings(made_up(), device_ls=listed).get("DiskWorn")
+    assert (finding and finding.severity) == severity
+
+
+def test_each_known_fault_of_the_audit_has_its_source():
+    faults = (
+        *(*known_versions.BAD_VERSIONS, *known_versions.PG_LOG_DUPS),
+        *(*known_versions.FORGED_TICKETS, known_versions.ELASTIC_SHARED_BLOBS),
+    )
+    assert all(fault.source for fault in faults)
+    assert max(known_versions.RELEASES) == known_versions.NEWEST
