@@ -36,6 +36,8 @@ class CrushMap:
     start_cost = 3_000
     """The cost of starting crushtool, expressed as a number of PGs to map."""
 
+    max_threads = 4  # leave CPU time for the mon on this host
+
     seeds_at_once = 16384
     """How many PGs one call of `places` should map. Several calls run side by side."""
 

@@ -62,9 +62,12 @@ class _Choice:
 
 
 class Mapper:
-    """Runs the CRUSH rule of one pool."""
+    """Runs the CRUSH rule of one pool.
 
-    def __init__(self, crush: Json, pool: Json) -> None:
+    With `remembers`, the buckets keep their choices. That makes later runs several times as fast.
+    """
+
+    def __init__(self, crush: Json, pool: Json, *, remembers: bool) -> None:
         weight_sets = crush.get("choose_args", {})
         weight_set = weight_sets.get(str(pool["pool"]), weight_sets.get(_DEFAULT_WEIGHT_SET, ()))
         overrides = {entry["bucket_id"]: entry for entry in weight_set}
@@ -75,7 +78,7 @@ class Mapper:
         }
         self._types = {bucket["id"]: bucket["type_id"] for bucket in crush["buckets"]}
         self._reweights: dict[int, int] = {}
-        self._has_run = False
+        self.remembers = remembers
         self._size = pool["size"]
         rule = {rule["rule_id"]: rule for rule in crush["rules"]}[pool["crush_rule"]]
         self._steps = list(_parse_steps(rule, crush, self._size))
@@ -85,9 +88,7 @@ class Mapper:
         self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
         starts = range(0, len(inputs), _PGS_AT_ONCE)
         batches = (inputs[first : first + _PGS_AT_ONCE] for first in starts)
-        places = [osds for batch in batches for osds in self._run_together(batch)]
-        self._has_run = True
-        return places
+        return [osds for batch in batches for osds in self._run_together(batch)]
 
     def _run_together(self, inputs: Sequence[int]) -> list[list[int]]:
         places: list[list[int]] = [[] for __ in inputs]
@@ -105,8 +106,7 @@ class Mapper:
                     waiting[bucket, row].append((index, r))
             answers = []
             for (bucket, row), requests in waiting.items():
-                # The choices of the first run, which has all PGs, would need too much memory.
-                choose = bucket.choose_again if self._has_run else bucket.choose
+                choose = bucket.choose_again if self.remembers else bucket.choose
                 items = choose([(inputs[index], r) for index, r in requests], row)
                 answers += zip([index for index, __ in requests], items)
         return places

@@ -23,6 +23,7 @@ _TUNABLES = (
     *("chooseleaf_descend_once", "chooseleaf_vary_r", "chooseleaf_stable"),
     *("straw_calc_version", "allowed_bucket_algs"),
 )
+_REMEMBERED_REPLICAS = 150_000  # each needs about 500 bytes
 _RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
 
 
@@ -39,11 +40,12 @@ class DumpedCrush(CrushMap):
     """
 
     start_cost = 0
+    max_threads = 1
     seeds_at_once = 2**32
 
     def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
         self.dump, self._reweights = dump, reweights or {}
-        self._mapped: dict[tuple[object, ...], _Mapping] = {}
+        self._mapped: dict[tuple[int, int, int, range], _Mapping] = {}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
         return self.with_osd(osd, weight, {})
@@ -92,8 +94,11 @@ class DumpedCrush(CrushMap):
     def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
         key = (pool["pool"], pool["crush_rule"], pool["size"], seeds)
         if key not in self._mapped:
-            mapper, inputs = Mapper(self.dump, pool), _inputs(pool, seeds)
+            replicas_so_far = sum(size * len(mapped) for *__, size, mapped in (*self._mapped, key))
+            mapper = Mapper(self.dump, pool, remembers=replicas_so_far <= _REMEMBERED_REPLICAS)
+            inputs = _inputs(pool, seeds)
             self._mapped[key] = _Mapping(mapper, inputs, mapper.places(inputs, self._reweights))
+            mapper.remembers = True  # from now on it only maps the PGs of lost OSDs
         return self._mapped[key]
 
     @cached_property

@@ -21,8 +21,6 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_MAX_PROCESSES = 4  # leave CPU time for the mon on this host
-
 
 class Future:
     """A simulation of the cluster's maps after the edits. The cluster itself is not changed."""
@@ -88,7 +86,7 @@ class Future:
             for first in range(0, entry["pg_placement_num"], at_once)
         ]
         raw: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
-        with ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROCESSES)) as threads:
+        with ThreadPoolExecutor(min(os.cpu_count() or 1, self.crush.max_threads)) as threads:
             answers = threads.map(lambda job: self.crush.places(job[0], job[1], lowered), jobs)
             for (entry, __), places in zip(jobs, answers):
                 raw[entry["pool"]] += places

@@ -30,10 +30,10 @@ OPTIONS = {
 _BUDGET_PER_BUCKET_TYPE = 300_000
 """How much work the recovery forecasts of one level may take, as a number of PGs to map."""
 
-_NEGLIGIBLE_COST = 100_000
+_NEGLIGIBLE_COST = 50_000
 """Up to this much work, recoveries are forecast even if the estimate calls them harmless."""
 
-_COST_OF_LOST_REPLICA = 10
+_COST_OF_REMAPPED_REPLICA = 2
 _NOT_FORECAST = (
     "the cluster is too large to try each loss that may overfill an OSD; use `what-if --lose`"
 )
@@ -127,9 +127,10 @@ class Losses:
     def _cost(self, osds: Collection[int]) -> int:
         """Return the work for the forecast of one recovery, as a number of PGs to map."""
         pools, start_cost = self._maps.pools.values(), self._maps.crush.start_cost
-        lost_replicas = sum(len(self._pgs_on[osd]) for osd in osds)
+        hit_pgs = {pg for osd in osds for pg in self._pgs_on[osd]}
+        remapped_replicas = sum(self._maps.pools[pool].entry["size"] for pool, __ in hit_pgs)
         every_pg = sum(len(pool.pgs) + start_cost for pool in pools)
-        return 1 + every_pg + _COST_OF_LOST_REPLICA * lost_replicas
+        return 1 + every_pg + _COST_OF_REMAPPED_REPLICA * remapped_replicas
 
     @cached_property
     def _estimate(self) -> RecoveryEstimate | HostError:

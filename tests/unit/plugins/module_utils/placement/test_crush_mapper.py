@@ -1,0 +1,194 @@
+"""The placement in Python gives the same OSDs as crushtool, on seeded random CRUSH maps.
+
+`crushtool_checksums.json` has checksums of crushtool's results. With UPDATE_GOLDEN=1, the installed
+crushtool is run, and the file is written again.
+"""
+
+import json
+import os
+import random
+import zlib
+from pathlib import Path
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import (
+    crush_edits,
+    crush_hash,
+    dumped_crush,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.crush_map import (
+    ONE,
+    CrushMap,
+)
+
+CHECKSUMS = Path(__file__).with_name("crushtool_checksums.json")
+SEEDS, PGS = range(60), range(48)
+TYPES = {"osd": 0, "host": 1, "rack": 3, "root": 11}
+ALGORITHMS = ("straw2", "straw2", "straw", "list", "tree", "uniform")
+RULES = (
+    ("chooseleaf MODE 0 type host",),
+    ("chooseleaf MODE 0 type rack",),
+    ("choose MODE 0 type osd",),
+    ("chooseleaf MODE 0 type osd",),
+    ("choose MODE 2 type rack", "chooseleaf MODE 2 type host"),
+    ("choose MODE 3 type host", "choose MODE 2 type osd"),
+    ("chooseleaf MODE 1 type host", "emit", "take default", "chooseleaf MODE -1 type host"),
+)
+
+
+def random_tree(rng, algorithms):
+    """Return the buckets of a root with racks and hosts, and the number of OSDs."""
+    buckets, osds = [], []
+
+    def add_bucket(level, algorithm, items):
+        number = -1 - len(buckets)
+        name = "default" if level == "root" else f"{level}{-number}"
+        about = {"id": number, "name": name, "type_name": level, "type_id": TYPES[level]}
+        buckets.append(about | {"alg": algorithm, "items": items})
+        return {"id": number, "weight": sum(item["weight"] for item in items)}
+
+    def add_host():
+        algorithm, is_mixed = rng.choice(algorithms), rng.random() < 0.5
+        weights = [0, ONE, ONE, 238_419, 5] if is_mixed and algorithm != "uniform" else [3 * ONE]
+        count = rng.randint(1, 6)
+        items = [{"id": len(osds) + n, "weight": rng.choice(weights)} for n in range(count)]
+        osds.extend(items)
+        return add_bucket("host", algorithm, items)
+
+    def add_above(level, items):
+        return add_bucket(level, rng.choice([a for a in algorithms if a != "uniform"]), items)
+
+    racks = [add_above("rack", [add_host() for _ in range(rng.randint(1, 4))]) for _ in range(3)]
+    add_above("root", racks)
+    return buckets, len(osds)
+
+
+def random_tunables(rng):
+    is_oldest = rng.random() < 0.25
+    return {
+        "choose_local_tries": 2 * is_oldest,
+        "choose_local_fallback_tries": 5 * is_oldest,
+        "choose_total_tries": rng.choice([2, 19, 50]),
+        "chooseleaf_descend_once": rng.randint(0, 1),
+        "chooseleaf_vary_r": rng.randint(0, 3),
+        "chooseleaf_stable": rng.randint(0, 1),
+        "straw_calc_version": rng.randint(0, 1),
+        "allowed_bucket_algs": 62,
+    }
+
+
+def random_weight_set(rng, buckets):
+    positions = range(rng.randint(1, 3))
+    return [
+        {
+            "bucket_id": bucket["id"],
+            "weight_set": [[rng.randint(0, 16) / 4 for _ in bucket["items"]] for _ in positions],
+        }
+        for bucket in buckets
+        if bucket["items"]
+    ]
+
+
+def random_case(seed):
+    """Return a CRUSH dump, a pool and reweights. Even seeds have only straw2, and classes."""
+    rng, is_modern = random.Random(seed), seed % 2 == 0
+    buckets, osds = random_tree(rng, ["straw2"] if is_modern else ALGORITHMS)
+    dump = {
+        "devices": [{"id": osd, "name": f"osd.{osd}"} for osd in range(osds)],
+        "types": [{"type_id": number, "name": name} for name, number in TYPES.items()],
+        "buckets": buckets,
+        "rules": [],
+        "tunables": random_tunables(rng),
+    }
+    if is_modern:
+        classes = {osd: "ssd" if osd % 3 == 1 else "hdd" for osd in range(osds)}
+        dump = crush_edits.with_classes(dump, classes, ["hdd", "ssd"])
+    if seed % 4 == 0:
+        dump["choose_args"] = {"-1": random_weight_set(rng, dump["buckets"])}
+    mode = rng.choice(["firstn", "indep"])
+    steps = [
+        *rng.choice([(), ("set_chooseleaf_tries 5", "set_choose_tries 30")]),
+        rng.choice(["take default", "take default class hdd"]) if is_modern else "take default",
+        *(step.replace("MODE", mode) for step in RULES[seed % len(RULES)]),
+        "emit",
+    ]
+    flags = "hashpspool" if seed % 5 else ""
+    pool = {"pool": seed + 1, "crush_rule": 0, "size": rng.randint(2, 6), "flags_names": flags}
+    reweights = {osd: rng.choice([0, 0.25, 0.875]) for osd in rng.sample(range(osds), osds // 5)}
+    return crush_edits.with_rule(dump, "random", steps), pool, reweights
+
+
+def edited(crush, edit):
+    """Apply an edit as `what-if --move` and the forecast of a plan do."""
+    hosts = sorted(name for name in crush.ids if name.startswith("host") and "~" not in name)
+    racks = sorted(name for name in crush.ids if name.startswith("rack") and "~" not in name)
+    return {
+        "none": lambda: crush,
+        "weight": lambda: crush.with_weight(0, 2.5),
+        "move osd": lambda: crush.with_osd(0, 1.5, {"host": hosts[-1]}),
+        "move host": lambda: crush.with_bucket_at(hosts[0], {"rack": racks[-1]}),
+        "new rack": lambda: crush.with_bucket_at(hosts[0], {"rack": "new", "root": "default"}),
+    }[edit]()
+
+
+EDITS = ("weight", "move osd", "move host", "new rack")
+CASES = [
+    *((seed, "none") for seed in SEEDS),
+    *((seed, edit) for seed in SEEDS[2:28:4] for edit in EDITS),
+]
+
+
+def checksum(places):
+    return zlib.crc32(json.dumps(places).encode())
+
+
+@pytest.fixture(scope="module")
+def checksums():
+    if os.environ.get("UPDATE_GOLDEN"):
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(program, "_PATH", os.environ["PATH"])
+            by_case = {f"{seed} {edit}": of_crushtool(seed, edit) for seed, edit in CASES}
+        CHECKSUMS.write_text(json.dumps(by_case, indent=0) + "\n")
+    return json.loads(CHECKSUMS.read_text())
+
+
+def of_crushtool(seed, edit):
+    dump, pool, reweights = random_case(seed)
+    crush = CrushMap(dumped_crush.DumpedCrush(dump).compiled)
+    return checksum(edited(crush, edit).places(pool, PGS, reweights))
+
+
+@pytest.mark.parametrize(("seed", "edit"), CASES)
+def test_python_places_pgs_as_crushtool_does(checksums, seed, edit):
+    dump, pool, reweights = random_case(seed)
+    # Half of the reweights are today's, so that the others remap only the PGs of their OSDs.
+    crush = dumped_crush.DumpedCrush(dump, dict([*reweights.items()][::2]))
+    places = edited(crush, edit).places(pool, PGS, reweights)
+    assert checksum(places) == checksums[f"{seed} {edit}"]
+
+
+def test_the_logarithms_are_those_of_cephs_tables():
+    logs = [(1 << 48) - negative for negative in crush_hash.negative_logs()]
+    assert checksum(logs) == 2641125818
+
+
+def test_a_pool_uses_its_own_weight_set():
+    dump, pool, _ = random_case(4)
+    own = dump | {"choose_args": {"-1": [], str(pool["pool"]): dump["choose_args"]["-1"]}}
+    shared, by_own, without = (
+        dumped_crush.DumpedCrush(crush).places(pool, PGS, {})
+        for crush in (dump, own, dump | {"choose_args": {}})
+    )
+    assert shared == by_own != without
+
+
+def test_an_msr_rule_needs_crushtool(monkeypatch):
+    monkeypatch.setattr(program, "_PATH", "")
+    dump, pool, _ = random_case(2)
+    dump["rules"][0]["steps"].insert(0, {"op": "set_msr_descents", "num": 100})
+    with pytest.raises(HostError, match="unknown step set_msr_descents, and crushtool not found"):
+        dumped_crush.DumpedCrush(dump).places(pool, PGS, {})
