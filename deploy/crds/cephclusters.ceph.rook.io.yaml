@@ -4383,6 +4383,11 @@ spec:
                   format: int64
                   nullable: true
                   description: The last `metadata.generation` that was fully applied.
+                orchestratorVersion:
+                  type: string
+                  nullable: true
+                  description: The version of the orchestrator that has written the phase and the condition
+                    `UpToDate`.
                 overview:
                   type: object
                   properties:
@@ -4400,7 +4405,7 @@ spec:
                             nullable: true
                             description: The name of its Secret.
                       nullable: true
-                      description: The certificates of RGWs and of the dashboard.
+                      description: The certificates that RGWs and the dashboard serve.
                     daemons:
                       type: array
                       items:

@@ -1933,7 +1933,7 @@ spec:
                       nullable: true
                       description: The URLs for HTTPS.
                   nullable: true
-                  description: The URLs of the store.
+                  description: The URLs at which the store answers.
                 info:
                   type: object
                   additionalProperties:
@@ -1957,7 +1957,7 @@ spec:
                   type: integer
                   format: int32
                   nullable: true
-                  description: The number of RGWs, for `kubectl scale`.
+                  description: The number of RGWs that are ready, for `kubectl scale`.
                 selector:
                   type: string
                   nullable: true

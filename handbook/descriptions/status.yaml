@@ -9,6 +9,7 @@ model.crd.status.Status:
   mgr: The mgrs, and the URLs that they serve.
   mon: Mons that are out of quorum.
   observedGeneration: The last `metadata.generation` that was fully applied.
+  orchestratorVersion: The version of the orchestrator that has written the phase and the condition `UpToDate`.
   overview: Which daemons serve, which hosts are unreachable, and which requests are open.
   phase: &phase The state in one word. It is `Ready` when the spec has been applied.
   replication: The pools, directories and zones that are copied to or from other sites.
@@ -135,7 +136,7 @@ model.crd.status.Operation:
 
 model.crd.status.Overview:
   operations: All work that is open and outlasts a run.
-  certificates: The certificates of RGWs and of the dashboard.
+  certificates: The certificates that RGWs and the dashboard serve.
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.
   lastBackup: When `orchestrator backup` last saved the cluster.
   requests: The open requests to take OSDs or hosts out of service.
@@ -224,12 +225,12 @@ kinds.filesystems.group_spec.GroupStatus:
 kinds.object_stores.status.ObjectStoreStatus:
   cephx: *cephx
   conditions: *conditions
-  endpoints: The URLs of the store.
+  endpoints: The URLs at which the store answers.
   info: Details such as the `endpoint` for applications.
   message: *message
   observedGeneration: *generation
   phase: *phase
-  replicas: The number of RGWs, for `kubectl scale`.
+  replicas: The number of RGWs that are ready, for `kubectl scale`.
   selector: The label selector of the RGWs' pods.
 
 kinds.object_stores.status.Cephx:

@@ -18,6 +18,7 @@ from typing import Any
 import jmespath
 from jmespath.exceptions import JMESPathError
 
+from orchestrator import __version__
 from orchestrator.model.applications import losses
 from orchestrator.model.daemons import key_generations, mgr_report, overview
 from orchestrator.model.derived import grouped
@@ -58,6 +59,8 @@ from orchestrator.status import condition_times
 from orchestrator.status.condition_times import LONGEST_TEXT, Cause, Condition
 
 CREATED = "Cluster created successfully"
+WRITER_VERSION = "orchestratorVersion"
+"""The field with the version of the orchestrator that has written the phase and UpToDate."""
 EXPRESSIONS = {
     "health": "status.health.status",
     "checks": "status.health.checks",
@@ -306,6 +309,7 @@ def for_invalid_manifest(
         **condition_times.status_fields(
             _error_condition(message, Cause.MANIFEST_INVALID), previous, now
         ),
+        WRITER_VERSION: __version__,
     }
 
 
@@ -344,6 +348,7 @@ def build_status(
     if final and condition.type != "Deleting":
         condition = deleting_condition()
     status: dict[str, Any] = {**previous, **condition_times.status_fields(condition, previous, now)}
+    status[WRITER_VERSION] = __version__
     if condition.type in {"Ready", "Connected"}:
         status["observedGeneration"] = cluster.generation
     if facts is None:
@@ -365,7 +370,7 @@ def build_status(
     if facts.cluster:
         status["storage"] = {**(previous.get("storage") or {}), **_storage(facts.cluster)}
         status |= key_generations.cluster_status(facts)
-        status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
+        status["version"] = _version(cluster, facts, previous.get("version") or {})
         status = {name: value for name, value in status.items() if name not in {"mon", "nfs"}}
         status |= {"nfs": servers} if (servers := _nfs_servers(facts)) else {}
         status |= (
@@ -539,9 +544,14 @@ def _storage(cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _version(spec: CephCluster, cluster: Cluster, previous: Mapping[str, Any]) -> dict[str, Any]:
-    text = str(_search("mon_version", {"versions": cluster.versions}) or "")
+def _version(cluster: CephCluster, facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the mons' version of Ceph and its image. A new image counts once they run it."""
+    versions = facts.cluster.versions if facts.cluster else {}
+    text = str(_search("mon_version", {"versions": versions}) or "")
     match = re.search(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?", text)
     version = f"{match[1]}-{match[2] or 0}" if match else previous.get("version", "")
-    image = spec.spec.ceph_version.image
+    installed = {host.ceph_version for host in facts.hosts.values()}
+    image = cluster.spec.ceph_version.image
+    if image and version.partition("-")[0] not in installed:
+        image = previous.get("image", image)
     return {**({"image": image} if image else {}), "version": version}

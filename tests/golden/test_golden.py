@@ -91,6 +91,7 @@ def outputs(folder):
     condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
     found = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
     found = status.with_devices(found, plan.devices)
+    del found[status.WRITER_VERSION]  # it changes with each release
     return {
         "plan.txt": _plan_text(cluster, plan, facts) + "\n",
         "variables.yaml": dumps(runs(plan, facts), "yaml") + "\n",

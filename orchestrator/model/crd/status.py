@@ -218,6 +218,7 @@ class Status(Section):
     mon: Mon = Mon()
     nfs: tuple[NfsServer, ...] = ()
     observed_generation: Int64 = 0
+    orchestrator_version: str = ""
     overview: Overview = Overview()
     phase: str = ""
     replication: tuple[Replication, ...] = ()

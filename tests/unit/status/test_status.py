@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from orchestrator import status
+from orchestrator import __version__, status
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, ConfigStep, MgrStep, OsdHost, OsdStep, Plan, Reason
@@ -60,6 +60,7 @@ def test_a_converged_cluster_has_rooks_whole_status():
                 "lastTransitionTime": STAMP,
             },
         ],
+        "orchestratorVersion": __version__,
         "observedGeneration": 1,
         "ceph": {
             "health": "HEALTH_OK",
