@@ -51,6 +51,15 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     return Proposal(steps=(step,), again=recheck_seconds)
 
 
+def are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
+    """Return whether the budgets match the state of the cluster. True if it is to have none."""
+    service = next((service for _, service in _reported_budgets(facts)), None)
+    if service is None or not spec.disruption_management.manage_pod_budgets:
+        return True
+    rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
+    return rules is not None and not plan(spec, facts).steps
+
+
 def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
     was_set = (service.notes.get("draining"), service.notes.get("noout")) == (domain, "true")
     is_known = "osd_flags" not in cluster.unanswered

@@ -12,15 +12,20 @@ from typing import Any
 from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import HostName
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
 from orchestrator.planning import requested_restarts
-from orchestrator.planning.decommissioning import decommission_plan, in_service, leaving_osd
+from orchestrator.planning.decommissioning import (
+    decommission_plan,
+    in_service,
+    leaving_osd,
+    power_off,
+)
 from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
-from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import autoscaler, releases, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
@@ -86,19 +91,11 @@ def _hosts(state: _State) -> Iterator[Operation]:
         )
 
 
-def _power_off_advice(host: str, state: _State) -> str:
-    """Say whether a host in maintenance may still be switched off.
-
-    Another host may have failed since the maintenance was granted.
-    """
-    evaluator = LossEvaluator(state.view, state.cluster)
-    own_domains = [part for part in evaluator.representatives("host") if host in part.hosts]
-    outcome = evaluator.by_rules(own_domains)
-    if not outcome.has_quorum:
-        return "keep it on for now: the quorum needs it"
-    if pools := join_limited(outcome.damage.may_stop):
-        return f"keep it on for now: without it, these pools can stop: {pools}"
-    return "it may be switched off"
+def _power_off_advice(host: HostName, state: _State) -> str:
+    """Say whether a host in maintenance may still be switched off."""
+    obstacle = next(power_off.dependents(state.view, state.cluster, host), "")
+    obstacle = obstacle or power_off.missing_guard(state.spec, state.view, host)
+    return f"keep it on for now: {obstacle}" if obstacle else "it may be switched off"
 
 
 def _osds(state: _State) -> Iterator[Operation]:

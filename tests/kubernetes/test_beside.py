@@ -163,6 +163,7 @@ def test_no_other_node_is_drained_during_a_maintenance(budgeted: Site):
         return {pod["spec"]["nodeName"] for pod in pods if may_evict(budgeted, pod)}
 
     budgeted.orchestrator("host", "maintenance", DRAINED, "--yes")
+    assert evictable() <= {DRAINED}, "the command has ended before the budgets protect the others"
     until(lambda: evictable() == {DRAINED}, 30, "only its pods may go")
     budgeted.orchestrator("host", "return", DRAINED, "--yes")
     until(lambda: evictable() == set(NODES) and allowed(budgeted) == ONE, 60, "any one may go")

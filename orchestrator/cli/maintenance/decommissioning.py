@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 from importlib.util import find_spec
 from typing import NoReturn
 
@@ -19,6 +20,7 @@ from orchestrator.cli.maintenance.request_options import Invocation
 from orchestrator.console import documents, escaping, forecasts, plans
 from orchestrator.console.output import echo
 from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName
 from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import DecommissionStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -34,7 +36,7 @@ from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.procedures import requests
+from orchestrator.workstation.procedures import maintenance, requests
 
 Propose = Callable[[Facts], RequestChange]
 _STORED = (
@@ -65,14 +67,14 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     session.finish(session.work())
 
 
-def store_only(call: Invocation, propose: Propose, final_message: str) -> NoReturn:
-    """Store a harmless request, such as host maintenance, in the mons and exit.
+def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoReturn:
+    """Store the maintenance of a host, wait until its protections are in force, and exit.
 
-    This neither asks for confirmation nor reconciles the cluster. `final_message` is the last
-    message for the user.
+    The request is harmless, so this neither asks for confirmation nor reconciles the cluster.
     """
     session = _Session(call, propose)
     session.store()
+    final_message = f"{host} is in maintenance, and can be switched off"
     reasons = (*session.plan.blocked, *session.plan.notices)
     warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
     if warnings.notices:
@@ -83,6 +85,10 @@ def store_only(call: Invocation, propose: Propose, final_message: str) -> NoRetu
     if call.target.inventories:  # in Kubernetes the operator writes the status
         with suppress(StoreError):  # the request is stored, even if the local disk is full
             session.workstation.refresh(wait_seconds=0)
+    if missing := maintenance.await_guards(session.workstation, host, time.sleep):
+        waits = Reason(code="HostInMaintenance", message=f"keep {host} on for now: {missing}")
+        session.print_result(Result(plan=replace(warnings, blocked=(waits,))))
+        ending.stop(ending.BLOCKED, f"{waits.message}. `orchestrator status` says when it may stop")
     session.print_result(Result(plan=warnings))
     ending.stop(ending.CONVERGED, final_message)
 

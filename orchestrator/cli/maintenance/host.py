@@ -52,9 +52,7 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
     from orchestrator.planning.decommissioning import host_requests
 
     propose = partial(host_requests.maintenance, name=host_name, force=force)
-    decommissioning.store_only(
-        call, propose, f"{host_name} is in maintenance, and can be switched off"
-    )
+    decommissioning.begin_maintenance(call, propose, host_name)
 
 
 @host.command(name="return", epilog=EXIT_CODES)

@@ -8,6 +8,7 @@ import pytest
 
 from orchestrator.cli.maintenance import decommissioning
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
+from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import one_round
 from orchestrator.stores import BusyError
 from orchestrator.workstation import on_hosts
@@ -29,6 +30,7 @@ class Script:
     def __init__(self):
         self.states, self.stored, self.now = [cluster()], [], 0.0
         self.failure, self.busy, self.in_status = "", False, []
+        self.flags = ("noout",)
 
     def plan(self, workstation):
         workstation.world.cache.facts[KEY] = self.states[0]
@@ -50,8 +52,12 @@ class Script:
             raise BusyError("another run is at work")
         return one_round.Result(plan=self.plan(workstation)[0], facts=self.states[0])
 
-    def refresh(self, _station, **_limits):
+    def refresh(self, station, **_limits):
+        """Gather facts after `host maintenance store-c`. The host's bucket has `flags`."""
         self.in_status = list(self.stored)
+        stored = host_requests.maintenance(self.states[0], "store-c").predict_facts(self.states[0])
+        self.states = [in_ceph(stored, osd_flags={"store-c": self.flags})]
+        self.plan(station)
 
     def monotonic(self):
         return self.now
@@ -163,6 +169,13 @@ def test_a_host_may_be_switched_off_only_with_cephs_consent(ask, script, failure
     done = ask("host maintenance store-c")
     assert (done.exit_code, "can be switched off" in done.stderr) == (code, not failure)
     assert failure in done.stderr
+
+
+def test_a_host_without_noout_is_kept_on(ask, script):
+    script.flags = ()
+    done = ask("host maintenance store-c")
+    assert (done.exit_code, "can be switched off" in done.stderr) == (3, False)
+    assert "keep store-c on for now: the CRUSH bucket store-c lacks noout" in done.stderr
 
 
 def test_with_json_standard_output_has_nothing_else(ask):
