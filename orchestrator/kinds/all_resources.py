@@ -161,11 +161,13 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
     for kind, planned in zip(kinds, kind_plans, strict=True):
         names = {child.key: kind.called(child) for child in wanted.of(kind.name)}
         changes = grouped(planned.changes, lambda change: change.object and names[change.object])  # noqa: B023 - used at once
+        later = grouped(planned.later, lambda change: change.object)
         blocked = grouped(planned.blocked, lambda reason: reason.object)
         notices = grouped(planned.notices, lambda reason: reason.object)
         for key, name in names.items():
             plans[key] = ObjectPlan(
                 changes=(*changes.get(None, ()), *changes.get(name, ())),
+                later=(*later.get(None, ()), *later.get(key, ())),
                 blocked=(*blocked.get(None, ()), *blocked.get(key, ())),
                 notices=(*notices.get(None, ()), *notices.get(key, ())),
             )

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
@@ -82,6 +83,12 @@ def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host,
     return {daemon.id: (host, daemon) for host, daemon in facts.daemons(kind)}
 
 
+def directive(view: View, host: Host, daemon: Daemon) -> Directive:
+    """Return the daemon's directive. It is pinned until mons, mgrs and OSDs have the image."""
+    given = view.directive(host, daemon)
+    return replace(given, held=True) if directives.is_image_ahead(view) else given
+
+
 def plan_change(
     kind: DaemonType, wanted: Mapping[str, Any], view: View, reason: str
 ) -> Iterator[Change]:
@@ -93,13 +100,11 @@ def plan_change(
     if placed is None:
         yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
-    if directives.is_image_ahead(view):  # mons, mgrs and OSDs get the new image first
-        return
     host, daemon = placed
     repair = needed_repair(
         host,
         caps.with_lost_user(daemon, view.cluster),
-        view.directive(host, daemon),
+        directive(view, host, daemon),
         record=wanted["record"],
         fsid=view.cluster.fsid if view.cluster else None,
         mons=mon_members.members(view),

@@ -9,11 +9,13 @@ from typing import Any
 
 from orchestrator.kinds import pod_daemons
 from orchestrator.model.applications.workloads import Workload
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.options import config_hashes
 
 _WANTED = "workloads_wanted"
@@ -102,12 +104,12 @@ def plan(
         for name in sorted(surplus)
         if not present[name].held and (served or present[name].problem)
     ]
+    starting = [_waiting(workload) for workload in present.values() if _is_starting(workload)]
+    postponed = _postponed_changes(wanted, present, may_restart=may_restart)
     return ObjectPlan(
         changes=tuple(change for change, _ in pending),
         roles=_roles([entry for _, entry in pending]),
-        blocked=()
-        if pending
-        else tuple(_waiting(workload) for workload in present.values() if _is_starting(workload)),
+        blocked=() if pending else (*starting, *postponed),
         notices=tuple(_skipped_notice(workload) for workload in present.values() if workload.held),
     )
 
@@ -144,6 +146,19 @@ def _creations_and_updates(
         ):
             may_stop = False
             yield _change(Action.UPDATE, entry["name"], why), entry
+
+
+def _postponed_changes(
+    wanted: Sequence[Entry], present: Mapping[str, Workload], *, may_restart: bool
+) -> Iterator[Reason]:
+    """Yield a reason for each Deployment that differs from the manifest and must stay as it is."""
+    records = {entry["name"]: entry["record"] for entry in wanted}
+    for name, workload in present.items():
+        is_edited = workload.record != records.get(name)
+        if workload.held and is_edited and workload.record:
+            yield postponed_edits.reason(f"Deployment {name}", Suspension.LABEL)
+        elif not (may_restart or workload.held) and (is_edited or workload.drifted):
+            yield postponed_edits.reason(f"Deployment {name}", postponed_edits.UPGRADE_ORDER)
 
 
 def _difference(workload: Workload, entry: Entry) -> str:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
-from orchestrator.model.facts import Facts, Host
+from orchestrator.model.facts import Host
 
 _PREFIX = "ceph-orchestrator/"
 ADDRESS = f"{_PREFIX}virtual-address"
@@ -42,10 +42,6 @@ def address(annotations: Annotations) -> str:
 def holds(host: Host, virtual: str) -> bool:
     """Return whether the virtual IP address is currently assigned to this host."""
     return any(text.partition("/")[0] == virtual for text in host.moving_addresses)
-
-
-def is_assigned(virtual: str, facts: Facts) -> bool:
-    return any(holds(host, virtual) for host in facts.hosts.values())
 
 
 def ports(annotations: Annotations) -> tuple[int, int]:

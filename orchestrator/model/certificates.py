@@ -9,6 +9,7 @@ from functools import lru_cache
 from orchestrator.model import confirmations, unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Certificate, DaemonType, Facts
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.shared.certificates import identity
@@ -17,6 +18,7 @@ DASHBOARD = "rook-ceph-dashboard-certificate"
 """The default name of the dashboard's certificate Secret. Only this Secret is optional."""
 OF_GATEWAY = "given_files.certificate.name"
 """The key in a gateway's stored settings (`Daemon.described`) that names its Secret."""
+_SELF_SIGNED_NAMES = ("ceph-dashboard",)
 _SHOWN_NAMES = 8
 METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 
@@ -35,53 +37,45 @@ def of_dashboard(spec: CephClusterSpec) -> str:
 
 
 def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
-    """Return the expiry time of each certificate in use, by the name of its Secret.
+    """Return when the certificates that are served expire, by the name of their Secret.
 
-    An invalid certificate counts as expired. Its real date would hide that the daemons still serve
-    the previous certificate.
+    The Secrets themselves do not count, because a renewal may be waiting, or have failed. If
+    servers have different certificates of one Secret, the earliest time is returned.
     """
-    dated = (
-        pair
-        for pair in sorted(by_secret(facts).items())
-        if pair[1].expires and (pair[0] == dashboard or _is_used(pair[0], facts))
-    )
-    expiry_by_secret = {
-        name: "1970-01-01T00:00:00Z" if certificate.problem else certificate.expires
-        for name, certificate in dated
-    }
-    return dict(
-        sorted(
-            {**dict(_expiries_of_unreadable_secrets(facts, dashboard)), **expiry_by_secret}.items()
-        )
-    )
+    served = [*_expiries_on_hosts(facts), *_expiries_in_pods(facts)]
+    dashboard_certificate = read(_served_by_dashboard(facts))
+    if dashboard_certificate.names != _SELF_SIGNED_NAMES:
+        served.append((dashboard, dashboard_certificate.expires))
+    earliest: dict[str, str] = {}
+    for secret, expires in sorted(served):
+        if secret and expires:
+            earliest.setdefault(secret, expires)
+    return earliest
 
 
-def _expiries_of_unreadable_secrets(facts: Facts, dashboard: str) -> Iterator[tuple[str, str]]:
-    """Yield the expiry time of the served certificate for each Secret that cannot be read.
+def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
+    """Yield the Secret and the expiry time for each gateway and proxy on a host."""
+    secret_by_server = {}
+    for _, gateway in facts.daemons(DaemonType.RGW):
+        if secret := gateway.described.get(OF_GATEWAY):
+            store = gateway.id.rpartition(".")[0]
+            secret_by_server |= {str(gateway.name): secret, f"haproxy.rgw.{store}": secret}
+    for host in facts.hosts.values():
+        for server, pem in host.served_certificates.items():
+            yield secret_by_server.get(server, ""), read(pem).expires
 
-    So the expiry alert also works if the workstation cannot read the Secret.
-    """
-    served = [
-        (daemon.described.get(OF_GATEWAY, ""), host.served_certificates.get(daemon.name, ""))
-        for host, daemon in facts.daemons(DaemonType.RGW)
-    ]
-    for name, pem in (*served, (dashboard, _served_by_dashboard(facts))):
-        if unreadable_secrets.find(name, facts) and (end := read(pem).expires):
-            yield name, end
+
+def _expiries_in_pods(facts: Facts) -> Iterator[tuple[str, str]]:
+    """Yield the Secret and the expiry time that were noted when a store's pods last started."""
+    gateways = {gateway.id: gateway for _, gateway in facts.daemons(DaemonType.RGW)}
+    for store, note in facts.requests.certificates.items():
+        gateway = gateways.get(pod_gateway_id(store))
+        if gateway and (gateway.served_secret or not gateway.ready_pods):
+            yield note.secret, note.expires
 
 
 def _served_by_dashboard(facts: Facts) -> str:
     return facts.cluster.dashboard.served if facts.cluster and facts.cluster.dashboard else ""
-
-
-def _is_used(name: str, facts: Facts) -> bool:
-    """Return whether a Secret is in use.
-
-    In Kubernetes we read only Secrets that manifests name, so all are in use. An inventory may also
-    contain unused Secrets.
-    """
-    served = (gateway.described.get(OF_GATEWAY) for _, gateway in facts.daemons(DaemonType.RGW))
-    return facts.platform.has_secrets or name in served
 
 
 def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
@@ -113,7 +107,7 @@ def read(pem: str) -> Certificate:
 def names_of_dashboard(facts: Facts) -> tuple[str, ...]:
     """Return the names in the dashboard's certificate, or () if it is Ceph's self-signed one."""
     names = read(_served_by_dashboard(facts)).names
-    return () if names == ("ceph-dashboard",) else names
+    return () if names == _SELF_SIGNED_NAMES else names
 
 
 def names_of_store(store: str, facts: Facts) -> set[str]:

@@ -47,6 +47,11 @@ def is_localhost(name: str) -> bool:
     return name.lower().split(".", 1)[0] == "localhost" or name in {"127.0.0.1", "::1"}
 
 
+def pod_gateway_id(store: str) -> str:
+    """Return the Ceph id of a store's gateway pods, as in Rook: `my-store` becomes `my.store.a`."""
+    return f"{store.replace('-', '.')}.a"
+
+
 def daemon_letter(index: int) -> DaemonName:
     """Return Rook's name for the daemon with this index: 0 is a, 25 is z, 26 is aa."""
     if index < 0:

@@ -67,6 +67,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
             *mons.postponed_restart_reasons(view, fsid, mon_locations),
             *mon_stores.store_problem_reasons(view_with_damaged_mons),
             *unreachable_host_reasons(view),
+            *mons.postponed_changes(view, mon_locations),
             *_unanswered_query_reasons(view),
         ),
         notices=(

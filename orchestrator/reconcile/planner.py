@@ -103,7 +103,7 @@ def _planners_and_passes(
     admit = (drop_failed_steps, gate.admit)
     if isinstance(memory.mode, Resources):
         resources = partial(all_resources.propose_resources_only, deleted=memory.mode.deleted)
-        return (resources,), (_list_moves, *admit)
+        return (resources,), (_list_moves, *admit, _explain_delayed_resources)
     if objects.cluster.deleting:
         return (location.propose, deletion_order.propose), admit
     if memory.mode:
@@ -199,6 +199,20 @@ def _list_moves(plan: Plan, _inputs: Inputs) -> Plan:
     The planner of pools evaluates the forecast for these edits itself.
     """
     return replace(plan, edits=tuple(edit for step in plan.steps for edit in step.moves))
+
+
+def _explain_delayed_resources(plan: Plan, _inputs: Inputs) -> Plan:
+    """If the gate has delayed the step, give its reasons to each resource that has changes."""
+    if plan.steps:
+        return plan
+    own_reasons = {reason for resource in plan.resources.values() for reason in resource.blocked}
+    delays = [reason for reason in plan.blocked if reason not in own_reasons and not reason.object]
+    resources = {
+        key: replace(resource, blocked=(*resource.blocked, *delays))
+        for key, resource in plan.resources.items()
+        if resource.changes
+    }
+    return replace(plan, resources={**plan.resources, **resources})
 
 
 def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:

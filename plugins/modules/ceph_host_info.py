@@ -749,7 +749,7 @@ def observe(
         "secrets": secret_digests or {},
         "certificates": {},
         "unreadable_secrets": {},
-        "served_certificates": served_certificates.collect(daemons),
+        "served_certificates": served_certificates.collect(daemons, listening),
         "conf": conf,
         "conf_mark": shared_files.shared_file_id(ceph_install.CONF),
         "running_options": running_options.collect(

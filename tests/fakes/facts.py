@@ -20,7 +20,7 @@ from orchestrator.model.facts import (
     OsdLabel,
     StoredIdentity,
 )
-from orchestrator.model.names import Fsid, HostName, OsdId
+from orchestrator.model.names import Fsid, HostName, OsdId, pod_gateway_id
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
@@ -89,6 +89,18 @@ def silent(name: str) -> Host:
 def daemon(kind: DaemonType, name: str, **values: Any) -> Daemon:
     plain = {"data": True, "keyring": True, "active": "active", "enabled": True, "fsid": OURS}
     return Daemon(type=kind, id=name, **{**plain, **values})
+
+
+def gateway_pods(store: str, **ports: int) -> Daemon:
+    """Return the gateways of a store in Kubernetes, whose Service answers on these ports."""
+    served = {"ready_pods": 1, "served_ports": ports or {"http": 80}, "running_seconds": 60.0}
+    return daemon(DaemonType.RGW, pod_gateway_id(store), **served)
+
+
+def with_daemons(facts: Facts, *daemons: Daemon) -> Facts:
+    """Return the facts with more daemons on the first host."""
+    first = next(iter(facts.hosts.values()))
+    return changed(facts, replace(first, daemons=(*first.daemons, *daemons)))
 
 
 def mon(name: str, **values: Any) -> Daemon:

@@ -175,11 +175,16 @@ def _reconcile(
         removable = removals.without_dependents(deleted, all_children)
         return _apply_and_remove(work, to_apply, removable, len(deleted))
     elif to_apply or deleted:
-        for resource in to_apply:
-            if not resource.phase:
-                work.writer.write_status(resource, WAITING)
-        return WAITING_SECONDS
+        return _wait_for_ceph(work, to_apply)
     return RESYNC_SECONDS
+
+
+def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:
+    """Tell new and edited resources that Ceph is not ready. Returns the seconds to wait."""
+    for resource in resources:
+        if resource.has_outdated_status:
+            work.writer.write_status(resource, WAITING)
+    return WAITING_SECONDS
 
 
 def _apply_and_remove(
@@ -201,7 +206,7 @@ def _apply_and_remove(
 
     before = work.gather_and_plan(valid, removable)
     if before is None:
-        return WAITING_SECONDS
+        return _wait_for_ceph(work, valid)
     step = before.plan.first
     if not step:
         return _report_and_schedule(work, before, (), set(), deleted_count)

@@ -11,6 +11,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import replicated, states
 from orchestrator.kinds.states import Phase
+from orchestrator.model import certificates
 from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import overview
@@ -45,9 +46,10 @@ class Reporter:
     ) -> None:
         """Write the daemon counts to the CephCluster's status, and pass the plan to the view."""
         counts, stamp = overview.wanted_by_resources(wanted), timestamp(self.managed.world.now())
+        dashboard = certificates.of_dashboard(wanted.cluster.spec)
 
         def counted(old: dict[str, Any]) -> dict[str, Any]:
-            new = overview.with_counts(old, facts, counts, stamp)
+            new = overview.with_counts(old, facts, counts, stamp, dashboard)
             return old if overview.numbers(new) == overview.numbers(old) else new
 
         self.managed.statuses.change(self.managed.key, counted)

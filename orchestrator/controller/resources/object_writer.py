@@ -78,7 +78,7 @@ class ObjectWriter:
         """
         needed = resource.kind.remove and resource.kind.has_finalizer
         has_finalizer = self.try_write(resource, self.objects.hold) if needed else True
-        if has_finalizer and not resource.phase:
+        if has_finalizer and resource.has_outdated_status:
             self.write_status(resource, BEGUN)
         return has_finalizer
 

@@ -2,8 +2,13 @@
 
 from collections.abc import Iterator
 
-from orchestrator.kinds.daemon_sets.ports import of_daemon
-from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways, options
+from orchestrator.kinds.object_stores.rgw import (
+    addresses,
+    foreign_gateways,
+    gateways,
+    options,
+    served,
+)
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
@@ -21,6 +26,7 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     Outside Kubernetes, the endpoint of a new store is not known yet. Host and port are then
     empty, and the Ansible module finds a gateway later.
     """
+    store = served.store_for_clients(store, facts)
     known_endpoints = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]
     advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
@@ -55,11 +61,6 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
         if adopted.zone == store.key.name:
             yield adopted.bound_address or addresses.of_host(adopted.host), str(adopted.ports[0])
     our_gateways = gateways.existing_gateways(store.key.name, facts)
-    wanted = options.http_port(store.spec)
-    for host, gateway in sorted(
-        our_gateways, key=lambda pair: not pair[1].running or pair[1].stuck
-    ):
-        # A change of the port may be refused, so applications get the new port only once the
-        # gateway listens on it.
-        ports = of_daemon(host, gateway.name) or [wanted]
-        yield addresses.of_host(host), str(wanted if wanted in ports else ports[0])
+    for host, gateway in sorted(our_gateways, key=lambda pair: not served.answers(pair[1])):
+        listener = served.listener(host, gateway, store.spec)
+        yield listener.address, str(listener.port)

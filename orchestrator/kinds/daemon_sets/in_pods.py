@@ -4,12 +4,15 @@ A daemon's `record` is the hash of the configuration that we deployed it with. T
 directive is set while it is suspended, for example during maintenance.
 """
 
+from dataclasses import replace
+
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import rollout
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
+from orchestrator.planning.daemons import postponed_edits
 
 
 def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPlan:
@@ -36,7 +39,13 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         if daemon.id not in wanted.ids and not view.directive(host, daemon).rest
     ]
     creations = [work for work in pending.values() if work.change.action is Action.CREATE]
-    return rollout.plan(wanted, members, creations, removals)
+    ordered = rollout.plan(wanted, members, creations, removals)
+    postponed_removals = (
+        postponed_edits.reason(f"{daemon.name} (its removal)", suspension)
+        for host, daemon in wanted.present
+        if daemon.id not in wanted.ids and (suspension := view.directive(host, daemon).rest)
+    )
+    return replace(ordered, blocked=(*ordered.blocked, *postponed_removals))
 
 
 def _member(
@@ -52,6 +61,8 @@ def _member(
     outage = rollout.outage(host, daemon, why, view.namespace) if why else None
     if down:  # if it needs a change, the error of that change is more useful
         outage = None if work else starting or outage
+    directive = pod_daemons.directive(view, host, daemon)
+    record = wanted.describe(daemon.id)["record"]
     # A Deployment without a config hash was created by Rook. Taking it over only writes
     # annotations, and restarts nothing.
     return rollout.Member(
@@ -60,5 +71,6 @@ def _member(
         outage=outage,
         work=work,
         restarts=bool(daemon.record),
-        rest=view.directive(host, daemon).rest,
+        postponed=tuple(postponed_edits.reasons(daemon, directive, record)),
+        rest=directive.rest,
     )

@@ -22,6 +22,7 @@ from orchestrator.model.spec.kube import Placement
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning import firewall, gate
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
@@ -263,12 +264,11 @@ class HostSet:
         member = rollout.Member(
             daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
         )
-        if (
-            not host.reachable
-            or directive.held
-            or directive.rest
-            or daemon.id in self._port_conflicts
-        ):
+        if directive.held or directive.rest:
+            record = self.wanted.describe(daemon.id)["record"]
+            postponed = postponed_edits.reasons(daemon, directive, record)
+            return replace(member, postponed=tuple(postponed))
+        if not host.reachable or daemon.id in self._port_conflicts:
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:

@@ -3,11 +3,11 @@
 `host.held_ports` has the ports that are in use (`listens`) or reserved for a daemon.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.facts import DaemonType, HeldPort, Host
+from orchestrator.model.facts import Daemon, DaemonType, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
@@ -16,6 +16,22 @@ from orchestrator.model.view import View
 def of_daemon(host: Host, name: str) -> list[int]:
     """Return the ports that a daemon has now."""
     return sorted({port.port for port in host.held_ports if port.daemon == name})
+
+
+def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int] = ()) -> int:
+    """Return the port at which clients reach a daemon, whose manifest asks for the port `wanted`.
+
+    An edit of the port may be waiting, or have failed. If the daemon is not seen to listen, the
+    result is the port of its last successful start. Ports in `ignored` are never chosen.
+    """
+    own_ports = [port for port in host.held_ports if port.daemon == daemon.name]
+    listening = [port.port for port in own_ports if port.listens]
+    last_started = [int(daemon.described.get("port", 0))]
+    configured = [port.port for port in own_ports]
+    for candidates in (listening, last_started, configured):
+        if usable := sorted(set(candidates) - {0, *ignored}):
+            return wanted if wanted in usable else usable[0]
+    return wanted
 
 
 def rivals(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPort]:

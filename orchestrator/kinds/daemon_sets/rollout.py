@@ -24,6 +24,7 @@ class Member:
     - `outage`: the message for the user if it is not serving
     - `work`: the change that it needs. `restarts` is True if that may stop its process.
     - `blocker`: why the safety gate does not let it stop now
+    - `postponed`: the reasons that report a change which its directive forbids now
     - `rest`: set if the daemon is suspended, as on a host in maintenance
     """
 
@@ -33,6 +34,7 @@ class Member:
     work: DaemonChange | None = None
     restarts: bool = False
     blocker: Reason | None = None
+    postponed: tuple[Reason, ...] = ()
     rest: Suspension | None = None
 
     @property
@@ -69,6 +71,7 @@ def plan(
         pending.change for pending in (*restarts, *removals) if pending not in (*work, *surplus)
     )
     blocked = [member.outage for member in members if member.outage and not member.rest]
+    blocked += [reason for member in members for reason in member.postponed]
     if later and awaited:
         names = ", ".join(change.subject for change in later)
         text = f"{wanted.owner}: the change of {names} waits for {', '.join(awaited)} to serve"

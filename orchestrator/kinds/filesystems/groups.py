@@ -116,7 +116,8 @@ def client_profile(child: Child[GroupSpec]) -> ClientProfile:
 
 def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the status fields that are specific to a CephFilesystemSubVolumeGroup."""
-    del facts
+    if _stored_hash(child, facts) != module_input(child)["record"]:
+        return {"info": {}}  # the pinning of the manifest is not applied yet
     pin_type, value = (child.spec.pinning.chosen or SPREAD)[0]
     return {"info": {"pinning": f"{pin_type}={value:g}"}}
 

@@ -1,5 +1,6 @@
 """Returns the address at which clients mount the exports of a CephNFS. They need no key."""
 
+from orchestrator.kinds.daemon_sets import ports
 from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.rgw import addresses
@@ -11,13 +12,18 @@ from orchestrator.shared.ips import bracket_ipv6
 
 
 def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
-    hosts = [
-        host for host, daemon in servers.existing(child.key.name, facts).values() if daemon.serves
+    serving = [
+        (host, daemon)
+        for host, daemon in servers.existing(child.key.name, facts).values()
+        if daemon.serves
     ]
-    if not hosts:
+    if not serving:
         return Access(problem="none of its servers runs; `orchestrator run` starts them")
-    virtual, port = addon_requests.address(child.annotations), child.spec.server.port
-    server = virtual if addon_requests.is_assigned(virtual, facts) else addresses.of_host(hosts[0])
+    virtual = addon_requests.address(child.annotations)
+    with_virtual = [placed for placed in serving if addon_requests.holds(placed[0], virtual)]
+    host, daemon = (with_virtual or serving)[0]
+    server = virtual if with_virtual else addresses.of_host(host)
+    port = ports.served_port(host, daemon, child.spec.server.port)
     source = bracket_ipv6(server)
     example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"
     return Access(values={"server": server, "port": str(port)}, example=example)

@@ -15,7 +15,7 @@ from orchestrator.kinds.object_stores import (
 )
 from orchestrator.kinds.object_stores.layouts import StoreLayout
 from orchestrator.kinds.object_stores.reported import is_external
-from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, options, vault
+from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, options, served, vault
 from orchestrator.kinds.object_stores.rgw.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.rgw.gateway_secrets import GatewaySecrets
 from orchestrator.kinds.object_stores.rgw.gateways import Gateways
@@ -186,13 +186,33 @@ class ComparedStore:
         ]
 
     @property
+    def awaits_service(self) -> bool:
+        """Whether the store is in Kubernetes, and no port of its Service answers.
+
+        Without a cluster the plan is only a preview, which must show the mistakes of users too.
+        """
+        if not self._platform.has_services or self._facts.cluster is None:
+            return False
+        return served.store_in_pods(self._child, self._facts) is None
+
+    @property
+    def is_rolled_out(self) -> bool:
+        """Whether all gateways serve, with the configuration of the manifest."""
+        plan = self.gateways.plan
+        all_serve = all(gateway.serves for _, gateway in self.gateways.present)
+        return all_serve and not (plan.work or plan.later or plan.blocked)
+
+    @property
     def endpoints(self) -> list[str] | None:
         """The URLs at which other zones reach the gateways. None if they are not certain yet."""
         if isinstance(self.gateways, PodGateways):
-            return [secrets.endpoint(self._child)]
+            return [secrets.endpoint(served.store_for_clients(self._child, self._facts))]
         if advertised := addresses.advertised(self.spec):
             return [advertised]
-        urls = [addresses.of_gateway(host, self.spec) for host in self.gateways.hosts]
+        urls = [
+            served.listener(host, gateway, self.spec).url for host, gateway in self.gateways.present
+        ]
+        urls += [addresses.of_gateway(host, self.spec) for host in self.gateways.plan.new.values()]
         return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
 
     def _api_notices(self) -> Iterator[Reason]:

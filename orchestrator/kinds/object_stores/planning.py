@@ -58,7 +58,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     local = {store.key for store in compared}
     others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
     noted = (
-        store.secrets.plan_certificate_note(is_served=not store.gateways.plan.work).about(store.key)
+        store.secrets.plan_certificate_note(is_served=store.is_rolled_out).about(store.key)
         for store in compared
         if not store.blocked and not any(store.secrets.certificate_errors())
     )
@@ -97,7 +97,8 @@ def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
 def _usability(store: ComparedStore) -> Usability:
     """Return whether users and buckets can be created in a store.
 
-    If its gateways exist, a problem with their Secrets does not count.
+    If its gateways exist, a problem with their Secrets does not count. In Kubernetes the store's
+    Service must answer first, because its address goes into Secrets and ConfigMaps.
     """
     blocked = [
         reason
@@ -105,7 +106,7 @@ def _usability(store: ComparedStore) -> Usability:
         if not (store.gateways.present and _concerns_only_gateways(reason))
     ]
     if not blocked:
-        return Usability.USABLE
+        return Usability.COMING if store.awaits_service else Usability.USABLE
     return Usability.COMING if any(reason.transient for reason in blocked) else Usability.REFUSED
 
 

@@ -8,12 +8,13 @@ from typing import Any
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import external, host_removal, planning
 from orchestrator.kinds.object_stores.rgw.gateways import belongs_to_store
-from orchestrator.kinds.object_stores.rgw.pod_gateways import RGW, daemon_id
+from orchestrator.kinds.object_stores.rgw.pod_gateways import RGW
 from orchestrator.kinds.object_stores.shared_pools import metadata_pool
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import UNKNOWN
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
@@ -56,7 +57,7 @@ def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> Obje
 
 def _has_gateways(store: str, facts: Facts) -> bool:
     return any(
-        daemon.id == daemon_id(store) or belongs_to_store(store, daemon.id)
+        daemon.id == pod_gateway_id(store) or belongs_to_store(store, daemon.id)
         for _, daemon in facts.daemons(RGW)
     )
 
@@ -100,11 +101,11 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
     store = child.key.name
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
-    user = RGW.about.entity(daemon_id(store))
+    user = RGW.about.entity(pod_gateway_id(store))
     entry = {
         "name": store,
         **what,
-        "gateways": [{"id": daemon_id(store)}],
+        "gateways": [{"id": pod_gateway_id(store)}],
         "settings": [
             {"section": option.section, "name": option.name}
             for option in cluster.config
@@ -153,7 +154,7 @@ def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
 
     The user is deleted last. So if the user exists, the store's removal is unfinished.
     """
-    user = RGW.about.entity(daemon_id(store))
+    user = RGW.about.entity(pod_gateway_id(store))
     existing = {pool.name for pool in cluster.pools or ()}
     return any(ceph_user.entity == user for ceph_user in cluster.auth) or not existing.isdisjoint(
         pools

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.kinds.object_stores.rgw import options, served
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
@@ -14,14 +14,15 @@ from orchestrator.shared.ips import bracket_ipv6
 def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the status fields that are specific to a CephObjectStore.
 
-    They are the endpoints, plus `replicas` and `selector` for the scale subresource.
+    They are the endpoints that answer, plus `replicas` and `selector` for the scale subresource.
     """
-    plain, secure = endpoints(child)
+    served_store = served.store_in_pods(child, facts)
+    plain, secure = endpoints(served_store) if served_store else ([], [])
     urls = {"endpoint": plain, "secureEndpoint": secure}
     return {
         "info": {name: listed[0] for name, listed in urls.items() if listed},
         "endpoints": {"insecure": plain, "secure": secure},
-        "replicas": 0 if is_external(child.spec) else max(1, child.spec.gateway.instances),
+        "replicas": served.ready_pods(child, facts),
         "selector": "" if is_external(child.spec) else _selector(child),
         **({} if is_external(child.spec) else key_generations.daemon_status(facts, "rgw")),
     }

@@ -11,7 +11,8 @@ from orchestrator.kinds.mirroring import tokens
 from orchestrator.kinds.mirroring.changes import after_deletion
 from orchestrator.kinds.pools import mirroring, owners, planning
 from orchestrator.kinds.pools.spec import BlockPoolSpec
-from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -113,12 +114,23 @@ def _has_leftovers(name: str, cluster: Cluster) -> bool:
     return name not in used and any(rule.name == name for rule in cluster.crush_rules or ())
 
 
+def _layout_in_ceph(pool: Pool, cluster: Cluster) -> dict[str, str]:
+    """Return the pool's type and failure domain. An edit of either may have been refused."""
+    return {
+        "type": "Erasure Coded" if pool.erasure_coded else "Replicated",
+        "failureDomain": _failure_domains(cluster).get(pool.rule, ""),
+    }
+
+
+@derived
+def _failure_domains(cluster: Cluster) -> Mapping[str, str]:
+    return {rule.name: rule.failure_domain for rule in cluster.crush_rules}
+
+
 def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only pools have."""
-    name, spec = planning.pool_name(child), child.spec
-    pool = known.pools(facts.cluster).get(name)
-    kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"
-    info = {"type": kind, "failureDomain": spec.failure_domain}
+    pool = known.pools(facts.cluster).get(planning.pool_name(child))
+    info = _layout_in_ceph(pool, facts.cluster) if pool and facts.cluster else {}
     if tokens.has_secret(child, facts):
         info["rbdMirrorBootstrapPeerSecretName"] = tokens.secret_name(child)
     fields = {"info": info, **mirroring.pool_status(child, facts)}

@@ -60,6 +60,12 @@ class Daemon(Supervised):
     - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
     - `stuck`: startup has failed but the process has not exited, so it needs a restart
 
+    For gateways in Kubernetes:
+
+    - `ready_pods`: how many pods of the Deployment get requests from the Service
+    - `served_ports`: the Service's ports on which all these pods listen, as `http` and `https`
+    - `served_secret`: the Secret with the certificate of these pods
+
     For mons:
 
     - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
@@ -109,6 +115,9 @@ class Daemon(Supervised):
     store: Store = Store.USUAL
     not_serving: str = ""
     stuck: bool = False
+    ready_pods: int = 0
+    served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)
+    served_secret: str = ""
     unit: str = ""
     image: str = ""
     outdated: str = ""

@@ -194,17 +194,26 @@ class Loss:
 class CertificateNote:
     """The `digest` of an object store's first certificate, and the `names` that its pods serve.
 
-    `document` has all stored fields.
+    The served certificate is from the Secret `secret`, and ends at `expires`. `document` has all
+    stored fields.
     """
 
     digest: str = ""
     names: tuple[str, ...] = ()
+    secret: str = ""
+    expires: str = ""
     document: Raw = field(default_factory=dict)
 
     @classmethod
     def parse(cls, document: Raw) -> Self:
         names = tuple(text_at(document, "names").split())
-        return cls(digest=text_at(document, "digest"), names=names, document=document)
+        return cls(
+            digest=text_at(document, "digest"),
+            names=names,
+            secret=text_at(document, "secret"),
+            expires=text_at(document, "expires"),
+            document=document,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -20,6 +20,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.subjects import Subject
 from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
     merge_ceph_conf_changes,
@@ -71,7 +72,10 @@ def steps(context: Context) -> Iterator[MgrStep]:
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
-    """Report the mgrs whose restart must wait, because another mgr is down after its restart."""
+    """Report the mgrs whose restart must wait: they are suspended, or another one is not back."""
+    yield from postponed_edits.of_suspended(
+        context.view, DaemonType.MGR, lambda host, mgr: _target(context, mgr.id, host.name).record
+    )
     failed = _failed_restarts(context)
     waiting = [item.change.subject for item in _repairs(context) if item.needs_own_step]
     if failed and waiting:

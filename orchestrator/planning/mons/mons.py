@@ -25,6 +25,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
@@ -203,6 +204,14 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
         first=[together, *one_by_one] if together else one_by_one,
         last=[conf_only] if conf_only else [],
         waiting=tuple(waiting),
+    )
+
+
+def postponed_changes(view: View, mons: Mons) -> Iterator[Reason]:
+    """Report the suspended mons that differ from the manifest."""
+    records = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.placed}
+    return postponed_edits.of_suspended(
+        view, DaemonType.MON, lambda _host, mon: records.get(mon.id, mon.record)
     )
 
 

@@ -34,6 +34,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
 from orchestrator.planning.crush.crush_names import crush_name
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.network import network_options
@@ -158,6 +159,11 @@ def plan_osds(context: Context) -> OsdPlan:
             return osds_on_pvcs[daemon.osd_uuid].record
         return hashes.of(host, daemon)
 
+    def hash_if_selected(host: Host, daemon: Daemon) -> str:
+        """Return the expected hash. Edits do not reach hosts that the manifest omits."""
+        is_selected = daemon.claim or context.disk_inventory.selector(host) is not None
+        return expected_hash(host, daemon) if is_selected else daemon.record
+
     canaries = osd_canaries.evaluate_canaries(context, expected_hash)
     restart_round = osd_restarts.plan_round(
         context, waiting, None if known is None else len(known), canaries
@@ -172,6 +178,7 @@ def plan_osds(context: Context) -> OsdPlan:
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *restart_round.blocked,
+            *postponed_edits.of_suspended(context.view, DaemonType.OSD, hash_if_selected),
             *pvc_reasons.blocking_reasons(context, groups),
         ),
         notices=(

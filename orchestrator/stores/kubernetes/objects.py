@@ -101,6 +101,12 @@ class ChildResource:
         return self.phase == named and condition.get("status") != "False"
 
     @property
+    def has_outdated_status(self) -> bool:
+        """Whether the object has no status yet, or was edited after it became ready."""
+        observed = (self.raw.get("status") or {}).get("observedGeneration", self.generation)
+        return not self.phase or (self.ready and observed != self.generation)
+
+    @property
     def message(self) -> str:
         """The message in the object's status that says why the object is not ready."""
         condition = condition_times.find_condition(self.raw.get("status") or {}, states.READY)

@@ -58,25 +58,28 @@ def _problems(entry: Mapping[str, Any], texts: Mapping[str, Any]) -> Iterator[st
     yield from (f"ceph_secrets has no value for {name}" for name in texts if texts[name] is None)
     for path in (path for path in entry["mounts"].values() if not Path("/", path).exists()):
         yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
-    if "certificate" in texts and not _is_valid_key_pair(
-        texts["certificate"], texts.get("key", "")
-    ):
-        secret = entry["given_files"]["certificate"]["name"]
-        yield f"{secret} of ceph_secrets needs a certificate and its key, as PEM without a password"
+    if "certificate" in texts and (why := _tls_problem(texts["certificate"], texts.get("key", ""))):
+        yield f"{entry['given_files']['certificate']['name']} of ceph_secrets {why}"
     if "BEGIN CERTIFICATE" not in texts.get("cabundle", "BEGIN CERTIFICATE"):
         yield f"{entry['given_files']['cabundle']['name']} of ceph_secrets has no certificate"
 
 
-def _is_valid_key_pair(certificate: str, key: str) -> bool:
+def _tls_problem(certificate: str, key: str) -> str:
+    """Return why this host's OpenSSL refuses the certificate or its key, or ""."""
     with os.fdopen(os.memfd_create("certificate"), "w") as file:
         file.write(f"{certificate}\n{key}")
         file.flush()
         try:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(f"/proc/self/fd/{file.fileno()}", password="")
-        except ssl.SSLError:
-            return False
-    return True
+        except ssl.SSLError as error:
+            if str(error.reason).endswith(("_TOO_SMALL", "_TOO_WEAK")):
+                return (
+                    f"is too weak for this host's OpenSSL ({error.reason}); "
+                    "use RSA with 2048 bits or more, and SHA-256"
+                )
+            return "needs a certificate and its key, as PEM without a password"
+    return ""
 
 
 def remove_others(data_dir: str, wanted: Sequence[ManagedFile]) -> None:

@@ -5,21 +5,43 @@ from __future__ import annotations
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from ..host import found_addons
-from ..shared import certificates
-from . import found_daemons, given_files
+from ..shared import certificates, probes
+from . import endpoints, found_daemons, given_files
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from ..host.listeners import HeldPort
 
 
-def collect(daemons: Iterable[found_daemons.Daemon]) -> dict[str, str]:
+def collect(daemons: Iterable[found_daemons.Daemon], ports: Sequence[HeldPort]) -> dict[str, str]:
+    """Return the certificate of each gateway and proxy that we have given one.
+
+    A process reads its file only when it starts or reloads, so we ask the process. If it does not
+    answer, the result is the file, which it will serve next.
+    """
     served = {}
     for name, path in _paths(daemons):
         with suppress(OSError):
-            served[name] = certificates.first_in(path.read_text("ascii", "replace"))
+            in_file = certificates.first_in(path.read_text("ascii", "replace"))
+            presented = (probes.certificate_at(*listener) for listener in _listeners(name, ports))
+            served[name] = next(filter(None, presented), in_file)
     return served
+
+
+def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
+    """Return the addresses and ports at which a gateway or proxy accepts TLS."""
+    kind, __, daemon_id = name.partition(".")
+    if kind == "rgw":
+        tls_ports = {port for port, __, tls in endpoints.configured(kind, daemon_id, "") if tls}
+        own_ports = (port for port in ports if port.daemon == name and port.port in tls_ports)
+        return [(port.address or "127.0.0.1", port.port) for port in own_ports]
+    state_file = found_addons.stored(name)
+    address = urlsplit(state_file.get("probe", "")).hostname
+    return [(address, port) for port in state_file.get("ports", [])[1:] if address]
 
 
 def _paths(daemons: Iterable[found_daemons.Daemon]) -> Iterator[tuple[str, Path]]:

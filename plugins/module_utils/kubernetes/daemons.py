@@ -15,6 +15,7 @@ from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
 from . import identity as kubernetes_identity
 from . import replacement as kubernetes_replacement
+from . import served_gateways
 from .pods import mgr as kubernetes_mgr
 from .pods import mon as kubernetes_mon
 from .pods import osd as kubernetes_osd
@@ -300,8 +301,10 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         return _osd_report(report, snapshot, deployment, stale="stale" in report)
     if kind in kubernetes_cluster.OF_OBJECTS:
         labels = deployment["spec"]["selector"]["matchLabels"]
-        pods = (pod for pod in snapshot.pods if _matches(pod, labels))
+        pods = [pod for pod in snapshot.pods if _matches(pod, labels)]
         report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
+        if kind == "rgw":
+            report.update(served_gateways.report(deployment, pods, snapshot.services))
     return _mark_if_outdated(report, outdated=outdated)
 
 

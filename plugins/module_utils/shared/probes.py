@@ -33,6 +33,17 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
     return f"port {port} answers with the HTTP status {answer.status}" if broken else ""
 
 
+def certificate_at(address: str, port: int) -> str:
+    """Return the certificate that the server at this port presents, as PEM, or ""."""
+    try:
+        with closing(_connection(address, port, tls=True)) as connection:
+            connection.connect()
+            certificate = connection.sock.getpeercert(binary_form=True)
+    except OSError:
+        return ""
+    return ssl.DER_cert_to_PEM_cert(certificate) if certificate else ""
+
+
 def _connection(address: str, port: int, *, tls: bool) -> http.client.HTTPConnection:
     if not tls:
         return http.client.HTTPConnection(address, port, timeout=_SECONDS)

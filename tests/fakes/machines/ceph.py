@@ -190,6 +190,10 @@ class Ceph:
             "df": {"pools": {}},
             "failure_domains": [],
             "pools": [dict(pool) for pool in self.pools.values()],
+            "crush_rules": [
+                {"name": pool["rule"], "root": "default", "failure_domain": "host"}
+                for pool in self.pools.values()
+            ],
             "filesystems": [dict(one) for one in self.filesystems.values()],
             "made": dict(self.made),
             "status": {

@@ -49,6 +49,8 @@ class MdsClient(Client):
 class Serving(Living):
     """`started` has the time at which each running MDS, gateway and NFS server began.
 
+    `entries` has the description with which each of them was last set up.
+
     `has_unseen_failure` is true during a step if a host has failed since the look. Nothing asks
     again whether these daemons serve, so what their clients lose then is put down to the fault.
 
@@ -61,6 +63,7 @@ class Serving(Living):
     mds_map: MdsMap | None = None
     started: dict[str, float] = field(default_factory=dict)
     misconfigured: set[str] = field(default_factory=set)
+    entries: dict[str, dict] = field(default_factory=dict)
     has_unseen_failure: bool = False
     is_admin_asking: bool = False
 
@@ -134,7 +137,15 @@ class Serving(Living):
             if unit.type in _USERS and unit.active == "active":
                 daemon["not_serving"] = self._why_not_serving(unit)
                 daemon["running_seconds"] = self.clock - self.started[f"{unit.type}.{unit.id}"]
-        return {**report, "binaries": [*report["binaries"], *_PROGRAMS]}
+        ports = [
+            {"port": port, "daemon": name} for name, port in self.gateway_ports(machine).items()
+        ]
+        return {**report, "binaries": [*report["binaries"], *_PROGRAMS], "held_ports": ports}
+
+    def gateway_ports(self, machine):
+        """Return the port of each gateway that serves on this host."""
+        gateways = (f"rgw.{gateway}" for gateway in self.serving("rgw"))
+        return {name: self.entries[name]["port"] for name in gateways if name in machine.units}
 
     def view(self):
         view = Living.view(self)
@@ -241,6 +252,7 @@ class Serving(Living):
         name = f"{unit.type}.{unit.id}"
         self.renew(machine, variables, name)
         daemons.start(self, machine, unit.type, unit.id, entry["record"])
+        self.entries[name] = entry
         is_fatal = FATAL_OPTION in entry.get("settings", ())
         (self.misconfigured.add if is_fatal else self.misconfigured.discard)(name)
 

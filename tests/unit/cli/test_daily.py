@@ -1,7 +1,6 @@
 """The parts of the daily commands that need no cluster."""
 
 import sys
-from dataclasses import replace
 
 import click
 import pytest
@@ -9,9 +8,7 @@ from click.testing import CliRunner
 
 from orchestrator.cli import cli
 from orchestrator.cli.daily import logs, zones
-from orchestrator.model.certificates import OF_GATEWAY, expiries
 from orchestrator.model.disks import smart
-from orchestrator.model.facts import Certificate, DaemonType
 from orchestrator.shared.certificates import certificates
 from orchestrator.workstation.init import checks
 from orchestrator.workstation.procedures import bundle
@@ -119,10 +116,3 @@ def test_radosgw_admin_guesses_no_store():
     for stores, words in ((["a", "b"], "--rgw-zone=b"), ([], "no object store")):
         with pytest.raises(click.UsageError, match=words):
             zones.of_only_store(stores, facts.healthy())
-
-
-def test_a_certificate_that_no_gateway_has_is_not_watched():
-    ends = dict.fromkeys(("used", "former"), Certificate(expires="2030-01-01T00:00:00Z"))
-    gateway = facts.daemon(DaemonType.RGW, "s3.a", described={OF_GATEWAY: "used"})
-    host = replace(facts.healthy().hosts["store-a"], certificates=ends, daemons=(gateway,))
-    assert list(expiries(facts.changed(facts.healthy(), host))) == ["used"]

@@ -194,6 +194,9 @@ def test_planning(platform, exist):
         manifest = parse_files(files(number), source="all", kinds=CHILDREN, platform=platform)
         wanted = Objects(cluster=manifest.cluster, children=manifest.children)
         seen = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
+        if platform is Platform.KUBERNETES:
+            stores = (store.key.name for store in wanted.of("CephObjectStore"))
+            seen = facts.with_daemons(seen, *map(facts.gateway_pods, stores))
 
         def work():
             plans = dict(zip(KINDS, all_resources.plan_each_kind(wanted, seen), strict=True))

@@ -8,7 +8,7 @@ from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model.applications.client_profiles import ClientProfile
-from orchestrator.model.facts import Pool
+from orchestrator.model.facts import CrushRule, Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
@@ -50,10 +50,13 @@ def test_an_object_is_ready_although_another_one_failed():
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, profile=lambda _child: profile)
-    found = states.compute_after_run(kind, child("images"), ObjectPlan(), room(), ())
+    seen = room(Pool(id=1, name="images", rule="by-osd"))
+    rules = (CrushRule(name="by-osd", failure_domain="osd"),)
+    seen = replace(seen, cluster=replace(seen.cluster, crush_rules=rules))
+    found = states.compute_after_run(kind, child("images"), ObjectPlan(), seen, ())
     assert found.fields["info"] == {
         "type": "Replicated",
-        "failureDomain": "host",
+        "failureDomain": "osd",  # as in Ceph, although the manifest says host
         "clusterID": "team-a",
     }
 

@@ -19,12 +19,14 @@ def advertised(spec: ObjectStoreSpec) -> str:
 
 
 def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
-    """Return the URL of the store's virtual address, if a host has that address."""
-    address, port = (
-        addon_requests.address(store.annotations),
-        addon_requests.ports(store.annotations)[0],
-    )
-    return url("http", address, port) if addon_requests.is_assigned(address, facts) else ""
+    """Return the URL of the store's virtual address, if haproxy answers there. Otherwise ""."""
+    address, name = addon_requests.address(store.annotations), f"haproxy.rgw.{store.key.name}"
+    holders = (host for host in facts.hosts.values() if addon_requests.holds(host, address))
+    for proxy in (addon for host in holders for addon in host.addons if addon.name == name):
+        if proxy.running and not proxy.not_serving:
+            wanted_port = addon_requests.ports(store.annotations)[0]
+            return url("http", address, int(proxy.described.get("port", wanted_port)))
+    return ""
 
 
 def of_gateway(host: Host, spec: ObjectStoreSpec) -> str:

@@ -1,7 +1,8 @@
 """Plans the options and files that the gateways of an object store get from Secrets.
 
 A plan has only digests of the values. In Kubernetes we also store a "note" in the mons' config-key
-store: the digest of the first TLS certificate, and the host names that it serves.
+store: the digest of the first TLS certificate, and the host names and the expiry time of the one
+that is served.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -9,13 +10,14 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds import known, takeover
+from orchestrator.kinds import known, pod_daemons, takeover
 from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.object_stores.rgw import options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
 from orchestrator.model import certificates, unreadable_secrets
 from orchestrator.model.facts import Certificate, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.stored_requests import StoredRequests
@@ -144,14 +146,16 @@ class GatewaySecrets:
         return self._stored_note.digest
 
     def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
-        """Plan to store the digest of the pods' first certificate, and its host names.
+        """Plan to store the digest of the pods' first certificate, and what the served one covers.
 
         The pods restart only when the certificate differs from that first one. So pods that were
         created by Rook or by release 0.1 need no restart.
         """
-        names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
+        certificate = certificates.by_secret(self.facts).get(self._certificate_name, Certificate())
         note = {"digest": self._first_certificate or self._mounted_certificate}
-        note |= {"names": " ".join(names)} if names else {}
+        note |= {"names": " ".join(certificate.names)} if certificate.names else {}
+        if is_served and certificate.expires:
+            note |= {"secret": self._certificate_name, "expires": certificate.expires}
         needs_note = not self._first_certificate or (
             is_served and note != self._stored_note.document
         )
@@ -159,7 +163,8 @@ class GatewaySecrets:
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
         why = "it is noted, so that a renewed one restarts the RGWs"
-        why = "its names are noted, so that none gets lost" if self._first_certificate else why
+        if self._first_certificate:
+            why = "its names and its end are noted, so that both are watched"
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),
             roles={
@@ -191,12 +196,20 @@ class GatewaySecrets:
         name, cluster = self._certificate_name, self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)
         is_gone = not (self._mounted_certificate or unreadable_secrets.find(name, self.facts))
-        if self._first_certificate and is_gone:
+        if is_gone and (self._first_certificate or self._adds_certificate_to_pods):
             text = f"object store {self.store} needs the Secret {name}, for its certificate"
             yield Reason(code="SecretMissing", message=text, transient=True)
         if self._mounted_certificate and cluster and not cluster.requests.are_known:
             text = f"Ceph did not tell which certificate object store {self.store} has"
             yield Reason(code="CephUnanswered", message=text, transient=True)
+
+    @property
+    def _adds_certificate_to_pods(self) -> bool:
+        """Whether the manifest names a Secret for gateways that serve without TLS so far."""
+        placed = pod_daemons.existing_daemons(DaemonType.RGW, self.facts)
+        _, gateway = placed.get(pod_gateway_id(self.store), (None, None))
+        is_named = self._certificate_name and self.spec.gateway.ssl_certificate_ref
+        return bool(is_named and gateway and gateway.ready_pods and not gateway.served_secret)
 
     def missing(self) -> Iterator[Reason]:
         platform = self.facts.platform

@@ -120,11 +120,6 @@ class Gateways:
         return self.plan.lacking
 
     @property
-    def hosts(self) -> list[Host]:
-        """The hosts of this store's existing and planned gateways."""
-        return [*(host for host, _ in self.present), *self.plan.new.values()]
-
-    @property
     def all_ids(self) -> set[str]:
         return {*self._ids_with_keys, *(daemon.id for _, daemon in self.present), *self.plan.new}
 

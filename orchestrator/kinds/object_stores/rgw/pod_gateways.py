@@ -16,20 +16,17 @@ from orchestrator.kinds.object_stores.rgw import gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.options import option_values
-from orchestrator.planning.upgrades import directives
 
 RGW = DaemonType.RGW
-
-
-def daemon_id(store: str) -> str:
-    """Return the Ceph id of a store's gateways, as in Rook: `my-store` becomes `my.store.a`."""
-    return f"{store.replace('-', '.')}.a"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,7 +56,7 @@ class PodGateways:
 
     @property
     def _id(self) -> str:
-        return daemon_id(self.child.key.name)
+        return pod_gateway_id(self.child.key.name)
 
     @property
     def all_ids(self) -> set[str]:
@@ -83,13 +80,19 @@ class PodGateways:
             reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._starting)
-        # Changing options also rewrites the Deployment. So wait while the gateways are pinned to
-        # their version: only an upgrade may give them a new image.
-        pinned = any(self.view.directive(host, daemon).held for host, daemon in self.present)
+        if any(gateway.left_alone and not gateway.ready_pods for _, gateway in self.present):
+            stopped = postponed_edits.reason(f"{RGW}.{self._id} (its start)", Suspension.LABEL)
+            plan = replace(plan, blocked=(*plan.blocked, stopped))
         names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or pinned or directives.is_image_ahead(self.view) or not names:
+        if plan.work or not names:
             return plan
         reason = f"options {', '.join(names)}"
+        # Changing options also rewrites the Deployment. So wait while the gateways are suspended,
+        # or pinned to their version: only an upgrade may give them a new image.
+        directives = (pod_daemons.directive(self.view, *placed) for placed in self.present)
+        if cause := next(map(postponed_edits.cause_of, directives), ""):
+            waits = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
+            return replace(plan, blocked=(*plan.blocked, waits))
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         ansible_host = pod_daemons.ansible_host(self.view)
         return replace(

@@ -1,9 +1,10 @@
 """Builds the connection details for an object store, with the keys of one of its users."""
 
+from collections.abc import Iterator
 from shlex import quote
 
 from orchestrator.kinds.object_stores import planning
-from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways
+from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways, served
 from orchestrator.kinds.object_stores.s3_users import accounts, secrets, users
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -32,9 +33,9 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     described = (child for child in wanted.of(planning.KIND) if child.key.name == store)
-    endpoint = next((_endpoint(child, facts) for child in described), "")
+    endpoint = next((store_endpoint(child, facts) for child in described), "")
     if not endpoint:
-        text = f"no RGW of object store {store} runs; `orchestrator run` starts them"
+        text = f"no RGW of object store {store} serves; `orchestrator run` starts them"
         return Access(problem=text)
     example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
     realm = foreign_gateways.realm_input(store, facts)
@@ -43,18 +44,31 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     )
 
 
-def _endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
-    """Return the store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
-    store, spec = child.key.name, child.spec
-    if spec.gateway.external_rgw_endpoints:
-        return secrets.endpoint(child)
-    if url := addresses.advertised(spec) or addresses.virtual(child, facts):
-        return url
+def store_endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
+    """Return a URL at which the store answers, or "".
+
+    The `advertiseEndpoint` is preferred, then the virtual address, then the address of a gateway.
+    """
+    spec = child.spec
+    if spec.gateway.external_rgw_endpoints or facts.platform.has_services:
+        served_store = served.store_in_pods(child, facts)
+        return secrets.endpoint(served_store) if served_store else ""
+    of_gateway = next(_gateway_urls(child, facts), "")
+    has_unseen_hosts = not all(host.reachable for host in facts.hosts.values())
+    if not (of_gateway or has_unseen_hosts):
+        return ""
+    return served.advertised_on_hosts(child, facts) or addresses.virtual(child, facts) or of_gateway
+
+
+def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
+    """Yield the URL of each gateway of the store that serves."""
+    store = child.key.name
     for adopted in foreign_gateways.find_gateways(facts):
-        if adopted.zone == store and adopted.daemon.running:
+        if adopted.zone == store and served.answers(adopted.daemon):
             scheme = "https" if adopted.has_only_tls else "http"
-            return addresses.url(
+            yield addresses.url(
                 scheme, adopted.bound_address or addresses.of_host(adopted.host), adopted.ports[0]
             )
-    hosts = (host for host, gateway in gateways.existing_gateways(store, facts) if gateway.running)
-    return next((addresses.of_gateway(host, spec) for host in hosts), "")
+    for host, gateway in gateways.existing_gateways(store, facts):
+        if served.answers(gateway):
+            yield served.listener(host, gateway, child.spec).url

@@ -212,7 +212,7 @@ def _plan_secret(
     user = ids(account, facts)[1]
     secret = Wanted(
         name=_secret_name(account),
-        texts=secrets.public_values(store),
+        texts=secrets.public_values(store, facts),
         keys=secrets.key_names(store.key.name, user),
         digests=secrets.key_digests(account, user, facts),
         labels={

@@ -6,7 +6,7 @@ from typing import Any
 
 from orchestrator.kinds import user_secrets
 from orchestrator.kinds.object_stores import contents, given_secrets, reported
-from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.kinds.object_stores.rgw import options, served
 from orchestrator.kinds.object_stores.s3_users import user_context
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -41,7 +41,7 @@ def plan_secret(
     name = user.key.name
     secret = Wanted(
         name=secret_name(user),
-        texts=public_values(store),
+        texts=public_values(store, facts),
         keys=key_names(user.spec.store, name),
         digests=key_digests(user, name, facts),
         labels={
@@ -67,8 +67,9 @@ def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
     return {}
 
 
-def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
+def public_values(store: Child[ObjectStoreSpec], facts: Facts) -> dict[str, str]:
     """Return the non-secret fields of a user's Secret. These fields describe the object store."""
+    store = served.store_for_clients(store, facts)
     certificate = options.certificate_secret_name(store.spec)
     return {
         "Endpoint": endpoint(store),

@@ -19,6 +19,7 @@ from tests.fakes.bucket_claims import (
     storage_class,
 )
 from tests.fakes.clusters import cluster
+from tests.fakes.facts import gateway_pods, with_daemons
 from tests.unit.kinds.object_stores.test_object_store_planning import (
     POOLS,
     SMALLEST,
@@ -31,8 +32,8 @@ from tests.unit.kinds.object_stores.test_object_store_planning import (
 RECORD = "ObjectBucketClaim/shop/photos"
 
 
-def facts(made=()):
-    seen = room(*POOLS)
+def facts(made=(), port=80):
+    seen = with_daemons(room(*POOLS), gateway_pods("objects", http=port))
     hosts = {name: replace(host, pods=True) for name, host in seen.hosts.items()}
     records = None if made is None else {key: json.dumps(one) for key, one in dict(made).items()}
     view = replace(seen.cluster, made=records)
@@ -45,11 +46,11 @@ def found(given, **environment):
     return store.found(cluster())
 
 
-def planned(given, made=(), store=SMALLEST):
+def planned(given, made=(), store=SMALLEST, served_port=80):
     (claim,) = found(given)
     assert claim.problems == ""
     wanted = Objects(cluster=cluster(), children=(child("objects", store), claim.child))
-    return planning.plan(wanted, facts(made))
+    return planning.plan(wanted, facts(made, served_port))
 
 
 def removed(given, made=()):
@@ -83,7 +84,9 @@ def test_a_claim_that_rook_has_bound_needs_nothing(lost):
 
 
 def test_another_port_reaches_the_config_map_but_not_the_secret():
-    plan = planned(bound_by_rook(), store={**SMALLEST, "gateway": {"port": 81}})
+    store = {**SMALLEST, "gateway": {"port": 81}}
+    assert binding(planned(fresh(), store=store))["port"] == "80"
+    plan = planned(bound_by_rook(), store=store, served_port=81)
     assert lines(plan)[0] == "update bucket claim shop/photos: the endpoint changed"
     assert plan.roles["buckets"]["buckets_objects"][0]["outdated"] == ["ConfigMap", "ObjectBucket"]
     assert (binding(plan)["port"], binding(plan)["user"]) == ("81", USER)

@@ -8,6 +8,7 @@ import pytest
 from orchestrator.kinds.filesystems import SUB_VOLUME_GROUP, groups
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
 from orchestrator.model.applications.file_facts import Files, SubvolumeGroup, Tree
+from orchestrator.model.facts import Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
@@ -73,7 +74,13 @@ def test_the_status_has_the_values_of_rook():
     one = replace(group(), key=replace(group().key, name="group-a"))
     profile = SUB_VOLUME_GROUP.profile(replace(one, spec=read_group(filesystemName="myfs")))
     assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
-    assert SUB_VOLUME_GROUP.reported(one, room()) == {"info": {"pinning": "distributed=1"}}
+    assert SUB_VOLUME_GROUP.reported(one, room()) == {"info": {}}
+    made = {groups.record_key(one): f"{groups.module_input(one)['record']}-7"}
+    applied = replace(
+        room(),
+        cluster=replace(room().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)),
+    )
+    assert SUB_VOLUME_GROUP.reported(one, applied) == {"info": {"pinning": "distributed=1"}}
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():

@@ -14,6 +14,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
 from tests.applications import events
 from tests.fakes import manifests
+from tests.fakes.facts import gateway_pods, with_daemons
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room
 
 CLUSTER = manifests.whole({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
@@ -188,7 +189,7 @@ def test_a_wrong_filter_is_refused(documents, filters, words):
 def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allowed):
     annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
     documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
-    found = facts({})
+    found = with_daemons(facts({}), *[gateway_pods("objects")] * pods)
     hosts = {name: replace(host, pods=pods) for name, host in found.hosts.items()}
     (change,) = topics.plan(wanted(documents), replace(found, hosts=hosts)).changes
     assert ("taken over and changed" in change.reason) is allowed

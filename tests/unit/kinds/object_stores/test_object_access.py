@@ -24,7 +24,7 @@ MADE = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['rec
 
 
 def reached(store=SMALLEST, made=MADE, active="active"):
-    found = room(*POOLS, b=[gateway("objects.b", active=active)])
+    found = room(*POOLS, b=[gateway("objects.b", store, active=active)])
     found = replace(found, cluster=replace(found.cluster, made=made))
     children = (child("objects", store), alice())
     return access.user_access(alice(), Objects(cluster=cluster(), children=children), found)

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds.object_stores import OBJECT_STORE, planning, removal, zone_pools
-from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways, daemon_id
+from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Pool, Setting
 from orchestrator.model.names import ObjectKey
@@ -84,7 +84,7 @@ def test_a_new_store_gets_one_daemon_with_all_replicas():
     ]
     (host,) = plan.hosts.values()
     (entry,) = host["rgw_daemons"]
-    assert entry["id"] == daemon_id(STORE) == ID
+    assert entry["id"] == ID
     assert entry["object"]["gateway"]["instances"] == 2
     assert (entry["object"]["uid"], entry["object"]["staying"]) == ("u-7", 1)
     assert set(entry["settings"]) == {"rgw_realm", "rgw_zonegroup", "rgw_zone"}
@@ -154,7 +154,8 @@ def test_a_store_with_a_certificate_alone_is_made():
 
 def test_the_status_tells_how_to_reach_the_store():
     both = {"securePort": 443, "sslCertificateRef": "web"}
-    found = OBJECT_STORE.reported(child(with_gateway(**both)), pods())
+    gateways = replace(facts.gateway_pods(STORE, http=80, https=443), ready_pods=2)
+    found = OBJECT_STORE.reported(child(with_gateway(**both)), pods(daemons=[gateways]))
     assert found["info"] == {
         "endpoint": "http://rook-ceph-rgw-my-store.rook-ceph.svc:80",
         "secureEndpoint": "https://rook-ceph-rgw-my-store.rook-ceph.svc:443",
@@ -165,7 +166,7 @@ def test_the_status_tells_how_to_reach_the_store():
         "rook_object_store=my-store"
     )
     told = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
-    found = OBJECT_STORE.reported(child({**SMALLEST, "hosting": told}), pods())
+    found = OBJECT_STORE.reported(child({**SMALLEST, "hosting": told}), pods(daemons=[gateways]))
     assert found["info"]["secureEndpoint"] == "https://s3.example.com:443"
 
 

@@ -25,7 +25,7 @@ def secret(*, url=URL, intact=True):
 
 
 def nodes(*held, made=()):
-    found = room(*POOLS)
+    found = facts.with_daemons(room(*POOLS), facts.gateway_pods("objects"))
     found = replace(found, cluster=replace(found.cluster, made=dict(made)))
     name = next(iter(found.hosts))
     return facts.changed(found, replace(found.hosts[name], pods=True, user_secrets=held))

@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.ansible.kubernetes import manifest_secrets
 from orchestrator.model import certificates
-from orchestrator.model.facts import Certificate, Dashboard, Mgr, MgrModules, Setting
+from orchestrator.model.facts import Dashboard, Mgr, MgrModules, Setting
 from orchestrator.model.manifest.checks import mgr_rules
 from orchestrator.model.plan import CreationStep, MgrStep, OsdStep, SecretKey
 from orchestrator.planning.mgrs import dashboard
@@ -155,16 +155,10 @@ def test_only_a_named_secret_is_missed():
     assert not list(dashboard.certificate_blockers(facts.context(seen(DONE), dashboard=SSL)))
 
 
-def test_the_named_secret_is_read_and_its_end_is_shown():
+def test_the_named_secret_is_read():
     asked = {"dashboard": {**SSL, "sslCertificateRef": "web"}}
-    end = Certificate(expires="2031-01-01T00:00:00Z")
-    host = replace(facts.healthy().hosts["store-a"], certificates={"web": end, "other": end})
-    name = certificates.of_dashboard(facts.spec(**asked))
-
     assert manifest_secrets.names(asked) == ("rook-ceph-dashboard-password", "web")
-    assert certificates.expiries(facts.changed(facts.healthy(), host), name) == {
-        "web": "2031-01-01T00:00:00Z"
-    }
+    assert certificates.of_dashboard(facts.spec(**asked)) == "web"
 
 
 def test_a_certificate_without_ssl_gets_a_warning():

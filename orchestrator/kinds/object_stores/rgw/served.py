@@ -1,0 +1,138 @@
+"""Says where an object store answers now. All addresses that we give to clients come from here.
+
+The manifest cannot tell that, because an edit of its ports may be waiting, or have failed.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import NamedTuple
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.daemon_sets import ports
+from orchestrator.kinds.object_stores.rgw import addresses, frontends, gateways, options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import pod_gateway_id
+from orchestrator.model.objects import Child
+
+Store = Child[ObjectStoreSpec]
+
+
+class Listener(NamedTuple):
+    """Where a gateway on a host accepts requests."""
+
+    scheme: str
+    address: str
+    port: int
+
+    @property
+    def url(self) -> str:
+        return addresses.url(*self)
+
+
+def store_for_clients(store: Store, facts: Facts) -> Store:
+    """Return the store with the ports, certificate and advertised name that are in effect.
+
+    In Kubernetes, the manifest's are returned if the Service does not answer. They are never
+    published then, because users and OBCs wait for such a store.
+    """
+    if facts.platform.has_services:
+        return store_in_pods(store, facts) or store
+    return store if advertised_on_hosts(store, facts) else _without_advertised_endpoint(store)
+
+
+def store_in_pods(store: Store, facts: Facts) -> Store | None:
+    """Return the store as its Service serves it, or None if no port of the Service answers."""
+    if store.spec.gateway.external_rgw_endpoints:
+        return store  # others run these gateways, so only the manifest knows their addresses
+    gateway = _deployment(store, facts)
+    if gateway is None or not gateway.served_ports:
+        # With its own frontends, a store may be reached through a Service of the user.
+        has_own_frontends = options.custom_frontends(store.spec)
+        return store if gateway and gateway.serves and has_own_frontends else None
+    served_fields: dict[str, object] = {
+        "port": gateway.served_ports.get("http", 0),
+        "secure_port": gateway.served_ports.get("https", 0),
+    }
+    if gateway.served_secret or store.spec.gateway.secure_port:
+        served_fields["ssl_certificate_ref"] = gateway.served_secret
+    if not _is_advertised_endpoint_served(store.spec, gateway.served_ports, gateway):
+        store = _without_advertised_endpoint(store)
+    served_section = store.spec.gateway.model_copy(update=served_fields)
+    return replace(store, spec=store.spec.model_copy(update={"gateway": served_section}))
+
+
+def ready_pods(store: Store, facts: Facts) -> int:
+    gateway = _deployment(store, facts)
+    return gateway.ready_pods if gateway else 0
+
+
+def _deployment(store: Store, facts: Facts) -> Daemon | None:
+    placed = pod_daemons.existing_daemons(DaemonType.RGW, facts).get(pod_gateway_id(store.key.name))
+    return placed[1] if placed else None
+
+
+def answers(gateway: Daemon) -> bool:
+    """Return whether a gateway on a host runs, and has passed the probe of its ports."""
+    return gateway.running and not (gateway.not_serving or gateway.stuck)
+
+
+def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
+    """Return where a gateway on a host listens. HTTP is preferred to HTTPS."""
+    tls_ports = _tls_ports(host, gateway)
+    port = ports.served_port(host, gateway, options.http_port(spec), ignored=tls_ports)
+    scheme, port = ("http", port) if port or not tls_ports else ("https", min(tls_ports))
+    bound_addresses = (
+        held_port.address
+        for held_port in host.held_ports
+        if (held_port.daemon, held_port.port) == (gateway.name, port)
+    )
+    return Listener(scheme, next(bound_addresses, "") or addresses.of_host(host), port)
+
+
+def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
+    """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
+    section = host.conf.sections.get(DaemonType.RGW.about.entity(gateway.id), {})
+    endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
+    last_started = int(gateway.described.get("securePort", 0))
+    return {last_started, *(endpoint.port for endpoint in endpoints if endpoint.tls)} - {0}
+
+
+def advertised_on_hosts(store: Store, facts: Facts) -> str:
+    """Return the URL in `advertiseEndpoint`, or "" if it needs an edit that no gateway has yet."""
+    placed = list(gateways.existing_gateways(store.key.name, facts))
+    checks = [
+        _is_advertised_endpoint_served(store.spec, _ports_on_host(host, gateway, store), gateway)
+        for host, gateway in placed
+    ]
+    return addresses.advertised(store.spec) if any(checks) or not checks else ""
+
+
+def _ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:
+    scheme, _, port = listener(host, gateway, store.spec)
+    return {"https": min(_tls_ports(host, gateway), default=0), scheme: port}
+
+
+def _is_advertised_endpoint_served(
+    spec: ObjectStoreSpec, served_ports: Mapping[str, int], gateway: Daemon
+) -> bool:
+    """Return False if `advertiseEndpoint` relies on a port or a name that the gateway lacks.
+
+    The endpoint itself is the user's, such as an Ingress, so we cannot probe it.
+    """
+    endpoint = spec.hosting and spec.hosting.advertise_endpoint
+    if not endpoint:
+        return True
+    scheme = "https" if endpoint.use_tls else "http"
+    wanted_port = spec.gateway.secure_port if endpoint.use_tls else options.http_port(spec)
+    lacks_port = endpoint.port == wanted_port and served_ports.get(scheme) != wanted_port
+    # If a gateway has DNS names, it takes any other name for that of a bucket.
+    dns_names = gateway.described.get("rgw_dns_name", endpoint.dns_name).split(",")
+    return not lacks_port and endpoint.dns_name in dns_names
+
+
+def _without_advertised_endpoint(store: Store) -> Store:
+    if not store.spec.hosting:
+        return store
+    hosting = store.spec.hosting.model_copy(update={"advertise_endpoint": None})
+    return replace(store, spec=store.spec.model_copy(update={"hosting": hosting}))

@@ -1,0 +1,66 @@
+"""Reports daemons that differ from their manifest, but must not be changed now.
+
+An upgrade, a maintenance or the label `do-not-reconcile` makes the planners skip a daemon. Without
+a reason in the plan, its resource would count as up to date.
+"""
+
+from collections.abc import Callable, Iterator
+
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
+from orchestrator.planning.options import config_hashes
+
+UPGRADE_ORDER = "it must keep its version until its turn in the upgrade of Ceph"
+_STALE = ".stale"
+"""The suffix of the config hash of a pod that lacks settings of the CephCluster."""
+
+
+def reasons(daemon: Daemon, directive: Directive, record: str) -> Iterator[Reason]:
+    """Yield a reason if the daemon needs a change that its directive forbids.
+
+    `record` is the config hash that the manifest asks for.
+    """
+    if (cause := cause_of(directive)) and (change := _needed_change(daemon, record, directive)):
+        yield reason(f"{daemon.name} ({change})", cause)
+
+
+def of_suspended(
+    view: View, kind: DaemonType, record_of: Callable[[Host, Daemon], str]
+) -> Iterator[Reason]:
+    """Yield the reasons for the suspended daemons of one type, such as mons.
+
+    Mons, mgrs and OSDs that wait for their turn in an upgrade are reported by that upgrade.
+    """
+    for host, daemon in view.daemons(kind):
+        directive = view.directive(host, daemon)
+        if directive.rest and daemon.record:
+            yield from reasons(daemon, directive, record_of(host, daemon))
+
+
+def cause_of(directive: Directive) -> str:
+    """Return why a daemon with this directive must not be changed now, or ""."""
+    return directive.rest or (UPGRADE_ORDER if directive.held else "")
+
+
+def reason(subject: str, cause: str) -> Reason:
+    """Return the message that the change of `subject` is postponed."""
+    text = f"the change of {subject} waits, because {cause}"
+    return Reason(code="RestartWaits", message=text, transient=True)
+
+
+def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
+    """Describe how the daemon differs from its manifest, or return "" if it does not."""
+    if daemon.record and daemon.record.removesuffix(_STALE) not in _hashes(record, daemon):
+        return config_hashes.compare(record, daemon.described)[0]
+    if daemon.pod_settings:
+        return daemon.stale
+    if directive.rest:
+        return ""  # an admin may edit its files by hand meanwhile
+    return "; ".join(daemon.drifted) or daemon.stale
+
+
+def _hashes(record: str, daemon: Daemon) -> set[str]:
+    """Return the hashes that match `record`. A stale OSD reports only the first part of its own."""
+    return {record, record.partition(".")[0]} if daemon.stale else {record}

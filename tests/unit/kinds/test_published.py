@@ -1,0 +1,290 @@
+"""What is published is what is served: an edit that waits, or has failed, only says so."""
+
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from orchestrator.kinds import all_resources, states
+from orchestrator.kinds.buckets import endpoints
+from orchestrator.kinds.nfs import access as nfs_access
+from orchestrator.kinds.object_stores import OBJECT_STORE, planning
+from orchestrator.kinds.object_stores.rgw import addresses, served
+from orchestrator.kinds.object_stores.s3_users import secrets
+from orchestrator.model import addon_requests, certificates
+from orchestrator.model.daemons.directive import Directive, Suspension
+from orchestrator.model.facts import DaemonType, Dashboard, FoundAddon, HeldPort, Setting
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.planning.upgrades import directives
+from tests import pem
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+from tests.laws.cases import MORE_MEMORY, document, patched
+from tests.unit.kinds import test_workloads as workloads
+from tests.unit.kinds.object_stores import test_object_store_planning as on_hosts
+from tests.unit.kinds.object_stores import test_pod_gateways as in_pods
+from tests.unit.planning.mgrs import test_dashboard
+
+POOL = {"replicated": {"size": 3}}
+PROGRAMS = ("radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd", "rbd-mirror", "cephfs-mirror")
+EDITS = {
+    DaemonType.RGW: (
+        document("CephObjectStore", "s3", metadataPool=POOL, dataPool=POOL, gateway={"port": 80}),
+        {"gateway": {"port": 81}},
+    ),
+    DaemonType.MDS: (
+        document(
+            "CephFilesystem",
+            "files",
+            metadataPool=POOL,
+            dataPools=[POOL],
+            metadataServer={"activeCount": 1},
+        ),
+        {"metadataServer": {"resources": MORE_MEMORY}},
+    ),
+    DaemonType.NFS: (
+        document("CephNFS", "shares", server={"active": 1}),
+        {"server": {"port": 2050}},
+    ),
+    DaemonType.RBD_MIRROR: (
+        document("CephRBDMirror", "mirror", count=1),
+        {"resources": MORE_MEMORY},
+    ),
+    DaemonType.FS_MIRROR: (document("CephFilesystemMirror", "mirror"), {"resources": MORE_MEMORY}),
+}
+CAUSES = {
+    "upgrade": (Directive(held=True), "upgrade of Ceph"),
+    "maintenance": (Directive(rest=Suspension.MAINTENANCE), "in maintenance"),
+    "label": (Directive(rest=Suspension.LABEL), "do-not-reconcile"),
+}
+
+
+def plan_of(manifest, view):
+    (plan,) = all_resources.plan_each_kind(workloads.wanted(manifest), view)
+    return plan
+
+
+@cache
+def running(kind, pods):
+    """Return the facts in which the daemons run with the first manifest of `EDITS`."""
+    view = on_hosts.room(programs=(*facts.PROGRAMS, *PROGRAMS))
+    view = facts.changed(view, *(replace(host, pods=pods) for host in view.hosts.values()))
+    view = replace(view, cluster=replace(view.cluster, filesystems=(), made={}))
+    first_plan = plan_of(EDITS[kind][0], view)
+    options = (
+        Setting(**option) for option in first_plan.roles.get("rgw", {}).get("rgw_settings", ())
+    )
+    view = replace(view, cluster=replace(view.cluster, config=tuple(options)))
+    for name, variables in first_plan.hosts.items():
+        daemons = [
+            facts.daemon(kind, entry["id"], record=entry["record"], running_seconds=60.0)
+            for entries in variables.values()
+            for entry in entries
+        ]
+        host = view.hosts[name]
+        view = facts.changed(view, replace(host, daemons=(*host.daemons, *daemons)))
+    assert list(view.daemons(kind)), first_plan.blocked
+    return view
+
+
+def waiting_messages(plan):
+    codes = {"RestartWaits", "FilesystemWaits"}
+    return " ".join(why.message for why in plan.blocked if why.code in codes and why.transient)
+
+
+@pytest.mark.parametrize("cause", CAUSES)
+@pytest.mark.parametrize("pods", [False, True], ids=["hosts", "kubernetes"])
+@pytest.mark.parametrize("kind", EDITS)
+def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
+    (manifest, edit), (directive, words) = EDITS[kind], CAUSES[cause]
+    view = running(kind, pods)
+    view = view.with_directives(
+        {(host.name, daemon.name): directive for host, daemon in view.daemons(kind)}
+    )
+
+    plan = plan_of(patched(manifest, {"spec": edit}), view)
+
+    assert not [change for change in plan.changes if change.stops]
+    assert words in waiting_messages(plan)
+    if directive.rest:
+        assert waiting_messages(plan_of(manifest, view)) == ""
+
+
+@pytest.mark.parametrize("kind", EDITS)
+def test_an_edit_of_pods_says_that_it_waits_for_the_osds_upgrade(kind, monkeypatch):
+    (manifest, edit), view = EDITS[kind], running(kind, pods=True)
+    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: True)
+    plan = plan_of(patched(manifest, {"spec": edit}), view)
+    assert not [change for change in plan.changes if change.stops]
+    assert "upgrade of Ceph" in waiting_messages(plan)
+
+
+def test_an_option_in_the_mons_says_that_it_waits_for_the_upgrade(monkeypatch):
+    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: True)
+    view = in_pods.pods(*in_pods.POOLS, daemons=[in_pods.served()], config=in_pods.OPTIONS)
+    assert in_pods.planned(view).blocked == ()
+    plan = in_pods.planned(view, in_pods.with_gateway(rgwConfig={"rgw_max_put_size": "9"}))
+    assert "(options rgw_max_put_size) waits" in waiting_messages(plan)
+
+
+@pytest.mark.parametrize(
+    ("manifest", "is_labelled", "words"),
+    [
+        (workloads.DRIVER, True, "do-not-reconcile"),
+        (workloads.GATEWAYS, True, "do-not-reconcile"),
+        (workloads.GATEWAYS, False, "upgrade of Ceph"),
+    ],
+)
+def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, words, monkeypatch):
+    deployments = [
+        replace(deployment, held=is_labelled) for deployment in workloads.running(manifest)
+    ]
+    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: not is_labelled)
+    view = workloads.room(*deployments)
+    assert workloads.plan(manifest, on=view).blocked == ()
+    plan = workloads.plan(workloads.edited(manifest, resources=MORE_MEMORY), on=view)
+    assert (plan.changes, words in waiting_messages(plan)) == ((), True)
+
+
+def test_a_resource_with_a_later_change_is_not_ready():
+    gateway = in_pods.served()
+    later = Change(action=Action.RESTART, subject=gateway.subject, reason="port 81")
+    remaining = ObjectPlan(later=(later,))
+    state = states.compute_after_run(OBJECT_STORE, in_pods.child(), remaining, in_pods.pods(), ())
+    assert (state.phase, "port 81" in state.message) == ("Progressing", True)
+
+
+SERVICE = "rook-ceph-rgw-my-store.rook-ceph.svc"
+HTTPS = {"securePort": 443, "sslCertificateRef": "web"}
+ADVERTISED = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
+
+
+@pytest.mark.parametrize(
+    ("edit", "served_ports", "url"),
+    [
+        ({"gateway": HTTPS}, {"http": 80}, f"http://{SERVICE}:80"),
+        ({"gateway": HTTPS}, {"http": 80, "https": 443}, f"https://{SERVICE}:443"),
+        ({"gateway": {"port": 81}}, {"http": 80}, f"http://{SERVICE}:80"),
+        ({"gateway": {"port": 80}}, {"https": 443}, f"https://{SERVICE}:443"),
+        ({"gateway": HTTPS, "hosting": ADVERTISED}, {"http": 80}, f"http://{SERVICE}:80"),
+        ({"gateway": HTTPS, "hosting": ADVERTISED}, {"https": 443}, "https://s3.example.com:443"),
+        ({"hosting": ADVERTISED}, {"http": 80}, "https://s3.example.com:443"),
+    ],
+)
+def test_status_secret_and_config_map_have_the_served_address(edit, served_ports, url):
+    store = in_pods.child(patched(in_pods.SMALLEST, edit))
+    gateways = facts.gateway_pods(in_pods.STORE, **served_ports)
+    secret = "web" if "https" in served_ports else ""
+    view = in_pods.pods(daemons=[replace(gateways, served_secret=secret)])
+
+    info = OBJECT_STORE.reported(store, view)["info"]
+    assert info.get("secureEndpoint", info.get("endpoint")) == url
+    named = {"SSLCertSecretName": secret} if secret else {}
+    assert secrets.public_values(store, view) == {"Endpoint": url, **named}
+    assert ":".join(endpoints.choose(store, ("", ""), view)) == url.partition("//")[2]
+
+
+def test_nothing_is_published_while_no_port_answers():
+    view = in_pods.pods(*in_pods.POOLS, daemons=[in_pods.served()], config=in_pods.OPTIONS)
+    status = OBJECT_STORE.reported(in_pods.child(), view)
+    assert (status["info"], status["replicas"]) == ({}, 0)
+    wanted = Objects(cluster=cluster(), children=(in_pods.child(),))
+    assert planning.usability_by_store(wanted, view) == {in_pods.STORE: planning.Usability.COMING}
+
+
+def test_a_missing_certificate_is_reported_while_the_edit_waits():
+    gateways = replace(in_pods.served(), ready_pods=2, served_ports={"http": 80}, left_alone=True)
+    view = in_pods.pods(*in_pods.POOLS, daemons=[gateways], config=in_pods.OPTIONS)
+    plan = in_pods.planned(view, in_pods.with_gateway(**HTTPS))
+    assert "SecretMissing" in on_hosts.codes(plan.blocked)
+
+
+@pytest.mark.parametrize(
+    ("listening", "configured", "described", "url"),
+    [
+        ([80], [], {"port": "80"}, "http://store-a:80"),
+        ([80], [81], {"port": "80"}, "http://store-a:80"),
+        ([], [81], {"port": "80"}, "http://store-a:80"),
+        ([81], [], {"port": "80"}, "http://store-a:81"),
+        ([443, 8080], [], {"port": "8080", "securePort": "443"}, "http://store-a:8080"),
+        ([80], [], {}, "http://store-a:80"),
+    ],
+)
+def test_a_gateway_on_a_host_is_published_with_its_own_port(listening, configured, described, url):
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described=described)
+    ports = tuple(
+        HeldPort(port=port, daemon=gateway.name, listens=port in listening)
+        for port in (*listening, *configured)
+    )
+    store = on_hosts.child("s3", {"gateway": {"port": 81}})
+    assert served.listener(facts.host("store-a", held_ports=ports), gateway, store.spec).url == url
+
+
+def test_credentials_of_nfs_have_the_port_of_the_server():
+    server = facts.daemon(DaemonType.NFS, "shares.a", record="old", running_seconds=60.0)
+    port = HeldPort(port=2049, daemon=server.name)
+    view = facts.changed(facts.healthy(), facts.host("nas", daemons=(server,), held_ports=(port,)))
+    manifest, edit = EDITS[DaemonType.NFS]
+    wanted = workloads.wanted(patched(manifest, {"spec": edit}))
+    assert nfs_access.describe(wanted.children[0], wanted, view).values["port"] == "2049"
+
+
+@pytest.mark.parametrize(("problem", "url"), [("", "http://192.0.2.9:80"), ("no answer", "")])
+def test_a_virtual_address_is_published_with_the_port_of_haproxy(problem, url):
+    proxy = FoundAddon(
+        name="haproxy.rgw.s3", active="active", described={"port": "80"}, not_serving=problem
+    )
+    holder = facts.host("store-a", addons=(proxy,), moving_addresses=("192.0.2.9/32",))
+    annotations = {addon_requests.ADDRESS: "192.0.2.9", addon_requests.PORT: "81"}
+    store = replace(on_hosts.child("s3", on_hosts.SMALLEST), annotations=annotations)
+    assert addresses.virtual(store, facts.changed(facts.healthy(), holder)) == url
+
+
+OLD, NEW = (pem.secret(days)["tls.crt"] for days in (9, 89))
+
+
+@pytest.mark.parametrize(
+    ("of_gateway", "of_proxy", "earliest"), [(OLD, OLD, OLD), (NEW, OLD, OLD), (NEW, NEW, NEW)]
+)
+def test_the_date_is_that_of_the_earliest_served_certificate(of_gateway, of_proxy, earliest):
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described={certificates.OF_GATEWAY: "web"})
+    host = facts.host(
+        "store-a",
+        daemons=(gateway,),
+        certificates={"web": certificates.read(NEW), "unused": certificates.read(NEW)},
+        served_certificates={"rgw.s3.a": of_gateway, "haproxy.rgw.s3": of_proxy},
+    )
+    view = facts.changed(facts.healthy(), host)
+    assert certificates.expiries(view) == {"web": certificates.read(earliest).expires}
+
+
+def test_the_date_of_the_dashboard_is_that_of_the_served_certificate():
+    view = test_dashboard.seen(Dashboard(served=OLD))
+    host = replace(view.hosts["store-a"], certificates={"web": certificates.read(NEW)})
+    dates = certificates.expiries(facts.changed(view, host), "web")
+    assert dates == {"web": certificates.read(OLD).expires}
+
+
+@pytest.mark.parametrize(
+    ("state", "is_noted"),
+    [
+        ({}, True),
+        ({"left_alone": True, "record": "old"}, False),
+        ({"not_serving": "1 of 2"}, False),
+    ],
+)
+def test_the_date_in_pods_is_noted_only_after_their_rollout(state, is_noted):
+    spec = in_pods.with_gateway(**HTTPS)
+    gateways = replace(
+        in_pods.served(spec), ready_pods=2, served_secret=HTTPS["sslCertificateRef"], **state
+    )
+    view = in_pods.pods(*in_pods.POOLS, daemons=[gateways], config=in_pods.OPTIONS)
+    secret = {"secrets": {"web": {"tls.crt": "d"}}, "certificates": {"web": certificates.read(NEW)}}
+    hosts = (replace(host, **secret) for host in view.hosts.values())
+    view = facts.changed(view, *hosts, cluster=replace(view.cluster, intents={}))
+
+    (intents,) = in_pods.planned(view, spec).roles["intents"]["intents_stored"]
+
+    dates = certificates.expiries(replace(view, cluster=replace(view.cluster, intents=intents)))
+    assert dates == ({"web": certificates.read(NEW).expires} if is_noted else {})

@@ -1,0 +1,38 @@
+"""A port of a store's Service counts as served only if every ready pod listens on its target."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    served_gateways,
+)
+
+DEPLOYMENT = {"spec": {"selector": {"matchLabels": {"rook_object_store": "s3"}}}}
+PORTS = [
+    {"name": "http", "port": 80, "targetPort": 8080},
+    {"name": "https", "port": 443, "targetPort": 443},
+]
+SERVICES = {"rook-ceph-rgw-s3": {"spec": {"ports": PORTS}}}
+PLAIN, SECURE = "beast port=8080", "beast port=8080 ssl_port=443"
+
+
+def pod(frontends, ready="True", **metadata):
+    return {
+        "metadata": metadata,
+        "spec": {"containers": [{"args": ["--foreground", f"--rgw-frontends={frontends}"]}]},
+        "status": {"conditions": [{"type": "Ready", "status": ready}]},
+    }
+
+
+@pytest.mark.parametrize(
+    ("pods", "services", "ports"),
+    [
+        ([pod(SECURE), pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
+        ([pod(PLAIN), pod(SECURE)], SERVICES, {"http": 80}),
+        ([pod(PLAIN), pod(SECURE, ready="False")], SERVICES, {"http": 80}),
+        ([pod(PLAIN, deletionTimestamp="now"), pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
+        ([pod("beast port=81")], SERVICES, {}),
+        ([pod(SECURE, ready="False")], SERVICES, {}),
+        ([pod(SECURE)], {}, {}),
+    ],
+)
+def test_which_ports_are_served(pods, services, ports):
+    assert served_gateways.report(DEPLOYMENT, pods, services).get("served_ports", {}) == ports
