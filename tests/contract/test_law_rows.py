@@ -1,8 +1,9 @@
-"""No kind escapes the test of the four laws."""
+"""No kind escapes the test of the five laws."""
 
 import pytest
 
 from orchestrator.kinds.table import KINDS
+from orchestrator.model.daemons import overview
 from tests.laws.rows import ROWS
 
 
@@ -13,6 +14,11 @@ def test_each_kind_has_cases_for_each_law_or_says_why_not(kind):
     for cases in ("edits", "mistakes", "by_hand", "daemons"):
         assert any(getattr(row, cases) or row.lacks.get(cases) for row in rows), cases
     assert any(row.edits or row.mistakes or row.by_hand for row in rows)
+
+
+@pytest.mark.parametrize("kind", ["CephCluster", *(kind for kind, _ in overview.SETS.values())])
+def test_each_kind_with_daemons_has_an_edit_that_is_held_back(kind):
+    assert any(row.held_back for row in ROWS if row.kind == kind)
 
 
 def test_each_law_has_a_short_case():

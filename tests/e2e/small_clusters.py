@@ -86,7 +86,7 @@ class SmallCluster:
     def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> Done:
         files = ["-f", str(self.write_manifest(documents)), "-i", str(self.inventory)]
         environment = {**os.environ, "XDG_STATE_HOME": str(self.state)}
-        return call([str(BIN / "orchestrator"), verb, *files, *words], env=environment)
+        return call([str(BIN / "orchestrator"), *verb.split(), *files, *words], env=environment)
 
     def run(self, documents: Documents = ()) -> str:
         """Run the orchestrator, which must succeed. Return what it has printed."""

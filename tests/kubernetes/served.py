@@ -28,4 +28,6 @@ def until_ready(site: Site, *names: str) -> None:
 
 
 def _is_ready(resource: dict) -> bool:
-    return bool(resource.get("status", {}).get("phase") == "Ready")
+    status = resource.get("status", {})
+    is_current = status.get("observedGeneration") == resource["metadata"]["generation"]
+    return bool(is_current and status.get("phase") == "Ready")

@@ -77,5 +77,5 @@ def test_only_a_good_certificate_is_taken_up(built: Site):
     address = built.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]
     fetch = f"import ssl; print(ssl.get_server_certificate(('{address}', 8443)))"
     assert renewed["tls.crt"].strip() in built.toolbox("python3", "-c", fetch)
-    assert "s3: 60 days left" in ask(built, "status")
+    until(lambda: "s3: 60 days left" in ask(built, "status"), 180, "all pods serve it")
     until(lambda: "certificate_expiry" in str(built.metrics()), 120, "the metric is there")

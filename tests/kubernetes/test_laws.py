@@ -1,4 +1,4 @@
-"""Every kind keeps the four laws under the operator. The cases are in tests/laws/rows."""
+"""Every kind keeps the five laws under the operator. The cases are in tests/laws/rows."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The four laws that every kind keeps, tried against real Ceph with real clients."""
+"""The five laws that every kind keeps, tried against real Ceph with real clients."""
 
 import pytest
 

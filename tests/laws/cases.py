@@ -75,6 +75,22 @@ class ByHand(Case):
 
 
 @dataclass(frozen=True, kw_only=True)
+class HeldBack(Case):
+    """A good edit that must restart the daemons of the type `daemon`, while they are suspended.
+
+    `readers` are other objects, which give the address of the edited one to their clients.
+    """
+
+    spec: Document
+    daemon: str
+    readers: Sequence[Document] = ()
+
+
+MORE_MEMORY = {"limits": {"memory": "7Gi"}, "requests": {"memory": "64Mi"}}
+"""A value for `resources` that restarts any daemon."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Row:
     """All cases of one kind.
 
@@ -103,6 +119,7 @@ class Row:
     edits: Mapping[str, Edit] = field(default_factory=dict)
     mistakes: Mapping[str, Mistake] = field(default_factory=dict)
     by_hand: Mapping[str, ByHand] = field(default_factory=dict)
+    held_back: Mapping[str, HeldBack] = field(default_factory=dict)
     lacks: Mapping[str, str] = field(default_factory=dict)
     only: str = ""
     short: bool = False

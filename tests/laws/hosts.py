@@ -4,13 +4,15 @@ import json
 import shlex
 import sys
 from collections.abc import Sequence
+from urllib.parse import urlsplit
 
 from tests.applications.buckets import variables
 from tests.e2e.site import Done, call, checked
 from tests.e2e.small_clusters import SmallCluster
 from tests.laws.cases import Document, Mistake, name_of
 
-INVALID, CHANGES_PENDING = 2, 10
+INVALID, BLOCKED, CHANGES_PENDING = 2, 3, 10
+WITH_ADDRESS = {"CephObjectStoreUser", "CephObjectStoreAccount", "ObjectBucketClaim", "CephNFS"}
 UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
 
 
@@ -76,6 +78,25 @@ class Hosts:
         conditions = {entry["type"]: entry["status"] for entry in status["conditions"]}
         return conditions["UpToDate"] == "True", json.dumps(status)
 
+    def hold_back(self, manifests: Sequence[Document], _daemon: str, /) -> None:
+        checked(self._command("host maintenance", self._cluster.host, "--force"))
+        self._manifests = manifests
+        done = self._command("run", "--timeout", "0")
+        assert done.code == BLOCKED, done.text
+
+    def release(self, manifests: Sequence[Document], _daemon: str, /) -> None:
+        self._manifests = manifests
+        checked(self._command("host return", self._cluster.host, "--yes"))
+
+    def published(self, manifests: Sequence[Document]) -> set[tuple[str, int]]:
+        addresses = set()
+        for manifest in (manifest for manifest in manifests if manifest["kind"] in WITH_ADDRESS):
+            words = (name_of(manifest), "--output", "json")
+            done = self._cluster.orchestrator("credentials", *words, documents=manifests)
+            if done.code == 0:
+                addresses.add(_address(json.loads(done.out)))
+        return addresses
+
     def restart(self, daemons: Sequence[str]) -> None:
         for daemon in daemons:
             units = shlex.quote(UNITS.get(daemon, f"ceph-{daemon}") + "@*")
@@ -93,3 +114,10 @@ class Hosts:
 
     def _command(self, *words: str) -> Done:
         return self._cluster.orchestrator(*words, documents=self._manifests)
+
+
+def _address(credentials: dict[str, str]) -> tuple[str, int]:
+    """Return the address in the credentials of an S3 user, an OBC or an NFS server."""
+    url = urlsplit(credentials.get("endpoint", ""))
+    host = url.hostname or credentials.get("BUCKET_HOST") or credentials["server"]
+    return host, int(url.port or credentials.get("BUCKET_PORT") or credentials["port"])

@@ -20,6 +20,8 @@ from tests.laws.cases import Document, Mistake, name_of, patched
 from tests.waiting import eventually
 
 PASS_SECONDS = 300
+SUSPENDED = "ceph.rook.io/do-not-reconcile"
+SERVICE_URL = re.compile(r"https?://(rook-ceph-rgw-[a-z0-9-]+)\.[a-z.-]+:(\d+)")
 WITHOUT_STATUS = {"StorageClass", "Secret", "ConfigMap"}
 
 
@@ -106,6 +108,29 @@ class Kubernetes:
         resources = answer.get("items", [answer])
         statuses = {name_of(resource): resource.get("status") for resource in resources}
         return all(map(_is_ready, resources)), str(statuses)
+
+    def hold_back(self, manifests: Sequence[Document], daemon: str) -> None:
+        self._label_deployments(daemon, f"{SUSPENDED}=true")
+        self._write(manifests)
+
+    def release(self, manifests: Sequence[Document], daemon: str) -> None:
+        self._write(manifests)
+        self._label_deployments(daemon, f"{SUSPENDED}-")
+        self.apply(manifests)
+
+    def _label_deployments(self, daemon: str, label: str) -> None:
+        self._site.kubectl("label", "deployments", "--selector", f"app=rook-ceph-{daemon}", label)
+
+    def published(self, _manifests: Sequence[Document], /) -> set[tuple[str, int]]:
+        stores = self._site.get("cephobjectstores")["items"]
+        texts = [str(store.get("status", {}).get("endpoints")) for store in stores]
+        secrets = (secret.get("data", {}) for secret in self._site.get("secrets")["items"])
+        texts += [base64.b64decode(data.get("Endpoint", "")).decode() for data in secrets]
+        for config_map in self._site.get("configmaps")["items"]:
+            data = config_map.get("data", {})
+            texts.append(f"http://{data.get('BUCKET_HOST')}:{data.get('BUCKET_PORT')}")
+        services = SERVICE_URL.findall(" ".join(texts))
+        return {(self.address(service), int(port)) for service, port in services}
 
     def restart(self, daemons: Sequence[str]) -> None:
         for daemon in daemons:

@@ -12,7 +12,18 @@ from typing import Any, Protocol
 import pytest
 
 from lab.proc import LabError
-from tests.laws.cases import Action, ByHand, Client, Document, Edit, Mistake, Row, name_of, patched
+from tests.laws.cases import (
+    Action,
+    ByHand,
+    Client,
+    Document,
+    Edit,
+    HeldBack,
+    Mistake,
+    Row,
+    name_of,
+    patched,
+)
 from tests.laws.rows import ROWS
 from tests.waiting import eventually
 
@@ -21,6 +32,7 @@ SEQUENCE_LENGTH = int(os.environ.get("LAWS_STEPS", "3"))
 EVERY_CASE = bool(os.environ.get("LAWS_ALL"))
 """Else Kubernetes gets one case of each law, and its own. Both platforms share the planners."""
 NEW_AND_EMPTY = "new and empty"
+WAITS = "waits, because"
 FORGET_LOSSES = """ceph config-key ls | grep -o 'ceph-orchestrator/intents/lost/[^"]*' |
     xargs -r -n 1 ceph config-key rm"""
 SPREAD_SECONDS = 20
@@ -48,6 +60,15 @@ class Platform(Client, Protocol):
 
     def status(self) -> tuple[bool, str]:
         """Return whether the status says that all is as described, and its whole text."""
+
+    def hold_back(self, manifests: Sequence[Document], daemon: str) -> None:
+        """Suspend the daemons of one type, and then try the manifests."""
+
+    def release(self, manifests: Sequence[Document], daemon: str) -> None:
+        """End the suspension, and make the cluster match these manifests."""
+
+    def published(self, manifests: Sequence[Document]) -> set[tuple[str, int]]:
+        """Return each address and port that statuses, Secrets or `credentials` give to clients."""
 
     def restart(self, daemons: Sequence[str]) -> None: ...
 
@@ -119,7 +140,35 @@ class Trial:
         self._platform.refusal(self._manifests(mistake.spec), mistake)
         if not mistake.stops:
             assert self._try(self.row.use) == self._expected
+            self._assert_answering(self._platform.published(self._manifests(mistake.spec)))
         self.edit(self._edit)
+
+    def hold_back(self, edit: HeldBack) -> None:
+        """Law 5: an edit that waits says so, and changes nothing else that is published."""
+        before, edited = ([*self._manifests(spec), *edit.readers] for spec in (None, edit.spec))
+        self._platform.apply(before)
+        addresses = self._platform.published(before)
+        assert addresses or not edit.readers
+        try:
+            self._platform.hold_back(edited, edit.daemon)
+            eventually(
+                self._platform.status,
+                SPREAD_SECONDS + self._platform.repair_seconds,
+                good=lambda said: not said[0] and WAITS in said[1],
+                pause=2,
+            )
+            assert self._platform.published(edited) == addresses
+            self._assert_answering(addresses)
+            assert self._try(self.row.use) == self._expected
+        finally:
+            self._platform.release(before, edit.daemon)
+            self._platform.delete(edit.readers)
+        self.edit(self._edit)
+
+    def _assert_answering(self, addresses: set[tuple[str, int]]) -> None:
+        """Law 5: what is published is what is served."""
+        for address in addresses:
+            self._platform.python(f"import socket; socket.create_connection({address!r}, 5)")
 
     def restart(self) -> None:
         """Law 4: what serves now serves after a restart, without a run."""
@@ -132,7 +181,7 @@ class Trial:
         steps = [(name, step) for name, step, _short in _steps(self.row, platform)]
         for name, step in chance.choices(steps, k=SEQUENCE_LENGTH):
             print(f"LAWS_SEED={SEED}: {name}")  # noqa: T201 - shown if the test fails
-            if self._edit.spec and name.startswith(("mistake", "by-hand")):
+            if self._edit.spec and name.startswith(("mistake", "by-hand", "held-back")):
                 self.edit(Edit(spec={}))  # these are written for the row's own manifest
             step(self)
         edits = [edit for edit in self.row.edits.values() if edit.only in {"", platform}]
@@ -207,6 +256,7 @@ def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], Non
         ("edit", row.edits, Trial.edit),
         ("mistake", row.mistakes, Trial.make_mistake),
         ("by-hand", row.by_hand, Trial.change_by_hand),
+        ("held-back", row.held_back, Trial.hold_back),
     ):
         for name, case in cases.items():
             if case.only in {"", platform}:

@@ -27,7 +27,7 @@ RECOVERY = ("stores_fail", "recover", "killed_recovery")
 ON_NODES = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
 WITH_CLIENTS = (
     *("restart_server", "restart_service", "edit_servers", "edit_servers", "edit_server_count"),
-    *("break_gateways", "server_crashes"),
+    *("break_gateways", "edit_gateway_port", "server_crashes"),
 )
 ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
 FULL_SHAPES = (("clients",), ("erasure",), ("clients", "erasure"), ("erasure", "nodes"))

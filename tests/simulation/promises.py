@@ -65,6 +65,8 @@ def check_status(ceph, status):
             assert ceph.works_without({one["subject"]}) == working, (
                 f"status lets {one['subject']} go off"
             )
+            clients = getattr(ceph, "clients_without", lambda _hosts: ())
+            assert clients({one["subject"]}) == clients(()), f"clients need {one['subject']}"
     for osd in ceph.data.osds if level else ():
         assert ceph.data.active([osd]) == ceph.data.active(), (
             f"status promises to survive osd.{osd}"
@@ -74,6 +76,28 @@ def check_status(ceph, status):
 def check_clients(ceph):
     served = sorted(ceph.clients_without(()))
     assert served == ["the CephFS client", "the NFS client", "the S3 client"], f"only {served}"
+
+
+def check_applied(ceph, servers):
+    """A run that calls the cluster converged has given each daemon the settings of its manifest."""
+    for kind, wanted in servers.items():
+        for name in (f"{kind}.{daemon}" for daemon in ceph.serving(kind)):
+            entry = ceph.entries[name]
+            assert ("resources" in entry) == ("resources" in wanted), f"{name} lacks an edit"
+            assert entry.get("port") == wanted.get("port", entry.get("port")), (
+                f"{name} lacks its port"
+            )
+
+
+def check_endpoint(ceph, url):
+    """An address that `credentials` prints answers."""
+    answering = {
+        f"http://{name}:{port}"
+        for machine in ceph.machines.values()
+        for name in (machine.name, machine.address)
+        for port in ceph.gateway_ports(machine).values()
+    }
+    assert not url or url in answering, f"nothing answers at {url}"
 
 
 def check_copies(ceph):

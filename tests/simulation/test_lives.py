@@ -65,6 +65,16 @@ FULL = {
         CLIENTS,
         "maintenance:1 edit_servers:0 edit_servers:1 restart_service:2 waiting_run",
     ),
+    "the last MDS is on a host in maintenance": (CLIENTS, "maintenance:1 server_crashes:0 status"),
+    "a new port waits for a maintenance": (
+        CLIENTS,
+        "maintenance:0 edit_gateway_port status run status",
+    ),
+    "a new port waits for an upgrade": (
+        CLIENTS,
+        "pause_upgrade upgrade edit_gateway_port run status",
+    ),
+    "a new port fails": (CLIENTS, "edit_gateway_port break_gateways run status"),
     "shards move gently while a host is lost": (
         (5, 1, 3, True, "erasure"),
         "remove_osd:0 killed_run:9 host_fails:1 restart_osd:2 waiting_run status hours_pass",

@@ -4,8 +4,10 @@ import json
 from dataclasses import replace
 from functools import cache
 
+from orchestrator.kinds.object_stores.s3_users import access
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import manifest
+from orchestrator.reconcile import one_round
 from tests.fakes.machines.serving import FATAL_OPTION, Serving
 from tests.simulation import promises
 from tests.simulation.life import Life, pick
@@ -66,6 +68,21 @@ class LifeWithClients(Life):
 
     # Commands
 
+    def run(self, number=0):
+        result = super().run(number)
+        if result.plan.converged and not result.failed:
+            promises.check_applied(self.ceph, self.servers)
+        return result
+
+    def status(self, number=0):
+        """Also ask for the store's address, as `orchestrator credentials` does."""
+        super().status(number)
+        world = self.world()
+        cluster = world.specs.cluster
+        facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
+        (store,) = (child for child in world.children(cluster) if child.key.name == "objects")
+        promises.check_endpoint(self.ceph, access.store_endpoint(store, facts))
+
     def maintenance(self, number):
         before = self.ceph.clients_without(self.ceph.in_maintenance())
         meets_fault, self.ceph.is_admin_asking = bool(self.ceph.meanwhile), True
@@ -98,6 +115,9 @@ class LifeWithClients(Life):
             kind
         ]
         self.servers[kind][field] = fewest + (self.servers[kind][field] == fewest)
+
+    def edit_gateway_port(self, _number):
+        self.servers["rgw"]["port"] = 81 if self.servers["rgw"]["port"] == 80 else 80
 
     def break_gateways(self, _number=0):
         if not self.servers["rgw"].pop("rgwConfig", None):

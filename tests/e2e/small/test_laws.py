@@ -1,4 +1,4 @@
-"""Every kind keeps the four laws on hosts. The cases are in tests/laws/rows."""
+"""Every kind keeps the five laws on hosts. The cases are in tests/laws/rows."""
 
 import pytest
 

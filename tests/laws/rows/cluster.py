@@ -1,6 +1,6 @@
 """The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD."""
 
-from tests.laws.cases import ByHand, Edit, Mistake, Row, document
+from tests.laws.cases import MORE_MEMORY, ByHand, Edit, HeldBack, Mistake, Row, document
 from tests.laws.rows.pools import SHARED
 
 ROWS = [
@@ -25,6 +25,7 @@ ROWS = [
             ceph health --format json | grep -c OSD_NEARFULL || true
             for user in mgr.a osd.0 client.crash; do ceph auth get $user | grep caps; done""",
         daemons=["mon", "mgr", "osd"],
+        held_back={"memory": HeldBack(spec={"resources": {"mgr": MORE_MEMORY}}, daemon="mgr")},
         edits={
             "settings": Edit(
                 spec={

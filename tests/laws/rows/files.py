@@ -4,7 +4,7 @@ import json
 import shlex
 
 from tests.applications.use import PYTHON
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+from tests.laws.cases import MORE_MEMORY, ByHand, Client, Edit, HeldBack, Mistake, Row, document
 
 POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
 DATA, COLD = POOL | {"name": "data"}, POOL | {"name": "cold"}
@@ -47,6 +47,9 @@ _FILESYSTEM = Row(
     sees="kept",
     shape=_filesystem_shape,
     daemons=["mds"],
+    held_back={
+        "memory": HeldBack(spec={"metadataServer": {"resources": MORE_MEMORY}}, daemon="mds")
+    },
     edits={
         "standby": Edit(spec={"metadataServer": {"activeStandby": True}}),
         "two ranks": Edit(spec={"metadataServer": {"activeCount": 2}}),
@@ -141,6 +144,7 @@ _NFS = Row(
     sees=["3", "5", "writable"],
     shape=_exports,
     daemons=["nfs"],
+    held_back={"port": HeldBack(spec={"server": {"port": 2050}}, daemon="nfs")},
     settle_seconds=100,
     short=True,
     edits={

@@ -10,7 +10,7 @@ from typing import Any
 from uuid import uuid4
 
 from tests.applications.mirroring import DIRECTORY, FILESYSTEM, Data, until
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+from tests.laws.cases import MORE_MEMORY, ByHand, Client, Edit, HeldBack, Mistake, Row, document
 from tests.waiting import eventually
 
 SOURCE, COPY = "laws-source", "laws-copy"
@@ -75,6 +75,7 @@ ROWS = [
         sees=True,
         shape=partial(_caps, "client.rbd-mirror.a"),
         daemons=["rbd-mirror"],
+        held_back={"memory": HeldBack(spec={"resources": MORE_MEMORY}, daemon="rbd-mirror")},
         edits={"memory limit": LIMIT},
         mistakes={
             "no such host": NOWHERE,
@@ -90,6 +91,7 @@ ROWS = [
         sees=True,
         shape=partial(_caps, "client.fs-mirror"),
         daemons=["fs-mirror"],
+        held_back={"memory": HeldBack(spec={"resources": MORE_MEMORY}, daemon="fs-mirror")},
         edits={"memory limit": LIMIT},
         mistakes={"no such host": NOWHERE},
         by_hand=_by_hand(

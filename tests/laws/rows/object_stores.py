@@ -7,7 +7,17 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from tests.applications.buckets import claim
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, deleted, document, patched
+from tests.laws.cases import (
+    ByHand,
+    Client,
+    Edit,
+    HeldBack,
+    Mistake,
+    Row,
+    deleted,
+    document,
+    patched,
+)
 
 PORT = 8080
 """Gateways in pods listen here too, whatever port their Service has."""
@@ -135,6 +145,13 @@ STORES = Row(
     mistakes={
         "port of ssh": Mistake(spec={"gateway": {"port": 22}}, says="port 22", only="hosts"),
         "other zone": Mistake(spec={"zone": {"name": "nowhere"}}, says="zone"),
+    },
+    held_back={
+        "port": HeldBack(
+            spec={"gateway": {"port": PORT + 1}},
+            daemon="rgw",
+            readers=[document("CephObjectStoreUser", "reader", store="laws")],
+        )
     },
     by_hand={
         "zone removed": ByHand(do=f"{ADMIN} zone delete", says="Ceph lacks its zone"),

@@ -1,0 +1,93 @@
+"""After a failed edit of a store, its published address and certificate date are true."""
+
+import json
+import ssl
+from collections.abc import Iterator
+from typing import Any
+from urllib.parse import urlsplit
+
+import pytest
+
+from orchestrator.model import certificates
+from tests import pem
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+from tests.laws.cases import document
+from tests.laws.rows.object_stores import POOL
+
+pytestmark = pytest.mark.long
+
+PORT, SECURE_PORT = 8083, 8444
+FIRST_CERTIFICATE = pem.secret(9)
+
+
+def manifests(port: int = PORT) -> list[dict[str, Any]]:
+    pools = {"metadataPoolName": "shown", "dataPoolName": "shown"}
+    gateway = {"port": port, "securePort": SECURE_PORT, "sslCertificateRef": "web"}
+    return [
+        document("CephBlockPool", "shown", application="rgw", **POOL),
+        document("CephObjectStore", "shown", sharedPools=pools, gateway=gateway),
+        document("CephObjectStoreUser", "reader", store="shown"),
+    ]
+
+
+@pytest.fixture(scope="module")
+def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    east.write_inventory(ceph_secrets={"web": FIRST_CERTIFICATE})
+    east.run(manifests())
+    yield east
+    checked(east.orchestrator("delete", "--yes", "CephObjectStoreUser/reader"))
+    checked(east.orchestrator("delete", "--yes", "CephObjectStore/shown"))
+    east.ssh("rados", "purge", "shown", "--yes-i-really-really-mean-it")
+    checked(east.orchestrator("delete", "--yes", "CephBlockPool/shown"))
+    east.write_inventory()
+
+
+def endpoint(cluster: SmallCluster, documents: list[dict[str, Any]]) -> str:
+    words = ("CephObjectStoreUser/reader", "--output", "json")
+    printed = checked(cluster.orchestrator("credentials", *words, documents=documents))
+    return str(json.loads(printed)["endpoint"])
+
+
+def assert_date_is_served(cluster: SmallCluster, values: dict[str, str]) -> None:
+    assert ssl.get_server_certificate((cluster.address, SECURE_PORT)) == values["tls.crt"]
+    printed = cluster.orchestrator("status", "--output", "json", documents=manifests()).out
+    assert json.loads(printed)["status"]["overview"]["certificates"] == [
+        {"secret": "web", "expires": certificates.read(values["tls.crt"]).expires}
+    ]
+
+
+def test_a_refused_port_is_not_published(cluster):
+    refused = cluster.orchestrator("run", "--timeout", "0", documents=manifests(port=22))
+    assert (refused.code, "port 22" in refused.text) == (3, True), refused.text
+    assert endpoint(cluster, manifests(port=22)) == f"http://{cluster.address}:{PORT}"
+
+
+def test_a_new_port_is_published_after_the_run(cluster):
+    edited = manifests(port=PORT + 1)
+    assert urlsplit(endpoint(cluster, edited)).port == PORT
+    cluster.run(edited)
+    assert urlsplit(endpoint(cluster, edited)).port == PORT + 1
+    cluster.run(manifests())
+
+
+def test_a_failed_renewal_keeps_the_date_of_the_served_certificate(cluster):
+    cluster.write_inventory(ceph_secrets={"web": pem.secret(89, bits=1024)})
+    failed = cluster.orchestrator("run", "--timeout", "0", documents=manifests())
+    assert (failed.code, "too weak" in " ".join(failed.text.split())) == (1, True), failed.text
+    assert_date_is_served(cluster, FIRST_CERTIFICATE)
+
+    renewed = pem.secret(89)
+    cluster.write_inventory(ceph_secrets={"web": renewed})
+    cluster.run(manifests())
+    assert_date_is_served(cluster, renewed)
+
+
+def test_the_date_is_that_of_the_process_and_not_of_its_file(cluster):
+    served = ssl.get_server_certificate((cluster.address, SECURE_PORT))
+    path = cluster.ssh("ls /var/lib/ceph/radosgw/*shown*/given-certificate").strip()
+    cluster.ssh(f"cp {path} /tmp/served.pem; echo '{pem.secret(30)['tls.crt']}' > {path}")
+    try:
+        assert_date_is_served(cluster, {"tls.crt": served})
+    finally:
+        cluster.ssh(f"cat /tmp/served.pem > {path}")

@@ -1,0 +1,106 @@
+"""While an edit of a store waits, and after it has failed, all that we publish is true."""
+
+import base64
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from orchestrator import __version__
+from orchestrator.model import certificates
+from tests import pem
+from tests.kubernetes import served
+from tests.kubernetes.site import Site, until
+from tests.kubernetes.test_daily import give
+from tests.laws.cases import document
+from tests.laws.rows.object_stores import POOL
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+STORE, USER = "cephobjectstore/objects", "cephobjectstoreuser/reader"
+DEPLOYMENT, LABEL = "deployment/rook-ceph-rgw-objects-a", "ceph.rook.io/do-not-reconcile"
+NAME = "rook-ceph-rgw-objects.rook-ceph.svc"
+HTTP, HTTPS = f"http://{NAME}:80", f"https://{NAME}:443"
+FIRST_CERTIFICATE, RENEWED_CERTIFICATE = pem.secret(9), pem.secret(89)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _store(built: Site) -> Iterator[None]:
+    gateway = {"port": 80, "instances": 2}
+    for manifest in (
+        document("CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway=gateway),
+        document("CephObjectStoreUser", "reader", store="objects"),
+    ):
+        built.kubectl("apply", "--filename=-", stdin=json.dumps(manifest))
+    served.until_ready(built, STORE, USER)
+    yield
+    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    built.kubectl("delete", USER, STORE, timeout=served.PATIENCE_SECONDS)
+    built.kubectl("delete", "--ignore-not-found", "secret/s3")
+
+
+def edit(site: Site, **gateway: Any) -> None:
+    patch = json.dumps({"spec": {"gateway": gateway}})
+    site.kubectl("patch", STORE, "--type=merge", "--patch", patch)
+
+
+def until_not_ready(site: Site, words: str) -> None:
+    until(lambda: words in str(site.get(STORE)["status"]["conditions"]), 400, words)
+    assert site.get(STORE)["status"]["phase"] != "Ready"
+
+
+def published(site: Site) -> tuple[list[str], str]:
+    """Return the URLs in the store's status, and the one in the user's Secret."""
+    endpoints = site.get(STORE)["status"]["endpoints"]
+    secret = site.get("secret/rook-ceph-object-user-objects-reader")["data"]
+    return endpoints["insecure"] + endpoints["secure"], base64.b64decode(
+        secret["Endpoint"]
+    ).decode()
+
+
+def certificate_at_service(site: Site) -> str:
+    address = site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]
+    fetch = f"import ssl; print(ssl.get_server_certificate(('{address}', 443)))"
+    return site.toolbox("python3", "-c", fetch).strip()
+
+
+def assert_date_is_served(site: Site, values: dict[str, str]) -> None:
+    dates = [{"secret": "s3", "expires": certificates.read(values["tls.crt"]).expires}]
+    until(lambda: site.status()["overview"].get("certificates") == dates, 120, "the date is there")
+    assert certificate_at_service(site) == values["tls.crt"].strip()
+
+
+def test_the_status_names_the_operators_version(built: Site):
+    wanted = f"jsonpath={{.status.orchestratorVersion}}={__version__}"
+    assert "condition met" in built.kubectl("wait", "cephcluster", "--all", "--for", wanted)
+
+
+def test_https_is_published_only_when_it_answers(built: Site):
+    assert published(built) == ([HTTP], HTTP)
+    assert built.get(STORE)["status"]["replicas"] == 2
+    built.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
+
+    edit(built, securePort=443, sslCertificateRef="s3")
+    until_not_ready(built, "needs the Secret s3")
+    give(built, FIRST_CERTIFICATE)
+    until(lambda: "needs the Secret" not in str(built.get(STORE)["status"]), 120, "it is seen")
+    until_not_ready(built, "waits, because it has the label")
+    assert published(built) == ([HTTP], HTTP)
+    assert "certificates" not in built.status()["overview"]
+
+    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    served.until_ready(built, STORE)
+    until(lambda: published(built) == ([HTTP, HTTPS], HTTPS), 120, "HTTPS is published")
+    assert_date_is_served(built, FIRST_CERTIFICATE)
+
+
+def test_the_date_changes_only_with_the_served_certificate(built: Site):
+    built.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
+    give(built, RENEWED_CERTIFICATE)
+    until_not_ready(built, "waits, because it has the label")
+    assert_date_is_served(built, FIRST_CERTIFICATE)
+
+    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    served.until_ready(built, STORE)
+    assert_date_is_served(built, RENEWED_CERTIFICATE)
