@@ -122,12 +122,14 @@ def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
             excess = sum(max(0.0, osd.used - mean * osd.size) for osd in usage.values())
             effect = f"up to {format_bytes(excess)} move, until {name} are near {mean:.0%} full"
             yield Problem(
-                Severity.WARNING if is_serious else Severity.HINT, text, [_balance(cluster, effect)]
+                Severity.WARNING if is_serious else Severity.HINT,
+                text,
+                [_balance(name, effect, cluster)],
             )
 
 
-def _balance(cluster: Cluster, effect: str) -> Remedy:
-    details, goal = cluster.details, "balancing"
+def _balance(name: str, effect: str, cluster: Cluster) -> Remedy:
+    details, goal = cluster.details, f"balancing {name}"
     if details.is_balancer_on is None and details.upmap_entries:
         effect = (
             f"there are {details.upmap_entries} upmap entries, so the balancer has run. If it is "

@@ -143,13 +143,15 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
     zone_of = {pool.name: pool.name.partition(".rgw.")[0] for pool in pools if ".rgw." in pool.name}
     gateways = mapping_at(cluster.status, "servicemap", "services", "rgw", "daemons")
     served = {text_at(gateways, name, "metadata", "zone_name") for name in gateways} - {""}
+    # A renamed zone keeps its pools' names, so an RGW without pools of its name may use any.
+    are_pools_assigned = served <= {*zone_of.values()} and _knows_gateways(inputs)
     for zone in sorted({*zone_of.values()} - {""}):
         zone_pools = [pool for pool in pools if zone_of.get(pool.name) == zone]
         has_objects = any(pool.stored and ".buckets." in pool.name for pool in zone_pools)
         if names := [pool.name for pool in zone_pools if pool.name in stopped]:
             text = f"object store {zone} is stopped: so is its pool {names[0]}"
             yield Problem(Severity.CRITICAL, text, ["ceph pg dump_stuck inactive stale"], [zone])
-        elif zone not in served and (has_objects or not served) and _knows_gateways(inputs):
+        elif zone not in served and (has_objects or not served) and are_pools_assigned:
             text = f"object store {zone} has pools, but no RGW runs for it"
             yield Problem(Severity.WARNING, text, ["ceph service dump"], [zone])
 

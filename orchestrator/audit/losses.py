@@ -123,14 +123,21 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
 
     It is only a hint, because three replicas on three hosts are common.
     """
-    for part in (
-        *inputs.evaluator.representatives("host"),
-        *inputs.evaluator.representatives("osd"),
-    ):
-        if short := inputs.evaluator.rules.healing(part.osds, "").short_pgs:
-            text = f"without {part}, no place is left for a replica of {_pools(sorted(short))}"
-            yield Problem(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
-            return
+    evaluator, reported = inputs.evaluator, set[str]()
+    wider_levels = [level for level in inputs.losses if level not in {"osd", "host"}]
+    for level in ("host", "osd", *wider_levels):
+        # The loss of a rack is a fault only of the pools that are meant to survive it.
+        groups = evaluator.rules.alike
+        concerned = [
+            group for group in groups if level not in wider_levels or group.domain == level
+        ]
+        names = {pool.name for group in concerned for pool in group.pools}
+        for part in evaluator.representatives(level) if names - reported else ():
+            short = evaluator.rules.healing(part.osds, "").short_pgs.keys()
+            if pools := sorted((short & names) - reported):
+                reported.update(pools)
+                text = f"without {part}, no place is left for a replica of {_pools(pools)}"
+                yield Problem(Severity.HINT, text, [_TREE], [str(part), *pools])
 
 
 def _newly_affected_by_level(

@@ -290,9 +290,9 @@ CHECKS = (
     ),
     Check(
         name="NoSpareFailureDomain",
-        looks_for="A pool needs all the OSDs or hosts that there are.",
+        looks_for="A pool needs all the OSDs, hosts, racks or zones that there are.",
         danger="After a failure, a replica stays missing until the part is repaired.",
-        remedy="Add a host with disks.",
+        remedy="Add one more of them, with disks.",
         field=_DISKS,
         find=losses.no_spare_domain,
     ),

@@ -86,6 +86,7 @@ options:
       - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
         has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
         a C(pool) has C(copies), C(pg_num) or C(rule), and C(steps) if the rule is new.
+      - With the key C(details) instead, the result has the facts that only an audit needs.
     type: dict
     default: {}
   runtime:

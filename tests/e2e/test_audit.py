@@ -55,6 +55,11 @@ def risks(site):
     return {code: one for code, one in found.items() if one["severity"] != "hint"}
 
 
+def has_remedy(finding):
+    """While PGs recover, a finding only says what to look at, or what must come first."""
+    return finding and not finding["first"] and any("set" in line for line in finding["commands"])
+
+
 def test_the_demo_has_only_hints_from_each_source(site, tmp_path):
     wait_until_clean(site)
     saved = tmp_path / "report.json.gz"
@@ -86,8 +91,15 @@ def test_the_status_and_what_if_agree_on_the_demo(site):
 def test_a_risk_is_found_and_its_remedy_ends_it(site, code):
     site.ssh("ceph-1", POOL, "&& rados -p risky put hosts /etc/hosts")
     site.ssh("ceph-1", RISKS[code])
-    found = eventually(lambda: risks(site), 120, good=lambda found: code in found)
+    found = eventually(lambda: risks(site), 120, good=lambda found: has_remedy(found.get(code)))
     site.ssh("ceph-1", " && ".join(found[code]["commands"]))
+    if code == "OneLossLosesData":  # a single replica gets the third one in a second step
+        found = eventually(
+            lambda: risks(site).get("TooFewCopies", {}).get("commands", []),
+            240,
+            good=lambda commands: f"{SET} size 3" in commands,
+        )
+        site.ssh("ceph-1", " && ".join(found))
     eventually(lambda: risks(site), 240, good=lambda found: not found)
 
 

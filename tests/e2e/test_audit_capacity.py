@@ -131,7 +131,8 @@ def test_an_osd_with_a_bad_version(cluster):
     version = cluster.run("ceph-osd --version").split()[2]
     cluster.run(f"LC_ALL=C sed s/{version}/19.2.1/g /usr/bin/ceph-osd > {copy}", f"chmod +x {copy}")
     cluster.add(9, place)
-    assert found(cluster, "VersionWithFault")["commands"][0].endswith("--ceph-version 19.2.2")
+    faulty = found(cluster, "VersionWithFault")
+    assert ("fixed in 19.2.2" in faulty["evidence"][0], faulty["commands"]) == (True, [])
     assert found(cluster, "MixedVersions")["evidence"] == [f"daemons run 19.2.1, {version}"]
     cluster.run(f"rm {copy}", "systemctl stop wide-osd-9", "ceph osd down 9")
     cluster.run("ceph osd purge 9 --yes-i-really-mean-it")

@@ -1,6 +1,7 @@
 """Each check of the audit finds its fault with the right severity, and passes a sound cluster."""
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import report_hosts
 
 from orchestrator.audit import Severity
 from orchestrator.audit.table import CHECKS
@@ -157,6 +158,12 @@ CASES = [
     ),
     ("TunablesOld", HINT, "chooseleaf_stable is 0", with_old_tunable()),
     ("TunablesOld", HINT, "pglog_hardlimit", set_osd_map(made_up(), flags_set=["sortbitwise"])),
+    (
+        "NoSpareFailureDomain",
+        HINT,
+        "without rack/r0",
+        set_pool(made_up(hosts=6, racks=3), crush_rule=2),
+    ),
     ("ReweightsLeftOver", HINT, "osd.1 0.80", set_osds(made_up(), [1], weight=0.8)),
 ]
 
@@ -174,7 +181,7 @@ def test_each_check_has_a_case():
         *("OneLossLosesData", "OneLossEndsQuorum", "OneLossStopsPool", "OneLossStopsService"),
         *("NoRoomToRecover", "TooFewCopies", "MinSizeTooLow", "RuleSpreadsTooLittle"),
         *("FlagLeftOn", "MixedVersions", "UpgradeUnfinished", "CapacityLostToImbalance"),
-        *("TooFewPGs", "TooManyPGs", "NoSpareFailureDomain"),
+        *("TooFewPGs", "TooManyPGs"),
     }
     covered = {case[0] for case in CASES} | in_tests_of_the_command | {"DiskWorn"}
     assert covered == {check.name for check in CHECKS}
@@ -201,6 +208,17 @@ def test_a_real_sound_cluster_has_only_hints():
     """It has three hosts, of which one has a single OSD."""
     severities = {code: found.severity for code, found in findings(real_and_sound()).items()}
     assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
+
+
+def test_a_renamed_zone_is_served_from_its_old_pools():
+    report = real_and_sound()
+    for gateway in report_hosts.gateways(report):
+        gateway["metadata"]["zone_name"] = "renamed"
+    set_pool(report, -2, pool_name="default.rgw.buckets.data")
+    report["pool_stats"] = [
+        stats | {"stat_sum": stats["stat_sum"] | {"num_bytes": 1}} for stats in report["pool_stats"]
+    ]
+    assert "ObjectStoreStopped" not in findings(report)
 
 
 @pytest.mark.parametrize(
