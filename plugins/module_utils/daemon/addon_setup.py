@@ -137,6 +137,7 @@ class Addon:
         systemctl.run("daemon-reload")
         systemctl.run("enable", [self.unit])
         if is_new or systemctl.show([self.unit])[self.unit].active != "active":
+            systemctl.require_next_start([self.unit])
             with suppress(HostError):  # the journal says more
                 systemctl.restart([self.unit], seconds=_SECONDS)
         elif "ExecReload=" in self.entry["unit"]:

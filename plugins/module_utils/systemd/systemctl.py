@@ -5,13 +5,14 @@ from __future__ import annotations
 import subprocess
 import time
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ..common import layout, program
 from ..common.managed_file import HostError
 from ..shared import redact
+from . import next_start
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -23,7 +24,7 @@ _JOURNAL_LINES = 8
 _STARTED = "ExecMainStartTimestampMonotonic"
 _PROPERTIES = (
     "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result,"
-    f"Job,{_STARTED}"
+    f"Job,ExecStart,{_STARTED}"
 )
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
@@ -47,6 +48,7 @@ class Unit:
     result: str = ""
     queued: bool = False  # systemd has a job for it, so its state is about to change
     started: float = 0.0  # on the monotonic clock
+    properties: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
 
     def running_seconds(self) -> float:
         return time.monotonic() - self.started if self.started else 0.0
@@ -95,6 +97,7 @@ def parse(block: str) -> Unit:
         result=values.get("Result", ""),
         queued=values.get("Job", "") not in ("", "0"),
         started=int(values.get(_STARTED) or 0) / 1e6,
+        properties=values,
     )
 
 
@@ -110,9 +113,17 @@ def restart(units: Sequence[str], *, wait: bool = True, seconds: float = _SECOND
     Ceph's units allow only a few starts in 30 minutes. Without the reset of that count, systemd
     would stop a healthy daemon and then refuse to start it.
     """
+    require_next_start(units)
     with suppress(HostError):  # a unit that is not loaded has no count
         run("reset-failed", units)
     run("restart", units, *(() if wait else ("--no-block",)), seconds=seconds)
+
+
+def require_next_start(units: Sequence[str]) -> None:
+    """Raise HostError if one of the units runs, and could not start again."""
+    for name, unit in show(units).items():
+        if unit.running and (why := next_start.obstacle(name, unit.properties)):
+            raise HostError(f"{name} keeps running, because it could not start again: {why}")
 
 
 def wait_running(

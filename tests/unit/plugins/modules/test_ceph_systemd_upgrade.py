@@ -28,6 +28,7 @@ def calls(monkeypatch):
     monkeypatch.setattr(running_version, "ask_daemon", version)
     monkeypatch.setattr(supervisor.SUPERVISOR, "version", lambda _errors: "20.2.4")
     monkeypatch.setattr(systemctl, "run", control)
+    monkeypatch.setattr(systemctl, "show", lambda _units: {})
     monkeypatch.setattr(systemctl, "wait_running", lambda _units, _seconds: {})
     monkeypatch.setattr(systemctl, "journal_tail", lambda _unit: "bad label")
     monkeypatch.setattr(daemon_upgrade, "_STOP_SECONDS", 0)

@@ -1,0 +1,119 @@
+"""Answers whether a running unit could start again, before it is stopped.
+
+A process outlives the removal of its program, its keyring and its data. Only its next start fails.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from contextlib import suppress
+from itertools import chain
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ..common import child, layout
+from ..conf import ceph_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+_PROGRAM = re.compile(r"\{ path=(/\S+) ;")
+_MON_CRITICAL_PERCENT = 5  # Ceph's default for mon_data_avail_crit
+_ENGINE_FOLDERS = {layout.PODMAN: "/var/lib/containers", layout.DOCKER: "/var/lib/docker"}
+_SECONDS = 30.0
+
+
+def lasting_obstacle(unit: str, properties: Mapping[str, str]) -> str:
+    """Return a cause that no run repairs, with its remedy, or "". This starts no program.
+
+    `properties` are the unit's LoadState, UnitFileState and ExecStart, from `systemctl show`.
+    """
+    return next(chain(_of_unit(unit, properties), _of_filesystems(unit)), "")
+
+
+def obstacle(unit: str, properties: Mapping[str, str]) -> str:
+    """Like `lasting_obstacle`, but also for the keyring and the image, which a run may bring."""
+    place = _place(unit)
+    return lasting_obstacle(unit, properties) or (place and _missing_keyring_or_image(place)) or ""
+
+
+def _place(unit: str) -> layout.Place | None:
+    identity = layout.parse_unit_name(unit)
+    if identity is None:
+        return None
+    return layout.of(*identity) if layout.is_container_unit(unit) else layout.Place(*identity)
+
+
+def _of_unit(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
+    load_state = properties.get("LoadState", "loaded")
+    if load_state == "masked" or properties.get("UnitFileState", "").startswith("masked"):
+        yield f"{unit} is masked; end that with `systemctl unmask {unit}`"
+    elif load_state != "loaded":
+        yield f"systemd cannot load {unit} ({load_state}); see `systemctl status {unit}`"
+    for path in _PROGRAM.findall(properties.get("ExecStart", "")):
+        if not os.access(path, os.X_OK):
+            yield f"its program {path} is missing or not executable; install its package again"
+
+
+def _of_filesystems(unit: str) -> Iterator[str]:
+    place = _place(unit)
+    if place and place.fsid:
+        yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), 0)
+    if place and place.type == "mon":
+        if not (place.folder / "store.db").is_dir():
+            yield f"its store {place.folder}/store.db is missing; replace the mon"
+        yield from _unwritable(place.folder, _mon_critical_percent(place))
+    if place and place.type == "osd" and not place.fsid:
+        for link in (place.folder / name for name in ("block", "block.db", "block.wal")):
+            if link.is_symlink() and not link.exists():
+                yield f"its device {link.readlink()} is missing; bring it back, or replace the OSD"
+
+
+def _unwritable(folder: Path, critical_percent: int) -> Iterator[str]:
+    """Yield why the folder's filesystem is read-only or full.
+
+    It is full without any free block or inode, or with at most `critical_percent` free, if given.
+    """
+    with suppress(OSError):
+        stats = os.statvfs(folder)
+        free_percent = 100 * stats.f_bavail // max(stats.f_blocks, 1)
+        is_critical = critical_percent and free_percent <= critical_percent
+        if stats.f_flag & os.ST_RDONLY:
+            yield f"the filesystem of {folder} is read-only; see `dmesg`, and repair or remount it"
+        elif stats.f_files and not stats.f_ffree:
+            yield f"the filesystem of {folder} has no free inodes; remove files there"
+        elif stats.f_blocks and (is_critical or not stats.f_bfree):
+            yield (
+                f"the filesystem of {folder} has {free_percent}% free, and a start needs more than "
+                f"{critical_percent}%; free space there"
+            )
+
+
+def _mon_critical_percent(place: layout.Place) -> int:
+    """Return the free space at which the mon refuses to start.
+
+    Only ceph.conf can change it, because the mon checks this before it opens its store.
+    """
+    sections = ceph_conf.parse(layout.text_of(layout.CONF))
+    for section in (place.name, "mon", "global"):
+        if (value := sections.get(section, {}).get("mon_data_avail_crit", "")).isdecimal():
+            return int(value)
+    return _MON_CRITICAL_PERCENT
+
+
+def _missing_keyring_or_image(place: layout.Place) -> str:
+    # The activation of an OSD writes its keyring anew.
+    if place.type != "osd" and not (place.folder / "keyring").is_file():
+        return f"its keyring {place.folder}/keyring is missing; `orchestrator run` restores it"
+    if place.image and _lacks_image(place.image):
+        return f"its image {place.image} is missing; use `{layout.engine()} pull {place.image}`"
+    return ""
+
+
+def _lacks_image(image: str) -> bool:
+    with suppress(OSError, child.ChildGoneError):
+        return bool(
+            child.run_with_timeout([layout.engine(), "image", "inspect", image], _SECONDS)[0]
+        )
+    return True
