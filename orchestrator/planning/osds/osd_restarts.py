@@ -8,12 +8,13 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning import gate, ok_to_stop
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import lockboxes, osd_canaries
+from orchestrator.planning.upgrades import passing_causes
 from orchestrator.shared.wording import join_limited
 
 OVERRIDE_ADVICE = (
@@ -74,7 +75,8 @@ def plan_round(
     restarts = replace(restarts, refused=are_all_refused)
     remaining = [osd for osd in order if osd not in batch.osds]
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
-    reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down))
+    cause = passing_causes.of_daemons(DaemonType.OSD, context.view)
+    reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down, cause))
     return Round(
         batch=batch,
         restarts=restarts,
@@ -129,13 +131,17 @@ def _progress_reason(
     return Reason(code="NotOkToStop", message=text, transient=True)
 
 
-def _remedy(restarts: Restarts, policy: ok_to_stop.RestartPolicy, down: Sequence[OsdId]) -> str:
+def _remedy(
+    restarts: Restarts, policy: ok_to_stop.RestartPolicy, down: Sequence[OsdId], passing_cause: str
+) -> str:
     """Return the advice for a refused restart.
 
     `policy.patience` is the number of seconds after which an OSD restarts anyway; None means never.
     """
     if policy.patience is None:
-        return f"first bring back {format_osd_names(down)}" if down else OVERRIDE_ADVICE
+        if down:
+            return f"first bring back {format_osd_names(down)}"
+        return f"wait while {passing_cause}" if passing_cause else OVERRIDE_ADVICE
     minutes = math.ceil((policy.patience - restarts.refused_seconds) / 60)
     return (
         f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "

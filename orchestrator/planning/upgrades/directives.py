@@ -67,7 +67,7 @@ def mark_daemons_for_upgrade(
         obstacles=(
             *upgrade_blockers.pause_blockers(annotations, cluster, current.type),
             *upgrade_blockers.safety_blockers(
-                spec, cluster, current, begun=bool(progress[0].upgraded)
+                spec, facts, cluster, current, begun=bool(progress[0].upgraded)
             ),
             *(gateway_blockers if current.type is DaemonType.RGW else ()),
         ),

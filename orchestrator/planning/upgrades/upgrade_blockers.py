@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 
 from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, Part, UpgradeBlocker
-from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.upgrades import health_checks, mds_ranks
+from orchestrator.planning.upgrades import health_checks, mds_ranks, passing_causes
 from orchestrator.shared import wording
 
 
@@ -34,7 +34,7 @@ def pause_blockers(
 
 
 def safety_blockers(
-    spec: CephClusterSpec, cluster: Cluster, part: Part, *, begun: bool
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, part: Part, *, begun: bool
 ) -> Iterator[UpgradeBlocker]:
     """Yield the reasons why it is not safe to restart the next daemon for the upgrade.
 
@@ -50,6 +50,8 @@ def safety_blockers(
         yield UpgradeBlocker(code="UpgradeRefused", message=text)
     for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
         text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
+        if cause := passing_causes.of_check(check, facts):
+            text = f"the upgrade waits while {cause}, and Ceph reports {check}"
         yield UpgradeBlocker(code="UpgradeUnhealthy", message=text)
     yield from mds_ranks.health_blockers(spec, cluster, part)
     if part.absent:

@@ -336,3 +336,19 @@ def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state
 def test_its_settings_return_only_when_all_its_mds_are_upgraded(cluster, done, restored):
     plan = filesystem_plan(after(with_mds(cluster, standby_replay=False), *CORE, done), "true")
     assert ("set standby_replay of filesystem files" in filesystems.lines(plan)) is restored
+
+
+def test_a_known_passing_cause_is_named_without_an_override(cluster):
+    def message(code, **view):
+        status = {**health(code), "pgmap": view.pop("pgmap", {})}
+        return planned(after(cluster, "mon", status=status, **view)).blocked[0].message
+
+    peering = {"num_pgs": 1, "pgs_by_state": [{"state_name": "peering", "count": 1}]}
+    assert message("PG_AVAILABILITY", pgmap=peering) == (
+        "the upgrade waits while placement groups peer or recover, "
+        "and Ceph reports PG_AVAILABILITY (why)"
+    )
+    assert message("MON_DOWN", quorum_names=("a", "b")) == (
+        "the upgrade waits while mon.c has just started, and Ceph reports MON_DOWN (why)"
+    )
+    assert "skipUpgradeChecks" in message("PG_DAMAGED", pgmap=peering)

@@ -1,0 +1,36 @@
+"""The causes of health checks that are known, and that pass without a repair."""
+
+import pytest
+
+from orchestrator.model.facts import Filesystem
+from orchestrator.planning.upgrades import passing_causes
+from tests.fakes import gate_cases as cases
+
+
+def evicted(name):
+    return [cases.pods, cases.cordon("b"), cases.daemon(name, running_seconds=-1.0)]
+
+
+def mds_in(state):
+    return [cases.ceph(filesystems=(Filesystem(name="files", mds_states={"files-a": state}),))]
+
+
+@pytest.mark.parametrize(
+    ("check", "edits", "cause"),
+    [
+        ("MON_DOWN (1/3 mons down)", evicted("mon.b"), "store-b is drained"),
+        ("MON_DOWN", [cases.maintenance("c")], "store-c is in maintenance"),
+        ("MON_DOWN", evicted("osd.1"), ""),
+        ("PG_AVAILABILITY", evicted("osd.1"), "store-b is drained"),
+        ("PG_AVAILABILITY", [cases.pgs("remapped+peering")], "placement groups peer or recover"),
+        ("PG_AVAILABILITY", [cases.pgs("incomplete")], ""),
+        ("FS_DEGRADED", mds_in("up:reconnect"), "mds.files-a takes over (up:reconnect)"),
+        ("FS_DEGRADED", mds_in("up:standby-replay"), ""),
+        ("OSD_FULL", evicted("osd.1"), ""),
+    ],
+)
+def test_a_check_has_only_a_cause_that_explains_it(check, edits, cause):
+    facts = cases.cluster()
+    for edit in edits:
+        facts = edit(facts)
+    assert passing_causes.of_check(check, facts) == cause
