@@ -117,9 +117,14 @@ rules:
     resources: [services]
     verbs: [get, list, watch, create, update, patch, delete]
   # Pods show which daemons run, and where. A pod is deleted to restart its daemon, or with its Job.
+  # Before that, its successor is created as a dry run. Patch corrects the label mgr_role.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, delete]
+    verbs: [get, list, create, patch, delete]
+  # No pod is stopped whose successor would exceed a quota.
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
   # Logs say why a daemon does not start.
   - apiGroups: [""]
     resources: [pods/log]
@@ -206,6 +211,10 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list, watch]
+  # The pods of all namespaces say whether a node has room for a daemon's next pod.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
   # A cluster whose volumes are still there is not deleted. Mons prefer nodes with a free volume.
   - apiGroups: [""]
     resources: [persistentvolumes]

@@ -12,10 +12,11 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
 from orchestrator.controller.tokens import Cancellation
-from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery, StartObstacle
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile.one_round import Ansible
+from orchestrator.reconcile.start_checks import Question
 from orchestrator.stores import StatusSink
 
 
@@ -61,6 +62,9 @@ class ClusterAnsible(Ansible, Protocol):
 
     def pulse(self) -> Mapping[str, Any] | None:
         """Like `health`, with only `osds`, `pgmap` and `hosts`. It is cheap enough to poll."""
+
+    def start_obstacles(self, question: Question) -> Mapping[str, StartObstacle]:
+        """Return for each of these daemons whose next pod could not start, why not."""
 
     def upgrade_image_error(self, image: str) -> str:
         """Return why this image must not replace the one that runs, or "" if it may."""

@@ -17,6 +17,7 @@ from orchestrator.controller.background.budget_loop import WATCHED, BudgetLoop
 from orchestrator.controller.background.discovery_role import DiscoveryRole
 from orchestrator.controller.background.health_intervals import Intervals, intervals
 from orchestrator.controller.background.monitor import Monitor
+from orchestrator.controller.background.pod_checks import PodChecks
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.namespace_guard import NamespaceGuard
@@ -366,6 +367,8 @@ class Manager:
             metrics=self.inputs.metrics,
         )
         monitor.start()
+        tell = self.budget_loops[key].tell
+        PodChecks(managed=managed, connection=self.inputs.connection, tell=tell).start()
         resource_thread = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()

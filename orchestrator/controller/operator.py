@@ -291,6 +291,7 @@ class ManagedClusters:
             on_step=on_step,
             pause=cancellation.sleep,
             at_work=ansible.at_work,
+            start_obstacles=ansible.start_obstacles,
         )
         return ManagedCluster(
             source=source,

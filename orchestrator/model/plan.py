@@ -65,6 +65,7 @@ class Change:
     - `object`: the resource that causes the change. None means the CephCluster, or, in an
       `ObjectPlan`, all resources of the kind.
     - `differs`: the values that it replaces
+    - `edits`: the names of all settings that a daemon gets anew, also in an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
@@ -84,6 +85,7 @@ class Change:
     host: HostName | None = None
     object: ObjectKey | None = field(default=None, compare=False)
     differs: tuple[Delta, ...] = ()
+    edits: tuple[str, ...] = field(default=(), compare=False)
     takes_over: bool = False
     risk: str = ""
     needs_consent: bool = False

@@ -15,7 +15,7 @@ from functools import cached_property, partial
 from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import Daemon, DaemonType, Host, Restarts, StopAnswer
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
@@ -119,8 +119,9 @@ class Gate:
 
     def _restart_blockers(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
-        if name in self._stuck_if_stopped:
-            yield self._planned_outages[name]
+        is_stuck = name in self._stuck_if_stopped
+        if blocker := self._planned_outages[name] if is_stuck else start_blocker(self.view, name):
+            yield blocker
         if name not in self._serving:
             return
         if kind in _HOST_BOUND_TYPES and decommissioning.are_requests_unknown(self.view):
@@ -363,6 +364,14 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         later=(*(change for step in delayed for change in step.changes), *plan.later),
         blocked=(*plan.blocked, *reasons),
     )
+
+
+def start_blocker(facts: Facts, name: str) -> Reason | None:
+    """Return why this running daemon could not start again, or None if no cause is known."""
+    if not (obstacle := facts.start_obstacles.get(name)):
+        return None
+    why = f"it could not start again: {obstacle.message}"
+    return _transient_reason(code=obstacle.code, message=why)
 
 
 def delay(names: Sequence[str], blocker: Reason) -> Reason:

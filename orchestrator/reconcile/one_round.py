@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any, Protocol
 
 from orchestrator import planning, status
@@ -40,7 +41,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import operations
 from orchestrator.planning.moves import consequences, survived
-from orchestrator.reconcile import planner
+from orchestrator.reconcile import planner, start_checks
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory, Release
 from orchestrator.status.condition_times import Condition
@@ -88,6 +89,7 @@ class World:
 
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
+    - `start_obstacles`: asks Kubernetes whether the next pods of daemons will start
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `thorough`: each fact gathering also reads the facts that are normally read only occasionally
     """
@@ -105,6 +107,7 @@ class World:
     on_wait: Callable[[Reason], None] = lambda _reason: None
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
+    start_obstacles: start_checks.Ask = lambda _question: {}
     review: Callable[[Plan], Plan] = lambda plan: plan
     thorough: bool = False
     memory: Memory = field(default_factory=Memory)
@@ -201,7 +204,10 @@ def compute_plan(
             asked_edits = plan.forecast.asked if plan.forecast else ()
             facts = with_forecast(fresh, asked_edits, cluster_with_forecast)
             plan = _plan(cluster, world, facts)
-    return facts, plan
+    plan_again = partial(_plan, cluster, world)
+    return start_checks.plan_with_answers(
+        facts, plan, plan_again, world.start_obstacles, all_steps=all_steps
+    )
 
 
 def _with_stop_answers(
@@ -340,6 +346,7 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         facts,
         identity=world.identities.remembered(key),
         owner=world.owner.id,
+        start_obstacles={},
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
         pace=pace.average_recovery_rate(facts.cluster, previous),

@@ -6,6 +6,7 @@ There is at most one condition of each type, with the time of its last change.
 - Healthy: whether Ceph itself reports no problem
 - Redundant: which failures can lose the data of the pools
 - NewAndEmpty: only present if something in the manifest was recently lost and is recreated empty
+- PodsPending: in Kubernetes, only present while pods cannot start, with the reasons
 - Replicating: whether pools, directories and zones are copied between sites
 - UpToDate: whether the hosts match the manifest
 - VolumesServed: in Kubernetes, whether CSI drivers run and know the cluster
@@ -26,6 +27,7 @@ from orchestrator.shared import wording
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
+PODS_PENDING = "PodsPending"
 VOLUMES_SERVED = "VolumesServed"
 SURVIVING_TYPES = frozenset(
     {
@@ -33,6 +35,7 @@ SURVIVING_TYPES = frozenset(
         DELETION_IS_BLOCKED,
         "Healthy",
         "UpToDate",
+        PODS_PENDING,
         VOLUMES_SERVED,
         redundancy.CONDITION,
         replication.CONDITION,

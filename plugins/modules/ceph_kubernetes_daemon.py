@@ -13,6 +13,8 @@ description:
   - A Deployment that Rook made is adopted. It gets this module's annotations, and its pods keep
     running. If they differ from the manifest, later runs replace them, as after an edit by hand.
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
+  - A running pod is kept if the next one could not start. The module then fails and says why, as it
+    does if a pod that it waits for gets no node.
 options:
   descriptions:
     description: The settings from which each config hash (C(record)) was computed. They are stored
@@ -56,8 +58,8 @@ options:
   wait:
     description:
       - Seconds to wait until changed daemons run in their new pods, and until the pods of absent
-        daemons are gone. For new mons it only waits until their init containers have finished. It
-        does not wait for other new daemons.
+        daemons are gone. For new mons it only waits until their init containers have finished, and
+        for new OSDs until they have a node. It does not wait for other new daemons.
     type: float
     default: 60.0
 attributes:
@@ -108,6 +110,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file
+from ..module_utils.common.failure import Failure
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import budgets as kubernetes_budgets
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
@@ -117,6 +120,7 @@ from ..module_utils.kubernetes.pods import pod as kubernetes_pod
 from ..module_utils.kubernetes.pods import rgw as kubernetes_rgw
 from ..module_utils.kubernetes.pods import rgw_additions
 from ..module_utils.kubernetes.pods import versions as kubernetes_versions
+from ..module_utils.kubernetes.startup import next_pod, stuck_pods
 from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
@@ -145,6 +149,7 @@ class Run:
     rolling: list[str] = field(default_factory=list)
     made: list[str] = field(default_factory=list)
     mons: list[str] = field(default_factory=list)
+    refused: list[Failure] = field(default_factory=list)
 
 
 def mon_address(daemon: Mapping[str, Any]) -> str:
@@ -177,6 +182,7 @@ class DaemonReconciler:
             programs={str(file["path"]): str(file["content"]) for file in parameters["files"]},
             override=self._conf_map_name(),
         )
+        self._watch = stuck_pods.Watch(self._api)
         self.run = Run()
 
     @cached_property
@@ -214,12 +220,17 @@ class DaemonReconciler:
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
-            for mon in (
-                daemon for daemon in daemons if daemon["type"] == "mon" and "claim" in daemon
-            ):
-                self._await_volume(mon["claim"]["name"])
-            kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
-            self._raise_if_mon_refused()
+            self._await_pods(daemons)
+        if self.run.refused:
+            raise kubernetes_api.ObjectsError(self.run.refused)
+
+    def _await_pods(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        for daemon in daemons:
+            if daemon["type"] == "mon" and "claim" in daemon:
+                self._await_volume(daemon["claim"]["name"])
+        kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
+        self._raise_if_mon_refused()
+        self._await_nodes_of_new_osds()
 
     def _check_volumes(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         """Raise HostError if a volume of a gateway is missing, before its old pod is stopped."""
@@ -237,6 +248,17 @@ class DaemonReconciler:
         kubernetes_api.wait_until(lambda: not obstacle(), min(self._wait, _VOLUME_SECONDS))
         if self._wait and (why := obstacle()):
             raise managed_file.HostError(why)
+
+    def _await_nodes_of_new_osds(self) -> None:
+        """Fail early if a new OSD's pod gets no node. The role would wait minutes for the OSD."""
+        prefix = kubernetes_cluster.app("osd")
+        for name in (name for name in self.run.made if name.startswith(prefix)):
+            kubernetes_api.wait_until(partial(self._has_node, name), min(self._wait, _NODE_SECONDS))
+
+    def _has_node(self, name: str) -> bool:
+        self._watch.raise_if_stuck(name)
+        live = self._api.get("Deployment", name)
+        return live is None or any(pod["spec"].get("nodeName") for pod in self._pods(live))
 
     def _with_store(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description, with the field `claim` added for a mon on a PVC.
@@ -357,7 +379,7 @@ class DaemonReconciler:
         if fresh and not daemon.get("restart", True):
             self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
             return
-        if not differing:
+        if not differing or (live and fresh and not self._can_start(daemon, live, body)):
             return
         self.run.before[name] = kubernetes_drift.summarize_paths(differing)
         self.run.actions.append(f"{'change' if live else 'create'} Deployment {name}")
@@ -366,6 +388,20 @@ class DaemonReconciler:
         if not self._check:
             self._api.ensure(wanted, keep=keep)
             (self.run.rolling if live else self.run.made).append(name)
+
+    def _can_start(
+        self, daemon: Mapping[str, Any], live: Mapping[str, Any], wanted: Mapping[str, Any]
+    ) -> bool:
+        """Return whether the running pod may be replaced. If not, record why."""
+        if self._check:  # the objects that the pod needs were not written
+            return True
+        try:
+            next_pod.require_start(self._api, live, wanted["spec"]["template"])
+        except next_pod.CannotStartError as error:
+            name = f"{daemon['type']}.{daemon['id']}"
+            self.run.refused.append(Failure(name, error, error.code))
+            return False
+        return True
 
     def _is_in_maintenance(self, daemon: Mapping[str, Any]) -> bool:
         """Return whether the daemon has a Deployment with the label `do-not-reconcile`."""
@@ -390,16 +426,20 @@ class DaemonReconciler:
         - For a new mon, wait only for its init containers. Do not wait for the pod's probes,
           because Ceph reports the mon's health much sooner.
         - Stop waiting if an init container refuses to start its daemon.
+        - Raise KubernetesError if a pod is not created, or gets no node.
         """
         deployments = [
             live for name in self.run.rolling if (live := self._api.get("Deployment", name))
         ]
         waiting = [live for live in deployments if not kubernetes_desired.is_rolled_out(live)]
+        for live in waiting:
+            self._watch.raise_if_stuck(live["metadata"]["name"])
         if waiting:
             return bool(self._permanent_init_errors(waiting))
         return all(map(self._has_finished_init, set(self.run.made) & set(self.run.mons)))
 
     def _has_finished_init(self, mon: str) -> bool:
+        self._watch.raise_if_stuck(mon)
         live = self._api.get("Deployment", mon)
         return live is None or kubernetes_desired.has_finished_init(self._pods(live))
 
@@ -437,6 +477,7 @@ class DaemonReconciler:
 
 _PASSWORD_LENGTH = 20
 _VOLUME_SECONDS = 30.0
+_NODE_SECONDS = 10.0
 _VERBS = {"created": "create", "changed": "change"}
 
 

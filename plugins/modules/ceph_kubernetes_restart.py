@@ -51,6 +51,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import desired as kubernetes_desired
+from ..module_utils.kubernetes.startup import next_pod, stuck_pods
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
 from ..module_utils.kubernetes.updates import one_by_one
 from ..module_utils.shared import daemon_types
@@ -75,12 +76,21 @@ def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str,
             if kind in _WITH_REPLICAS:
                 one_by_one.restart(api, daemon_types.by_name(kind).entity(daemon_id), _POD_SECONDS)
             else:
-                for pod in _pods(api, cluster, kind, daemon_id):
-                    api.delete("Pod", pod["metadata"]["name"])
+                _delete_pods(api, cluster, kind, daemon_id)
+        watch = stuck_pods.Watch(api)
         kubernetes_api.wait_until(
-            lambda: _are_pods_replaced(api, cluster, names, pods), float(parameters["wait"])
+            lambda: _are_pods_replaced(api, watch, cluster, names, pods), float(parameters["wait"])
         )
     return {"changed": bool(pods), "actions": [f"delete Pod {pod}" for pod in sorted(pods)]}
+
+
+def _delete_pods(
+    api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
+) -> None:
+    if live := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
+        next_pod.require_start(api, live)
+    for pod in _pods(api, cluster, kind, daemon_id):
+        api.delete("Pod", pod["metadata"]["name"])
 
 
 def _type_and_id(daemon: Mapping[str, Any]) -> tuple[str, str]:
@@ -98,6 +108,7 @@ def _pods(
 
 def _are_pods_replaced(
     api: kubernetes_api.Api,
+    watch: stuck_pods.Watch,
     cluster: kubernetes_cluster.Cluster,
     names: Sequence[tuple[str, str]],
     old_pod_names: set[str],
@@ -108,6 +119,7 @@ def _are_pods_replaced(
             return False
         live = api.get("Deployment", kubernetes_cluster.deployment_name(*name))
         if live and not kubernetes_desired.is_rolled_out(live):
+            watch.raise_if_stuck(live["metadata"]["name"])
             return False
     return True
 

@@ -71,6 +71,7 @@ from ..module_utils.kubernetes.clients import csi_objects as kubernetes_csi_obje
 from ..module_utils.kubernetes.clients import slices as kubernetes_slices
 from ..module_utils.kubernetes.pods import pruner as kubernetes_pruner
 from ..module_utils.kubernetes.pods import services as kubernetes_services
+from ..module_utils.kubernetes.startup import next_pod
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 from ..module_utils.kubernetes.updates import privileges
@@ -186,6 +187,7 @@ class ServiceReconciler:
         self.before[name] = kubernetes_drift.summarize_paths(differing)
         self.actions.append(f"{'change' if live else 'create'} {kind} {name}")
         if not self._check:
+            next_pod.require_update(self._api, live, wanted)
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
 
     def absent(self, name: str) -> None:

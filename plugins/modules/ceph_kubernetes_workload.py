@@ -99,6 +99,7 @@ from ..module_utils.kubernetes.api import KubernetesError, ObjectsError
 from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
 from ..module_utils.kubernetes.pods import cosi as kubernetes_cosi
 from ..module_utils.kubernetes.pods import nvmeof as kubernetes_nvmeof
+from ..module_utils.kubernetes.startup import next_pod
 from ..module_utils.shared.stored import NVMEOF_IMAGE_OPTION
 
 if TYPE_CHECKING:
@@ -148,6 +149,8 @@ class Workloads:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
         if live and _is_headless(live) != _is_headless(wanted) and not self._check:
             self._api.delete(kind, name)  # Kubernetes cannot change the address of a Service
+        if not self._check:
+            next_pod.require_update(self._api, live, wanted)
         keep = kubernetes_api.SERVICE_KEEPS if kind == "Service" else ("selector",)
         if done := self._api.ensure(wanted, keep=keep, check=self._check):
             yield f"{kind} {name} {done}"

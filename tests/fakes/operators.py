@@ -67,6 +67,9 @@ class Scripted:
             self._write(CONFIG_MAP, ENDPOINTS)
         return outcome
 
+    def start_obstacles(self, _question: object) -> dict[str, Any]:
+        return {}
+
     def gather_without_disks(
         self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY
     ) -> Outcome:

@@ -1,4 +1,4 @@
-"""Edits and deletions meet cordons and drains, while a client writes."""
+"""Edits and deletions meet cordons, taints and drains, while a client writes."""
 
 import time
 from functools import partial
@@ -53,6 +53,68 @@ def test_no_mon_restarts_while_a_node_is_cordoned(built):
     built.kubectl("uncordon", DRAINED)
     settled(built, generation)
     assert before.isdisjoint(pods(built, "mon"))
+
+
+def pods_on(site, node):
+    words = ("--selector=app in (rook-ceph-mon,rook-ceph-osd)", "--output=name")
+    return set(
+        site.kubectl("get", "pods", *words, f"--field-selector=spec.nodeName={node}").split()
+    )
+
+
+def pending(site):
+    conditions = site.status()["conditions"]
+    return "".join(entry["message"] for entry in conditions if entry["type"] == "PodsPending")
+
+
+def assert_service_is_repaired(site):
+    site.kubectl("delete", "service", "rook-ceph-mgr")
+    until(lambda: "rook-ceph-mgr" in site.names("services"), 30, "repairs go on")
+
+
+def test_no_daemon_stops_on_a_tainted_node_and_repairs_go_on(built):
+    taint, before, osd = (
+        "maintenance=soon:NoSchedule",
+        pods_on(built, DRAINED),
+        min(on(built, DRAINED)),
+    )
+    built.kubectl("taint", "node", DRAINED, taint)
+    generation = built.patch({"labels": {"mon": {"shift": "late"}, "osd": {"shift": "late"}}})
+    remedy = f"kubectl taint node {DRAINED} {taint}-"
+    until(lambda: remedy in built.status()["message"], 120, "the status has cause and remedy")
+    assert remedy in built.orchestrator("restart", f"osd.{osd}", "--check", code=3)
+    assert_service_is_repaired(built)
+    assert pods_on(built, DRAINED) == before
+
+    built.kubectl("delete", "pod", f"--selector=ceph-osd-id={osd}")
+    began = time.monotonic()
+    until(lambda: "untolerated taint" in pending(built), 5, "the scheduler's reason", 0.5)
+    print(f"the reason was in the status after {time.monotonic() - began:.0f} s")  # noqa: T201
+    assert_service_is_repaired(built)
+
+    built.kubectl("taint", "node", DRAINED, f"{taint}-")
+    settled(built, generation)
+    assert before.isdisjoint(pods_on(built, DRAINED))
+    assert not pending(built)
+
+
+def test_an_edit_that_no_node_has_room_for_stops_no_mon(built):
+    before = pods(built, "mon")
+    earlier = built.get(demo.NAME)["spec"].get("resources", {}).get("mon")
+    built.patch({"resources": {"mon": {"requests": {"cpu": "500"}}}})
+    until(lambda: "insufficient cpu" in built.status()["message"], 120, "the status says why")
+    settled(built, built.patch({"resources": {"mon": earlier}}))
+    assert pods(built, "mon") == before
+
+
+def test_a_wrong_mgr_role_is_corrected(built):
+    def active():
+        return built.names("pods", "app=rook-ceph-mgr,mgr_role=active")
+
+    (right,) = active()
+    built.kubectl("label", "pods", "--selector=app=rook-ceph-mgr", "--overwrite", "mgr_role=active")
+    built.kubectl("label", "pod", right, "--overwrite", "mgr_role=standby")
+    until(lambda: active() == [right], 10, "the Service leads to the active mgr")
 
 
 def test_a_drain_meets_a_roll_of_osds(budgeted):

@@ -86,7 +86,8 @@ def test_the_operator_serves_claims_everywhere_but_makes_none(server: Path):
         ("list", "jobs.batch"),
         *((verb, "persistentvolumeclaims") for verb in ("create", "update", "delete")),
         ("get", "pods"),
-        ("delete", "pods"),
+        *((verb, "pods") for verb in ("create", "patch", "delete")),
+        ("list", "resourcequotas"),
         ("get", "pods/log"),
         ("watch", "cephblockpools.ceph.rook.io"),
         ("update", "cephblockpools.ceph.rook.io"),
@@ -111,8 +112,7 @@ def test_the_operator_may(server: Path, verb: str, what: str):
 @pytest.mark.parametrize(
     ("verb", "what"),
     [
-        ("create", "pods"),
-        ("patch", "pods"),
+        ("update", "pods"),
         ("watch", "pods"),
         ("update", "jobs.batch"),
         ("patch", "secrets"),

@@ -5,6 +5,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.model.formats.raw import Raw
+from orchestrator.shared import kube_requests
+from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import (
     CONFIG_MAP,
     JOB,
@@ -49,6 +52,16 @@ class Api:
                 if time.monotonic() > until or canceled():
                     raise
             time.sleep(PAUSE_SECONDS)
+
+    def pod_refusal(self, job: Raw) -> str:
+        """Return why the API server refuses the pod of a Job, or "" if it does not."""
+        template = job["spec"]["template"]
+        metadata = {**template["metadata"], "generateName": f"{job['metadata']['name']}-"}
+        try:
+            self.connection.try_create(POD, self._in_namespace({**template, "metadata": metadata}))
+        except StoreError as error:
+            return "" if kube_requests.is_dry_run_impossible(str(error)) else str(error)
+        return ""
 
     def delete_job(self, name: str) -> None:
         self.connection.delete(

@@ -8,7 +8,7 @@ import weakref
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 
-from orchestrator.ansible.kubernetes import jobs
+from orchestrator.ansible.kubernetes import job_pods, jobs
 from orchestrator.ansible.kubernetes.api import PAUSE_SECONDS, Api, Object
 from orchestrator.ansible.kubernetes.disks import START_SECONDS, is_running
 from orchestrator.model.formats.raw import Raw
@@ -35,16 +35,19 @@ class ClientPod:
         """Return the name of the running pod. Start one if there is none, or if it has ended."""
         if running := _running(self._api.pods(_SELECTOR)):
             return running
-        self._start(cluster, image)
+        watch = self._start(cluster, image)
         until, had_pod = time.monotonic() + START_SECONDS, False
         while time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
-            pods = self._api.pods(_SELECTOR)
+            pods = job_pods.by_owner(self._api.pods(_SELECTOR))[watch.uid]
             if running := _running(pods):
                 return running
+            if why := watch.why_stuck(pods):
+                _remove(self._api)
+                raise StoreError(f"Ceph cannot be asked, because {why}")
             has_pod = not all(map(is_being_deleted, pods))
             if had_pod and not has_pod:  # the pod's node was lost, and the Job does not retry
-                self._start(cluster, image)
+                watch = self._start(cluster, image)
             had_pod = has_pod
         _remove(self._api)
         raise StoreError(
@@ -52,9 +55,9 @@ class ClientPod:
             f"`kubectl --namespace {self._api.namespace} get events` says why"
         )
 
-    def _start(self, cluster: Raw, image: str) -> None:
+    def _start(self, cluster: Raw, image: str) -> job_pods.JobWatch:
         _remove(self._api)
-        self._api.create_job(job(cluster, image), 0)
+        return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), 0))
 
 
 def _running(pods: Iterable[Raw]) -> str:

@@ -6,10 +6,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from orchestrator.ansible.kubernetes import discovery, jobs, mon_folders, nodes
+from orchestrator.ansible.kubernetes import discovery, job_pods, jobs, mon_folders, nodes
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.ansible.kubernetes.disk_notes import CachedScan, NodeState
+from orchestrator.ansible.kubernetes.job_pods import JobWatch
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw
@@ -62,6 +63,7 @@ class Disks:
         self._settings = settings
         self._keeps_pods = False
         self._kept_pods: dict[HostName, str] = {}
+        self.why_stuck: dict[HostName, str] = {}
 
     @contextmanager
     def keeping_pods(self) -> Iterator[None]:
@@ -187,34 +189,34 @@ class Disks:
         self.sweep()
         return self._wait_for_pods(self._create_jobs(names, purpose), purpose)
 
-    def _create_jobs(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Create a Job for each node. Returns the uids of the Jobs."""
+    def _create_jobs(self, names: list[HostName], purpose: Purpose) -> dict[HostName, JobWatch]:
         api, cluster = self._api(), self._cluster()
         bodies = {name: jobs.job(cluster, name, purpose) for name in names}
-        created = {
-            name: api.create_job(body, START_SECONDS, self._canceled)
+        return {
+            name: JobWatch(api, api.create_job(body, START_SECONDS, self._canceled))
             for name, body in bodies.items()
         }
-        return {name: str(job["metadata"]["uid"]) for name, job in created.items()}
 
-    def _wait_for_pods(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
+    def _wait_for_pods(
+        self, watches: Mapping[HostName, JobWatch], purpose: Purpose
+    ) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Return each node's pod name.
 
         A pod that searches for mon data only needs to finish this search. Kubernetes starts its
-        main container about one second later. Stop waiting early if the only missing pods are on
-        NotReady nodes.
+        main container about one second later. There is no wait for a NotReady node, or for a pod
+        that Kubernetes does not start. `why_stuck` then has its reason.
         """
         began = time.monotonic()
         while True:
-            pods = self._pods()
-            ready = _ready_pods(pods, uids)
-            missing = set(uids) - set(ready)
-            is_starting = purpose.searches_mon_data and missing <= _nodes_with_starting_pod(
-                pods, uids
-            )
-            timeout = IMAGE_SECONDS if is_starting else START_SECONDS
+            owned = job_pods.by_owner(self._pods())
+            pods = {node: owned[watch.uid] for node, watch in watches.items()}
+            ready = _ready_pods(pods)
+            self.why_stuck |= {node: watches[node].why_stuck(pods[node]) for node in watches}
+            awaited = {node for node in watches if node not in ready and not self.why_stuck[node]}
+            are_starting = all(any(map(_is_starting, pods[node])) for node in awaited)
+            timeout = IMAGE_SECONDS if purpose.searches_mon_data and are_starting else START_SECONDS
             timed_out = time.monotonic() - began >= timeout
-            if not missing or timed_out or self._canceled() or not self._is_any_node_ready(missing):
+            if not awaited or timed_out or self._canceled() or not self._is_any_node_ready(awaited):
                 return ready
             time.sleep(PAUSE_SECONDS)
 
@@ -315,28 +317,13 @@ def _node_name(raw: Raw) -> str:
     return str(named or str(metadata["name"]).removeprefix("local-device-"))
 
 
-def _ready_pods(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
+def _ready_pods(pods_by_node: Mapping[HostName, Iterable[Raw]]) -> dict[HostName, str]:
     return {
         node: str(pod["metadata"]["name"])
-        for node, pod in _pods_by_node(pods, uids)
+        for node, pods in pods_by_node.items()
+        for pod in pods
         if is_running(pod) or mon_folders.parse_pod_report(pod) is not None
     }
-
-
-def _nodes_with_starting_pod(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> set[HostName]:
-    """Return the nodes whose pod is still starting and has reported no error so far."""
-    return {node for node, pod in _pods_by_node(pods, uids) if _is_starting(pod)}
-
-
-def _pods_by_node(
-    pods: Iterable[Raw], uids: Mapping[HostName, str]
-) -> Iterator[tuple[HostName, Raw]]:
-    owned = {uid: name for name, uid in uids.items()}
-    for pod in pods:
-        owners = pod["metadata"].get("ownerReferences") or [{}]
-        node = owned.get(str(owners[0].get("uid")))
-        if node:
-            yield node, pod
 
 
 def _is_starting(pod: Raw) -> bool:

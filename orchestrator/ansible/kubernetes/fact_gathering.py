@@ -24,6 +24,7 @@ from orchestrator.ansible import content
 
 MODULE = "module_utils.views.kubernetes_view"
 PULSE = "module_utils.views.pulse"
+NEXT_PODS = "module_utils.views.next_pods"
 GRACE_SECONDS = 45.0
 """The extra time that the subprocess gets in addition to the timeouts of Ceph.
 

@@ -57,7 +57,7 @@ class MonSearch:
             name: mon_folders.from_other_clusters(folders, secret, folder)
             for name, folders in mon_data.items()
         }
-        return reports.add_foreign_mons(outcome, names, others)
+        return reports.add_foreign_mons(outcome, names, others, self.disks.why_stuck)
 
     def _nodes_to_search(self, all_nodes: Sequence[Node], outcome: Outcome) -> Sequence[HostName]:
         if self._is_secret_lost():

@@ -75,6 +75,7 @@ def add_foreign_mons(
     outcome: Outcome,
     names: Iterable[HostName],
     mons_by_node: Mapping[HostName, list[dict[str, str]]],
+    why_stuck: Mapping[HostName, str],
 ) -> Outcome:
     """Extend each node's report with the mon data that other clusters have left there.
 
@@ -88,7 +89,7 @@ def add_foreign_mons(
     }
     text = "no pod came up to look for mons of another cluster; see the events of the node's Job"
     unreachable = tuple(
-        Failure(host=name, task=DISK_ACCESS_TASK, message=text)
+        Failure(host=name, task=DISK_ACCESS_TASK, message=why_stuck.get(name) or text)
         for name in names
         if name not in mons_by_node
     )
@@ -120,10 +121,15 @@ def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
     return {**report, "host": {**report["host"], **refused}}
 
 
-def missing_pod_outcome(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
-    """Return an Outcome with a failure for each node whose pod didn't start."""
+def missing_pod_outcome(
+    playbook: str, reasons: Mapping[HostName, str], *, canceled: bool
+) -> Outcome:
+    """Return an Outcome with a failure for each node whose pod didn't start. A reason may be ""."""
     text = "no pod came up to look into the disks; see the events of the node's Job"
-    failures = tuple(Failure(host=name, task=DISK_ACCESS_TASK, message=text) for name in names)
+    failures = tuple(
+        Failure(host=name, task=DISK_ACCESS_TASK, message=why or text)
+        for name, why in reasons.items()
+    )
     return Outcome(ok=False, run="", playbook=playbook, failures=failures, canceled=canceled)
 
 

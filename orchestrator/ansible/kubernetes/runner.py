@@ -28,7 +28,12 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
-from orchestrator.ansible.kubernetes.fact_gathering import PULSE, FactsError, FactsReader
+from orchestrator.ansible.kubernetes.fact_gathering import (
+    NEXT_PODS,
+    PULSE,
+    FactsError,
+    FactsReader,
+)
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import FACTS_PLAYBOOK
@@ -45,7 +50,7 @@ from orchestrator.ansible.run import (
     fork_count,
     silent_callbacks,
 )
-from orchestrator.model.facts import USUAL_QUERY, FactsQuery
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery, StartObstacle
 from orchestrator.model.formats.raw import Raw, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
@@ -256,6 +261,19 @@ class ClusterRunner:
         All steps inside the `with` statement share these pods.
         """
         return self._disks.keeping_pods()
+
+    def start_obstacles(self, question: Mapping[str, Sequence[str]]) -> dict[str, StartObstacle]:
+        """Return for each of these daemons whose next pod could not start, why not.
+
+        `question` has the names of each daemon's edited settings. No answer is an obstacle too.
+        """
+        parameters = {"module": NEXT_PODS, "cluster": self._cluster_object(), "daemons": question}
+        try:
+            answers_by_daemon = self._looker.look(parameters)["obstacles"]
+        except OSError as error:
+            unknown = StartObstacle(message=f"Kubernetes could not be asked: {error}")
+            return dict.fromkeys(question, unknown)
+        return {name: StartObstacle(**answer) for name, answer in answers_by_daemon.items()}
 
     def upgrade_image_error(self, image: str) -> str:
         """Return why `image` cannot replace the current image, or "" if it can."""
@@ -537,7 +555,8 @@ class ClusterRunner:
         return reports.missing_report_failures(names, outcome)
 
     def _missing_pod_outcome(self, playbook: str, names: list[HostName]) -> Outcome:
-        return reports.missing_pod_outcome(playbook, names, canceled=self._canceled())
+        reasons = {name: self._disks.why_stuck.get(name, "") for name in names}
+        return reports.missing_pod_outcome(playbook, reasons, canceled=self._canceled())
 
     def _node_states(self, all_nodes: Sequence[nodes.Node]) -> dict[HostName, NodeState]:
         return disk_notes.node_states(

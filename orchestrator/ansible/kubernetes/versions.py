@@ -8,13 +8,15 @@ import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
-from orchestrator.ansible.kubernetes import nodes
+from orchestrator.ansible.kubernetes import job_pods, nodes
 from orchestrator.ansible.kubernetes.api import Api, Object
+from orchestrator.ansible.kubernetes.job_pods import JobWatch
 from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.planning.upgrades.image_versions import NO_IMAGE, TAG, VERSION, image_error
 from orchestrator.shared import kube_names, wording
 from orchestrator.shared.well_known import DETECT_VERSION
+from orchestrator.stores import StoreError
 
 TRIAL = "rook-ceph-try-image"
 SECONDS = 900.0
@@ -172,7 +174,7 @@ class Detector:
             return NO_IMAGE
         known = self._cached_result(image)
         cached = str(known.get("stdout", "")) if "programs" in known else ""
-        output = cached or self._run_detection_job(cluster)
+        output = cached or self._run_detection_job(cluster, is_upgrade=is_upgrade)
         error = image_error(output, image, allow_unsupported=bool(version.get("allowUnsupported")))
         if is_upgrade and not (cached or error or cluster["spec"].get("skipUpgradeChecks")):
             error = self._try_on_nodes(cluster, image)
@@ -219,26 +221,32 @@ class Detector:
         known = (self._api().config_map(DETECT_VERSION) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
-    def _run_detection_job(self, cluster: Raw) -> str:
+    def _run_detection_job(self, cluster: Raw, *, is_upgrade: bool) -> str:
         api, image = self._api(), cluster["spec"]["cephVersion"]["image"]
         if image != self._announced_image:
             self._begun()
             self._announced_image = image
         self._delete_job_and_pods(api)
         try:
-            api.create_job(detection_job(cluster), SECONDS, self._canceled)
-            return self._wait_for_output(api)
+            job = api.create_job(detection_job(cluster), SECONDS, self._canceled)
+            return self._wait_for_output(JobWatch(api, job), is_upgrade=is_upgrade)
         finally:
             self._delete_job_and_pods(api)
 
-    def _wait_for_output(self, api: Api) -> str:
+    def _wait_for_output(self, watch: JobWatch, *, is_upgrade: bool) -> str:
+        """Return the output of the Job's pod. Raise StoreError if Kubernetes does not start it.
+
+        Outside of an upgrade no other work can go on, so a Pending pod stays for an autoscaler.
+        """
         until, last = time.monotonic() + SECONDS, "its pod did not come up"
         while time.monotonic() < until and not self._canceled():
-            for pod in api.pods(self._selector):
-                message, ended = _pod_message(pod)
+            pods = job_pods.by_owner(watch.api.pods(self._selector))[watch.uid]
+            for message, ended in map(_pod_message, pods):
                 if ended:
                     return message
                 last = message or last
+            if (is_upgrade or not pods) and (why := watch.why_stuck(pods)):
+                raise StoreError(why)
             time.sleep(PAUSE_SECONDS)
         return last
 
@@ -253,13 +261,13 @@ class Detector:
         daemons = {spec["nodeName"]: spec for spec in specs if spec.get("nodeName") in ready}
         self._delete_trials(api)
         try:
-            jobs = {
-                node: api.create_job(trial_job(cluster, spec), SECONDS, self._canceled)
+            watches = {
+                node: JobWatch(
+                    api, api.create_job(trial_job(cluster, spec), SECONDS, self._canceled)
+                )
                 for node, spec in daemons.items()
             }
-            outputs = self._wait_for_trials(
-                api, {jobs[node]["metadata"]["uid"]: node for node in jobs}
-            )
+            outputs = self._wait_for_trials(api, watches)
         finally:
             self._delete_trials(api)
         failed = sorted(node for node in outputs if not parse_version(outputs[node]))
@@ -268,19 +276,21 @@ class Detector:
         message = outputs[failed[0]].strip()[:200]
         return f"the image {image} does not run on {wording.join_limited(failed)}: {message}"
 
-    def _wait_for_trials(self, api: Api, nodes_by_job: Mapping[str, str]) -> dict[str, str]:
+    def _wait_for_trials(self, api: Api, watches: Mapping[str, JobWatch]) -> dict[str, str]:
         """Return the output of each node's Job. Leftover pods of earlier Jobs are ignored."""
-        outputs = dict.fromkeys(nodes_by_job.values(), "its pod did not come up")
-        until, waiting = time.monotonic() + SECONDS, dict(nodes_by_job)
+        outputs = dict.fromkeys(watches, "its pod did not come up")
+        until, waiting = time.monotonic() + SECONDS, dict(watches)
         while waiting and time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
-            for pod in api.pods(f"app={TRIAL},{self._of_cluster}"):
-                owners = (owner["uid"] for owner in pod["metadata"].get("ownerReferences") or ())
-                for job in waiting.keys() & owners:
-                    message, ended = _trial_message(pod)
-                    outputs[waiting[job]] = message or outputs[waiting[job]]
-                    if ended:
-                        del waiting[job]
+            owned = job_pods.by_owner(api.pods(f"app={TRIAL},{self._of_cluster}"))
+            for node, watch in list(waiting.items()):
+                pods = owned[watch.uid]
+                message, ended = _trial_message(pods[0]) if pods else ("", False)
+                outputs[node] = message or outputs[node]
+                if ended:
+                    del waiting[node]
+                elif why := watch.why_stuck(pods):
+                    raise StoreError(why)
         return outputs
 
     def _delete_trials(self, api: Api) -> None:

@@ -24,7 +24,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.moves import consequences
-from orchestrator.reconcile import planner
+from orchestrator.reconcile import planner, start_checks
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory
 from orchestrator.stores.kubernetes.objects import ChildResource
@@ -161,12 +161,15 @@ def make_plan(
     """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
     memory = Memory(mode=planner.Resources(_children(deleted)))
     plan = planner.plan(wanted, facts, memory)
-    if not plan.edits:
-        return plan
-    answer = managed.child_runner.facts(
-        replace(query, placement_question=consequences.forecast_request(plan))
-    )
-    return planner.plan(wanted, with_forecast(facts, plan.edits, answer.cluster), memory)
+    if plan.edits:
+        answer = managed.child_runner.facts(
+            replace(query, placement_question=consequences.forecast_request(plan))
+        )
+        facts = with_forecast(facts, plan.edits, answer.cluster)
+        plan = planner.plan(wanted, facts, memory)
+    plan_again = partial(planner.plan, wanted, memory=memory)
+    ask = managed.world.start_obstacles
+    return start_checks.plan_with_answers(facts, plan, plan_again, ask, all_steps=True)[1]
 
 
 def is_new_work(pending: Step | ObjectPlan | None, tried: set[Subject]) -> bool:

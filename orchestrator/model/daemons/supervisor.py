@@ -83,6 +83,10 @@ def awaits_process(host: Host, daemon: Daemon) -> bool:
     return host.pods and daemon.running_seconds < 0
 
 
+def has_running_pod(host: Host, daemon: Daemon) -> bool:
+    return host.pods and daemon.running_seconds >= 0
+
+
 def state_of(host: Host, daemon: Daemon) -> str:
     waits = daemon.running and awaits_process(host, daemon)
     return "without a running pod" if waits else daemon.state_text("unknown")

@@ -107,6 +107,7 @@ __all__ = [
     "Restarts",
     "Service",
     "Setting",
+    "StartObstacle",
     "StopAnswer",
     "Store",
     "StoredIdentity",
@@ -194,6 +195,14 @@ class Outage:
     seconds: float
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StartObstacle:
+    """Why a running daemon could not start again. `message` has the cause and the remedy."""
+
+    message: str
+    code: str = "CannotStartAgain"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
 class Facts:
     """All facts for one reconcile pass. `hosts` has every host, in inventory order.
@@ -204,6 +213,7 @@ class Facts:
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
     - `pace`: the bytes per second that Ceph has recovered lately; 0 if unknown
+    - `start_obstacles`: Kubernetes' answers for the daemons whose stop is due, by name
     """
 
     hosts: Mapping[HostName, Host]
@@ -215,6 +225,7 @@ class Facts:
     namespace: str = "rook-ceph"
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
     pace: int = 0
+    start_obstacles: Mapping[str, StartObstacle | None] = field(default_factory=dict)
 
     def merged(self, newer: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
         """Return a copy with newer facts about the given hosts and about the cluster."""

@@ -95,6 +95,9 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     )
     restarts = daemon_fault is not None and not is_adopted and daemon.running and changed
     stops = daemon.name if restarts else ""
+    is_edited = action is Action.UPDATE or (action is Action.UPGRADE and daemon.record != record)
+    edits = _differences(daemon, record, directive)[1] if is_edited and daemon.record else ()
+    change = replace(change, edits=tuple(edit.name for edit in edits))
     return Repair(
         change=replace(change, differs=differs, takes_over=takes_over, stops=stops),
         restarts=restarts,

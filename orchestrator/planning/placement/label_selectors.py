@@ -4,56 +4,19 @@ An invalid requirement, such as an unknown operator or a bad number, matches not
 manifest validation rejects it earlier, as Kubernetes would.
 """
 
-import re
 from collections.abc import Mapping
 
 from orchestrator.model.spec.kube import LabelSelector, NodeSelectorTerm, Requirement
+from orchestrator.shared import kube_matching
 
 Labels = Mapping[str, str]
 
 NAME_FIELD = "metadata.name"
 
-_INTEGER = re.compile(r"[+-]?[0-9]+")
-
 
 def matches(requirement: Requirement, labels: Labels) -> bool:
-    """Return whether the labels meet one requirement.
-
-    For example, a missing label passes a `NotIn` requirement, but fails `Gt` and `Lt`.
-    """
-    present = requirement.key in labels
-    value = labels.get(requirement.key, "")
-    match requirement.operator:
-        case "In":
-            return present and value in requirement.values
-        case "NotIn":
-            return not present or value not in requirement.values
-        case "Exists":
-            return present
-        case "DoesNotExist":
-            return not present
-        case "Gt" | "Lt":
-            return present and _matches_gt_or_lt(requirement, value)
-        case _:
-            return False
-
-
-def _matches_gt_or_lt(requirement: Requirement, value: str) -> bool:
-    if len(requirement.values) != 1:
-        return False
-    number, limit = _integer(value), _integer(requirement.values[0])
-    if number is None or limit is None:
-        return False
-    return number > limit if requirement.operator == "Gt" else number < limit
-
-
-def _integer(text: str) -> int | None:
-    """Return the text as a number.
-
-    Return None if it is not an integer of at most 64 bits.
-    """
-    number = int(text) if _INTEGER.fullmatch(text) else None
-    return number if number is not None and -(2**63) <= number < 2**63 else None
+    """Return whether the labels meet one requirement."""
+    return kube_matching.meets(labels, requirement.key, requirement.operator, requirement.values)
 
 
 def unmet_requirements(

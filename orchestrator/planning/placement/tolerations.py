@@ -1,9 +1,11 @@
 """Decides which taints of a host a daemon tolerates, by the rules of Kubernetes."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
 from orchestrator.model.facts import Taint
 from orchestrator.model.spec.kube import Toleration
+from orchestrator.shared import kube_matching
 
 REFUSES = frozenset({"NoSchedule", "NoExecute"})
 EVICTS = frozenset({"NoExecute"})
@@ -11,16 +13,7 @@ AVOIDS = "PreferNoSchedule"
 
 
 def tolerates(toleration: Toleration, taint: Taint) -> bool:
-    """Return whether the toleration matches the taint.
-
-    An empty effect matches all effects, and an empty key matches all keys. An empty operator means
-    `Equal`.
-    """
-    if toleration.effect not in {"", taint.effect} or toleration.key not in {"", taint.key}:
-        return False
-    if toleration.operator in {"", "Equal"}:
-        return toleration.value == taint.value
-    return toleration.operator == "Exists"
+    return kube_matching.tolerates(dict(toleration), asdict(taint))
 
 
 def is_tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:

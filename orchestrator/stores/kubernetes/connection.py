@@ -150,7 +150,9 @@ class Connection:
             return self._send_request(kind, "get", name=name, namespace=namespace or None)
         return None
 
-    def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
+    def list(
+        self, kind: Kind, namespace: str = "", *, labels: str = "", fields: str = ""
+    ) -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces.
 
         Objects that tenants can write, such as bucket claims, are cut down by `excerpts`.
@@ -163,6 +165,7 @@ class Connection:
                 serialize=False,
                 namespace=namespace or None,
                 label_selector=labels or None,
+                field_selector=fields or None,
                 _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS),
             )
             cut = partial(excerpts.of_listed, kind.api_version, kind.name, labels)
@@ -172,6 +175,13 @@ class Connection:
         """Create the object. Raises ConflictError if an object with this name exists."""
         with translate_errors(f"cannot create {_label_from_body(kind, body)}"):
             return self._send_request(kind, "create", body=dict(body), namespace=_namespace(body))
+
+    def try_create(self, kind: Kind, body: Mapping[str, Any]) -> None:
+        """Send a creation as a dry run. Raises StoreError if the server would refuse it."""
+        with translate_errors(f"cannot create a {kind.name}"):
+            self._send_request(
+                kind, "create", body=dict(body), namespace=_namespace(body), dry_run="All"
+            )
 
     def replace(self, kind: Kind, body: Mapping[str, Any], *, subresource: str = "") -> Object:
         """Replace the object. Raises ConflictError if it was changed since it was read."""

@@ -12,7 +12,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.gate import Gate
-from orchestrator.reconcile import planner, views
+from orchestrator.reconcile import planner, start_checks, views
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError
@@ -31,6 +31,8 @@ def checked_restart_order(
     """
     cluster = workstation.cluster
     objects = Objects(cluster=cluster, children=workstation.world.children(cluster))
+    unedited = dict.fromkeys(names, ())
+    facts = start_checks.with_answers(facts, unedited, workstation.world.start_obstacles)
     facts = views.with_directives(objects, facts)
     queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):

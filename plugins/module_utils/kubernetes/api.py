@@ -139,6 +139,14 @@ class Api:
         except Exception as error:
             raise _api_error(f"create {kind} {name}", error) from error
 
+    def try_create(self, body: Object) -> Object:
+        """Send a creation as a dry run, and return the object as admission has completed it."""
+        try:
+            resource = self._resource(body["kind"])
+            return _as_dict(resource.create(body=body, dry_run="All", **self._write_options))
+        except Exception as error:
+            raise KubernetesError(kube_requests.server_message(error)) from error
+
     def create_if_missing(self, body: Object) -> bool:
         """Create the object. Return False if someone else has created it first."""
         try:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
@@ -64,3 +65,19 @@ def read_all(ask: Callable[..., dict[str, Any]]) -> dict[str, Any]:
 
 def http_status(error: object) -> int:
     return int(getattr(error, "status", 0) or 0)
+
+
+def server_message(error: Exception) -> str:
+    """Return the API server's own words in an error of the client, or else the whole error."""
+    try:
+        return str(json.loads(getattr(error, "body", None) or "")["message"])
+    except (KeyError, TypeError, ValueError):
+        return str(error)
+
+
+def is_dry_run_impossible(refusal: str) -> bool:
+    """Return whether a refusal concerns the dry run itself, and so says nothing about the object.
+
+    The account may lack the right to create it, or a webhook may have side effects.
+    """
+    return "cannot create resource" in refusal or "does not support dry run" in refusal

@@ -9,14 +9,16 @@ from ...shared import daemon_types
 from .. import api as kubernetes_api
 from .. import cluster as kubernetes_cluster
 from ..pods import services
+from ..startup import next_pod, stuck_pods
 
 
 def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
     for deployment in _deployments(api, daemon):
+        next_pod.require_start(api, deployment)
         selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-        ready = _ready_pods(api, selector)
+        ready, watch = _ready_pods(api, selector), stuck_pods.Watch(api)
         for number, pod in enumerate(api.list("Pod", selector)):
-            recovered = partial(_has_ready_pods, api, selector, ready)
+            recovered = partial(_has_ready_pods, api, watch, deployment, ready)
             if number and not kubernetes_api.wait_until(recovered, seconds):
                 text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
                 raise kubernetes_api.KubernetesError(text)
@@ -32,7 +34,11 @@ def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
     return [live for live in deployments if not kubernetes_cluster.has_do_not_reconcile(live)]
 
 
-def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:
+def _has_ready_pods(
+    api: kubernetes_api.Api, watch: stuck_pods.Watch, deployment: dict[str, Any], count: int
+) -> bool:
+    watch.raise_if_stuck(deployment["metadata"]["name"])
+    selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
     return _ready_pods(api, selector) >= count
 
 

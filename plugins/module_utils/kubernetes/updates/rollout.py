@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...shared import pending_pods
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
@@ -23,13 +25,12 @@ def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, A
         why = "its former pods are not replaced yet"
     else:
         return ""
-    causes = sorted({cause for pod in pods for cause in _causes(pod.get("status") or {}) if cause})
+    all_causes = {cause for pod in pods for cause in _causes(pod)}
+    causes = sorted({*all_causes, pending_pods.why_not_created(deployment)} - {""})
     return f"{why} ({', '.join(causes)})" if causes else why
 
 
-def _causes(status: Mapping[str, Any]) -> Iterator[str]:
-    for condition in status.get("conditions") or ():
-        if condition["type"] == "PodScheduled":
-            yield condition.get("reason", "")
-    for container in status.get("containerStatuses") or ():
+def _causes(pod: Mapping[str, Any]) -> Iterator[str]:
+    yield pending_pods.why_unscheduled(pod)
+    for container in (pod.get("status") or {}).get("containerStatuses") or ():
         yield ((container.get("state") or {}).get("waiting") or {}).get("reason", "")

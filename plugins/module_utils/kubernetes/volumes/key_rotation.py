@@ -92,12 +92,11 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
 
     If the most recent finished Job has failed, the field `failed_job` has that Job's name.
     """
-    claim = live["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]
     ends = [
         (job["metadata"]["creationTimestamp"], condition["type"], job["metadata"]["name"])
         for job in jobs
-        if {"app": APP, kubernetes_volume_claims.OF_OSD: claim}.items()
-        <= job["metadata"]["labels"].items()
+        for owner in job["metadata"].get("ownerReferences") or ()
+        if owner["uid"] == live["metadata"]["uid"]
         for condition in (job.get("status") or {}).get("conditions") or ()
         if condition["type"] in ("Complete", "Failed") and condition["status"] == "True"
     ]

@@ -36,7 +36,9 @@ class Cluster:
         self.looks = []
         self.searching = threading.Event()
         self.secret = None
-        self.runner._disks = SimpleNamespace(scan_pods=self.scan_pods, mons=lambda _pods: self.mons)
+        self.runner._disks = SimpleNamespace(
+            scan_pods=self.scan_pods, mons=lambda _pods: self.mons, why_stuck={}
+        )
         api = SimpleNamespace(secret=lambda _name: self.secret)
         monkeypatch.setattr(ClusterRunner, "_api", api)
 

@@ -26,9 +26,17 @@ def test_it_has_no_access_to_its_node_or_the_api_server():
     assert pod["containers"][0]["image"] == "present"
 
 
+def api_with_pods(*answers):
+    """Return an API server that lists these pods, one list at a time. The new Job owns all."""
+    for pod in (pod for pods in answers for pod in pods):
+        pod["metadata"]["ownerReferences"] = [{"uid": "job"}]
+    job = {"metadata": {"name": "client", "uid": "job"}}
+    return Mock(pods=Mock(side_effect=answers), create_job=Mock(return_value=job))
+
+
 def test_it_is_used_again_until_it_ends(monkeypatch):
     monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
-    api = Mock(pods=Mock(side_effect=[[], running("a"), running("a"), [], running("b")]))
+    api = api_with_pods([], running("a"), running("a"), [], running("b"))
     pod = client_pod.ClientPod(api, lambda: False)
 
     assert [pod.name(CLUSTER, "present") for _ in range(3)] == ["a", "a", "b"]
@@ -49,7 +57,7 @@ def test_one_that_does_not_start_is_named_and_removed(monkeypatch):
 def test_one_that_is_evicted_before_it_starts_is_made_again(monkeypatch):
     monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
     pending, evicted = [{"metadata": {}}], [{"metadata": {"deletionTimestamp": "then"}}]
-    api = Mock(pods=Mock(side_effect=[[], pending, evicted, evicted, evicted + running("b")]))
+    api = api_with_pods([], pending, evicted, evicted, evicted + running("b"))
 
     assert client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present") == "b"
     assert api.create_job.call_count == 2

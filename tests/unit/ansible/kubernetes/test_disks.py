@@ -107,7 +107,7 @@ def made(tmp_path, pods, *, canceled=False):
     def reaching(_names, _purpose=None):
         yield pods
 
-    found._disks = SimpleNamespace(reached=reaching)
+    found._disks = SimpleNamespace(reached=reaching, why_stuck={})
     return found
 
 

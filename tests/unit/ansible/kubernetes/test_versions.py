@@ -4,9 +4,12 @@ from unittest import mock
 
 import pytest
 
-from orchestrator.ansible.kubernetes import versions
+from orchestrator.ansible.kubernetes import job_pods, versions
+from orchestrator.stores import StoreError
 
 IMAGE = "quay.io/ceph/ceph:x"
+JOB = {"metadata": {"name": "rook-ceph-detect-version", "uid": "job"}}
+OWNED = {"name": "p", "ownerReferences": [{"uid": "job"}]}
 
 
 @pytest.mark.parametrize(
@@ -100,13 +103,14 @@ class Asking(Told):
 
     def create_job(self, body, _seconds, _canceled):
         self.said.append(f"create {body['metadata']['name']}")
+        return JOB
 
     def delete_job(self, name):
         self.said.append(f"delete {name}")
 
     def pods(self, _selector):
         ended = {"terminated": {"message": "ceph version 20.2.4 (0123) tentacle (stable)"}}
-        return [{"metadata": {"name": "p"}, "status": {"containerStatuses": [{"state": ended}]}}]
+        return [{"metadata": OWNED, "status": {"containerStatuses": [{"state": ended}]}}]
 
     def delete_pod(self, _name): ...
 
@@ -155,9 +159,9 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
     def pods(_selector):
         reason = api.create_job.called and next(states, "")
         waiting = {"state": {"waiting": {"reason": reason, "message": "no such tag"}}}
-        return [{"status": {"containerStatuses": [waiting]}}] if reason else []
+        return [{"metadata": OWNED, "status": {"containerStatuses": [waiting]}}] if reason else []
 
-    api.pods.side_effect = pods
+    api.pods.side_effect, api.create_job.return_value = pods, JOB
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
     cluster["spec"] = {"cephVersion": {"image": IMAGE}}
     detector = versions.Detector(lambda: api, lambda: cluster, lambda: api.pods.call_count > 6)
@@ -167,9 +171,9 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
 
 def test_a_retry_is_not_announced_but_another_image_is():
     waiting = {"state": {"waiting": {"reason": "ImagePullBackOff"}}}
-    pod = {"metadata": {"name": "p"}, "status": {"containerStatuses": [waiting]}}
+    pod = {"metadata": OWNED, "status": {"containerStatuses": [waiting]}}
     api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": []})
-    api.create_job.side_effect = lambda *_: api.pods.return_value.append(pod)
+    api.create_job.side_effect = lambda *_: api.pods.return_value.append(pod) or JOB
     api.delete_job.side_effect = lambda _: api.pods.return_value.clear()
     version, announced = {}, []
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
@@ -181,3 +185,37 @@ def test_a_retry_is_not_announced_but_another_image_is():
         version["image"] = image
         assert "ImagePullBackOff" in detector.trouble()
     assert (announced, api.create_job.call_count) == (["one", "two"], 3)
+
+
+def detector_with(pods, refusal=""):
+    api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": pods})
+    api.create_job.return_value, api.pod_refusal.return_value = JOB, refusal
+    cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
+    cluster["spec"] = {"cephVersion": {"image": IMAGE}}
+    return versions.Detector(lambda: api, lambda: cluster, lambda: False)
+
+
+def test_the_pod_of_an_earlier_job_does_not_answer_for_the_image():
+    def ended(metadata, message):
+        state = {"terminated": {"message": message}}
+        return {"metadata": metadata, "status": {"containerStatuses": [{"state": state}]}}
+
+    earlier = {"name": "old", "ownerReferences": [{"uid": "earlier job"}]}
+    pods = [ended(earlier, "could not be located"), ended(OWNED, "ceph version 20.2.4 (0) t")]
+    assert detector_with(pods).trouble() == ""
+
+
+UNSCHEDULABLE = {"type": "PodScheduled", "status": "False", "message": "0/3 nodes are available"}
+
+
+@pytest.mark.parametrize(
+    ("pods", "refusal", "reason"),
+    [
+        ([{"metadata": OWNED, "status": {"conditions": [UNSCHEDULABLE]}}], "", "0/3 nodes"),
+        ([], "exceeded quota: tight", "exceeded quota: tight"),
+    ],
+)
+def test_a_job_that_cannot_start_ends_the_wait_with_the_reason(monkeypatch, pods, refusal, reason):
+    monkeypatch.setattr(job_pods.pending_pods, "GRACE_SECONDS", 0.0)
+    with pytest.raises(StoreError, match=f"detect-version does not start: {reason}"):
+        detector_with(pods, refusal).trouble(is_upgrade=True)

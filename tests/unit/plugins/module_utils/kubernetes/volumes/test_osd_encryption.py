@@ -89,14 +89,18 @@ def test_kubernetes_puts_no_variable_into_the_program_or_a_users_text():
 )
 def test_the_last_job_that_has_ended_says_whether_the_rotation_fails(ends, failed):
     live = cron_job()
+    live["metadata"]["uid"] = "cron"
+    owned = {**live["metadata"], "ownerReferences": [{"uid": "cron"}]}
     jobs = [
         {
-            "metadata": {**live["metadata"], "name": f"job-{day}", "creationTimestamp": f"0{day}"},
+            "metadata": {**owned, "name": f"job-{day}", "creationTimestamp": f"0{day}"},
             "status": {"conditions": [{"type": end, "status": "True"}]},
         }
         for day, end in enumerate(ends)
     ]
     assert key_rotation.report(live, jobs)["failed_job"] == failed
+    live["metadata"]["uid"] = "created again"
+    assert key_rotation.report(live, jobs)["failed_job"] == ""
 
 
 def test_only_stores_that_use_a_secret_get_one():

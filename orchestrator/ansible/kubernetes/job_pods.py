@@ -1,0 +1,54 @@
+"""Finds the pods of a Job that was just created, and notices when it gets none that can start."""
+
+import time
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.model.formats.raw import Raw
+from orchestrator.shared import pending_pods
+
+_RETRIED = ("ErrImagePull",)
+"""The kubelet tries again after these reasons, and reports a back-off if that fails too."""
+
+
+def by_owner(pods: Iterable[Raw]) -> defaultdict[str, list[Raw]]:
+    """Group pods by the uid of their Job. Labels would also match those of an earlier Job."""
+    owned = defaultdict[str, list[Raw]](list)
+    for pod in pods:
+        for owner in pod["metadata"].get("ownerReferences") or ():
+            owned[owner["uid"]].append(pod)
+    return owned
+
+
+@dataclass(slots=True)
+class JobWatch:
+    """Follows one Job during a wait."""
+
+    api: Api
+    job: Raw
+    _progressed_at: float = field(default_factory=time.monotonic)
+    _refusal: str = ""
+
+    @property
+    def uid(self) -> str:
+        return str(self.job["metadata"]["uid"])
+
+    def why_stuck(self, own_pods: Sequence[Raw]) -> str:
+        """Return Kubernetes' reason once the Job has made no progress for some seconds, or ""."""
+        why = next(filter(None, map(_why_not_starting, own_pods)), "")
+        if own_pods and not why:
+            self._progressed_at = time.monotonic()
+        if time.monotonic() - self._progressed_at < pending_pods.GRACE_SECONDS:
+            return ""
+        if not own_pods:  # a Job reports the refusal of its pod only in Events
+            why = self._refusal = self._refusal or self.api.pod_refusal(self.job)
+        if not why:
+            self._progressed_at = time.monotonic()
+        return why and f"the pod of Job {self.job['metadata']['name']} does not start: {why}"
+
+
+def _why_not_starting(pod: Raw) -> str:
+    why = pending_pods.why_pending(pod)
+    return "" if why.startswith(_RETRIED) or pending_pods.is_preempting(pod) else why

@@ -1,0 +1,123 @@
+"""Checks a cluster's pods in its own thread, so that no running step delays the result.
+
+It reports Pending pods in the status, and corrects the label `mgr_role`.
+"""
+
+import threading
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+import structlog
+
+from orchestrator.controller.announcements import EventWriter
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.process.logs import log
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.shared import pending_pods, wording
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import PODS_PENDING
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import POD, Connection
+from orchestrator.stores.kubernetes.events import WARNING
+
+SECONDS = 4.0
+_SHOWN_PODS = 5
+
+
+@dataclass(slots=True, kw_only=True)
+class PodChecks:
+    """Checks the pods of one CephCluster. `tell` writes an Event."""
+
+    managed: ManagedCluster
+    connection: Connection
+    tell: EventWriter
+    _pending_before: frozenset[str] = frozenset()
+    _reported: str | None = None
+    _confirmed_roles: Mapping[str, str] = field(default_factory=dict)
+
+    def start(self) -> None:
+        threading.Thread(target=self._loop, name=f"pods of {self.managed.key}", daemon=True).start()
+
+    def _loop(self) -> None:
+        with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            while not self.managed.stopped.wait(SECONDS):
+                _run_logged(self.report_pending_pods)
+                _run_logged(self.correct_mgr_roles)
+
+    def report_pending_pods(self) -> None:
+        """Keep the condition PodsPending up to date. A pod counts from its second sighting."""
+        pods = self._pods("", "status.phase=Pending")
+        reasons = {
+            str(pod["metadata"]["name"]): why
+            for pod in pods
+            if (why := pending_pods.why_pending(pod))
+        }
+        lasting = [
+            f"{name}: {reasons[name]}" for name in sorted(reasons.keys() & self._pending_before)
+        ]
+        self._pending_before = frozenset(reasons)
+        text = wording.join_limited(lasting, _SHOWN_PODS, separator="; ")
+        if text == self._reported:
+            return
+        self.managed.statuses.change(self.managed.key, lambda before: self._with_text(before, text))
+        self._reported = text
+        if text:
+            self.tell(self.managed.source.latest, WARNING, PODS_PENDING, text)
+
+    def _with_text(self, status: dict[str, Any], text: str) -> dict[str, Any]:
+        before = status.get("conditions") or []
+        conditions = [entry for entry in before if entry.get("type") != PODS_PENDING]
+        if text:
+            entry = condition_times.condition_entry(PODS_PENDING, "True", "CannotStart", text)
+            now = self.managed.world.now()
+            conditions.insert(0, condition_times.add_or_keep_timestamps(entry, before, now))
+        return status if conditions == before else {**status, "conditions": conditions}
+
+    def correct_mgr_roles(self) -> None:
+        """Ask Ceph for the active mgr whenever the labels have changed, and correct them.
+
+        A mgr's sidecar writes its label only when the role changes, and a single mgr has none.
+        """
+        pods = self._pods(",app=rook-ceph-mgr", "status.phase=Running")
+        roles = {pod["metadata"]["uid"]: _label(pod, "mgr_role") for pod in pods}
+        if roles == self._confirmed_roles or cluster_view(self.managed.source.latest).skipped:
+            return
+        active = text_at(self.managed.health() or {}, "mgr", "active")
+        wrong = _wrong_roles(pods, active) if active else {}
+        for name, role in wrong.items():
+            log.info("the label mgr_role is corrected", pod=name, role=role)
+            patch = {"metadata": {"labels": {"mgr_role": role}}}
+            self.connection.patch(POD, self.managed.key.namespace, name, patch)
+        # After a correction Ceph is asked again, because the mgrs may have changed roles meanwhile.
+        self._confirmed_roles = roles if active and not wrong else {}
+
+    def _pods(self, more_labels: str, fields: str) -> list[dict[str, Any]]:
+        namespace = self.managed.key.namespace
+        labels = f"rook_cluster={namespace}{more_labels}"
+        pods = self.connection.list(POD, namespace, labels=labels, fields=fields)
+        return [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]
+
+
+def _wrong_roles(pods: Sequence[Raw], active: str) -> dict[str, str]:
+    """Return the correct role for each pod, by name, whose label differs from it."""
+    return {
+        pod["metadata"]["name"]: role
+        for pod in pods
+        if (role := "active" if _label(pod, "mgr") == active else "standby")
+        != _label(pod, "mgr_role")
+    }
+
+
+def _label(pod: Raw, key: str) -> str:
+    return text_at(pod, "metadata", "labels", key)
+
+
+def _run_logged(check: Callable[[], None]) -> None:
+    try:
+        check()
+    except (StoreError, OSError, ValueError) as error:
+        log.debug("the pods could not be checked", why=str(error))
+    except Exception:  # noqa: BLE001 - logged; the checks must go on
+        log.exception("the check of the pods broke")

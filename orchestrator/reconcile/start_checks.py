@@ -1,0 +1,60 @@
+"""Asks Kubernetes whether the daemons that a plan stops can start again, and plans with the answer.
+
+The question costs several requests for each daemon, so it is asked only when a stop is due. On
+hosts it is cheap, and the usual facts have the answer (`Daemon.cannot_start`).
+"""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import Facts, StartObstacle
+from orchestrator.model.plan import Action, Change, Plan
+
+Question = Mapping[str, Sequence[str]]
+"""The names of daemons, each with the names of its edited settings."""
+
+Ask = Callable[[Question], Mapping[str, StartObstacle]]
+
+
+def plan_with_answers(
+    facts: Facts, plan: Plan, plan_again: Callable[[Facts], Plan], ask: Ask, *, all_steps: bool
+) -> tuple[Facts, Plan]:
+    """Return facts and a plan whose first step stops no daemon that could not start again."""
+    while True:
+        steps = plan.steps if all_steps else plan.steps[:1]
+        changes = (change for step in steps for change in step.changes)
+        before, facts = facts, with_answers(facts, _question(changes), ask)
+        new_answers = facts.start_obstacles.keys() - before.start_obstacles.keys()
+        if not any(facts.start_obstacles[name] for name in new_answers):
+            return facts, plan
+        plan = plan_again(facts)  # another daemon may be next now
+
+
+def with_answers(facts: Facts, question: Question, ask: Ask) -> Facts:
+    """Return the facts with the answers for those of the daemons that run in pods."""
+    if not question:
+        return facts
+    unasked = {
+        str(daemon.name): question[daemon.name]
+        for host in facts.hosts.values()
+        for daemon in host.daemons
+        if daemon.name in question and daemon.name not in facts.start_obstacles
+        if supervisor.has_running_pod(host, daemon)
+    }
+    if not unasked:
+        return facts
+    answers = {**dict.fromkeys(unasked), **ask(unasked)}
+    return replace(facts, start_obstacles={**facts.start_obstacles, **answers})
+
+
+def _question(changes: Iterable[Change]) -> Question:
+    """Return the daemons that the changes stop, if their next pod resembles the present one.
+
+    A repair or an update without known edits may bring any pod, or none. The module asks then.
+    """
+    return {
+        change.stops: change.edits
+        for change in changes
+        if change.stops and (change.edits or change.action not in {Action.REPAIR, Action.UPDATE})
+    }

@@ -1,0 +1,183 @@
+"""Answers whether the next pod of a Deployment will start, before its running pod is stopped.
+
+The API server judges the pod in a dry run, which covers all admission plugins, webhooks and
+policies. Scheduler and kubelet have no dry run, so `scheduler.py` predicts their decisions.
+"""
+
+from __future__ import annotations
+
+from functools import cached_property, lru_cache
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any
+
+from ...shared import kube_requests, redact
+from .. import cluster as kubernetes_cluster
+from ..api import KubernetesError, merged
+from ..updates import drift
+from . import pod_spec, quotas, references
+from .node_rules import Obstacle
+from .scheduler import Scheduler
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ..api import Api
+
+    Object = Mapping[str, Any]
+
+_UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed"
+
+
+class CannotStartError(KubernetesError):
+    """A running pod was not stopped, because its successor could not start."""
+
+    def __init__(self, deployment: str, obstacle: Obstacle) -> None:
+        self.code = obstacle.code
+        super().__init__(
+            f"Deployment {deployment} keeps its pod, because the next one could not start: "
+            f"{obstacle.message}"
+        )
+
+
+def require_start(api: Api, live: Object, template: Object | None = None) -> None:
+    """Raise CannotStartError if a running pod of the Deployment `live` could not be replaced.
+
+    `template` is the new pod template, if it changes.
+    """
+    if obstacle := NextPods(api).obstacle(live, template):
+        raise CannotStartError(live["metadata"]["name"], obstacle)
+
+
+def require_update(api: Api, live: Object | None, wanted: Object) -> None:
+    """Like `require_start`, if `wanted` is a Deployment that gives `live` another pod template."""
+    if live and wanted["kind"] == "Deployment":
+        updated = merged(live, drift.with_last_applied(dict(wanted)), ("selector",))
+        if drift.template_differences(live, updated):
+            require_start(api, live, updated["spec"]["template"])
+
+
+class NextPods:
+    """Examines the next pods of Deployments. It reads the nodes and pods at most once."""
+
+    def __init__(self, api: Api) -> None:
+        self._api = api
+        self._namespace_labels = lru_cache(maxsize=None)(self._read_namespace_labels)
+
+    def obstacle(
+        self, live: Object, template: Object | None = None, *, only_scheduling: bool = False
+    ) -> Obstacle | None:
+        """Return why the next pod could not start, or None if it can or if no pod runs.
+
+        Without a running pod there is nothing to lose, and any repair must remain possible.
+        """
+        selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+        running = list(filter(_is_running, self._api.list("Pod", selector)))
+        if not running:
+            return None
+        pod, refusal = self._admit(template or live["spec"]["template"], running[0])
+        if not only_scheduling and (
+            why := refusal or next(references.obstacles(self._api, pod), None)
+        ):
+            return why
+        return next(self._scheduling_obstacles(pod, running), None)
+
+    def _admit(self, template: Object, old_pod: Object) -> tuple[Object, Obstacle | None]:
+        """Return the pod as the API server would create it, and why the server refuses it."""
+        requested = _pod_from(template, old_pod)
+        try:
+            return self._api.try_create(requested), None
+        except KubernetesError as error:
+            pod, text = _with_earlier_defaults(requested, old_pod), str(error)
+            if "exceeded quota" in text:
+                all_quotas = self._list_if_allowed(self._api, "ResourceQuota")
+                return pod, next(quotas.obstacles(all_quotas, pod, old_pod), None)
+            if kube_requests.is_dry_run_impossible(text):
+                return pod, None
+            remedy = "correct that, or the daemon's settings"
+            return pod, Obstacle(f"the API server refuses it: {redact.redact(text)}; {remedy}")
+
+    def _scheduling_obstacles(self, pod: Object, running: Sequence[Object]) -> Iterator[Obstacle]:
+        """Yield an obstacle for each running pod whose successor would get no node.
+
+        Each old pod is tried while the others still hold their places.
+        """
+        volumes = self._volumes(pod)
+        for old_pod in running:
+            leaving = old_pod["metadata"]["uid"]
+            others = [other for other in self._pods if other["metadata"]["uid"] != leaving]
+            scheduler = Scheduler(pod, others, self._nodes, volumes, self._namespace_labels)
+            if obstacle := scheduler.obstacle():
+                yield obstacle
+
+    @cached_property
+    def _nodes(self) -> dict[str, Object]:
+        return {node["metadata"]["name"]: node for node in self._api.list("Node")}
+
+    @cached_property
+    def _pods(self) -> list[Object]:
+        """The pods that stay. An account with fewer rights sees only those of its namespace."""
+        everywhere = self._list_if_allowed(self._api.elsewhere(""), "Pod", _UNFINISHED)
+        pods = everywhere or self._api.list("Pod", fields=_UNFINISHED)
+        return [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]
+
+    def _volumes(self, pod: Object) -> list[Object]:
+        volumes: list[Object] = []
+        for claim_name in references.claim_names(pod):
+            claim = self._api.get("PersistentVolumeClaim", claim_name)
+            if name := claim and claim["spec"].get("volumeName"):
+                by_name = f"metadata.name={name}"
+                volumes += self._list_if_allowed(self._api, "PersistentVolume", by_name)
+        return volumes
+
+    def _read_namespace_labels(self, name: str) -> dict[str, str]:
+        namespace = self._api.get("Namespace", name)
+        return pod_spec.labels(namespace) if namespace else {}
+
+    @staticmethod
+    def _list_if_allowed(api: Api, kind: str, fields: str = "") -> list[dict[str, Any]]:
+        try:
+            return api.list(kind, fields=fields)
+        except KubernetesError as error:
+            if kube_requests.http_status(error.__cause__) != HTTPStatus.FORBIDDEN:
+                raise
+            return []
+
+
+def _is_running(pod: Object) -> bool:
+    """Return whether the pod's first container, which is the daemon, has a process."""
+    return "deletionTimestamp" not in pod["metadata"] and any(
+        "running" in (container.get("state") or {})
+        for container in (pod.get("status") or {}).get("containerStatuses") or ()
+        if container["name"] == pod["spec"]["containers"][0]["name"]
+    )
+
+
+def _pod_from(template: Object, old_pod: Object) -> dict[str, Any]:
+    """Build the pod that a ReplicaSet would request. Policies may look at its name and owner."""
+    old = old_pod["metadata"]
+    owners = [{**owner, "blockOwnerDeletion": False} for owner in old.get("ownerReferences") or ()]
+    metadata = {
+        **template["metadata"],
+        "generateName": old.get("generateName") or f"{old['name']}-",
+        "namespace": old["namespace"],
+        "ownerReferences": owners,
+    }
+    metadata.pop("name", None)
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+
+
+def _with_earlier_defaults(pod: Object, old_pod: Object) -> Object:
+    """Return the pod with the priority and the resources that admission gave its predecessor."""
+    old = old_pod["spec"]
+    old_resources = {
+        container["name"]: container.get("resources") for container in old["containers"]
+    }
+    containers = [
+        {
+            **container,
+            "resources": container.get("resources") or old_resources.get(container["name"]),
+        }
+        for container in pod["spec"]["containers"]
+    ]
+    defaults = {name: old[name] for name in ("priority", "preemptionPolicy") if name in old}
+    return {**pod, "spec": {**defaults, **pod["spec"], "containers": containers}}

@@ -1,0 +1,155 @@
+"""Decides where a pod may run among the other pods: affinity, anti-affinity and spread.
+
+Each rule reads the pods once, and then answers for any node. This file does no I/O.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from ...shared import kube_matching
+from ...shared.well_known import REQUIRED_AFFINITY
+from . import node_rules, pod_spec
+from .node_rules import Obstacle
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping, Sequence
+
+    Object = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class PodRules:
+    """The rules between `pod` and `placed`, the pods that have one of the `nodes`."""
+
+    pod: Object
+    placed: Sequence[Object]
+    nodes: Mapping[str, Object]
+    namespace_labels: Callable[[str], Mapping[str, str]]
+
+    def obstacles(self, node: Object) -> Iterator[Obstacle]:
+        name, labels = node["metadata"]["name"], pod_spec.labels(node)
+        for label in labels.items():
+            if rival := self._forbidden_domains.get(label):
+                yield Obstacle(
+                    f"pod anti-affinity keeps it from {name}, because of pod {rival}; "
+                    "move that pod, add a node, or relax podAntiAffinity"
+                )
+        for key, domains in self._required_domains:
+            if key not in labels or (domains and labels[key] not in domains):
+                yield Obstacle(
+                    f"the {key} of {name} has no pod that its podAffinity requires; "
+                    "start such a pod there, or relax podAffinity"
+                )
+        for key, allowed in self._domains_within_skew:
+            if labels.get(key) not in allowed:
+                yield Obstacle(
+                    f"on {name} it would violate its topologySpreadConstraints for {key}; "
+                    "label or add nodes, raise maxSkew, or use ScheduleAnyway"
+                )
+
+    @cached_property
+    def _forbidden_domains(self) -> dict[tuple[str, str], str]:
+        """The node labels that anti-affinity forbids, each with the pod that is the cause."""
+        forbidden = {}
+        for other in self.placed:
+            can_preempt = pod_spec.can_preempt(self.pod, other)
+            for owner, target in ((self.pod, other), (other, self.pod)):
+                for term in _required_terms(owner, "podAntiAffinity"):
+                    key = term["topologyKey"]
+                    domain = self._domain(other, key)
+                    if (
+                        domain is not None
+                        and not can_preempt
+                        and self._selects(term, owner, target)
+                    ):
+                        forbidden[key, domain] = pod_spec.name(other)
+        return forbidden
+
+    @cached_property
+    def _required_domains(self) -> list[tuple[str, set[str | None]]]:
+        """For each term of the affinity, its topology key and the domains that satisfy it.
+
+        No domain stands for all: the first pod of a group that attracts itself may go anywhere.
+        """
+        terms = _required_terms(self.pod, "podAffinity")
+        partners = [other for other in self.placed if terms and self._selects_all(terms, other)]
+        is_first = not partners and self._selects_all(terms, self.pod)
+        return [
+            (key, set() if is_first else {None, *(self._domain(pod, key) for pod in partners)})
+            for key in (term["topologyKey"] for term in terms)
+        ]
+
+    @cached_property
+    def _domains_within_skew(self) -> list[tuple[str, set[str]]]:
+        """For each hard spread constraint, its topology key and the domains that it allows."""
+        constraints = [
+            constraint
+            for constraint in self.pod["spec"].get("topologySpreadConstraints") or ()
+            if constraint.get("whenUnsatisfiable") == "DoNotSchedule"
+        ]
+        keys = {constraint["topologyKey"] for constraint in constraints}
+        labelled = [node for node in self.nodes.values() if keys <= pod_spec.labels(node).keys()]
+        return [
+            (constraint["topologyKey"], self._allowed_by_spread(constraint, labelled))
+            for constraint in constraints
+        ]
+
+    def _allowed_by_spread(self, constraint: Object, nodes: Sequence[Object]) -> set[str]:
+        domain_of_node = {
+            node["metadata"]["name"]: pod_spec.labels(node)[constraint["topologyKey"]]
+            for node in nodes
+            if self._counts_for_spread(constraint, node)
+        }
+        counts = Counter(
+            domain_of_node.get(other["spec"]["nodeName"])
+            for other in self.placed
+            if self._selects(constraint, self.pod, other)
+        )
+        domains = set(domain_of_node.values())
+        has_enough_domains = len(domains) >= (constraint.get("minDomains") or 1)
+        fewest = min(counts[domain] for domain in domains) if has_enough_domains else 0
+        itself = int(self._selects(constraint, self.pod, self.pod))
+        most = fewest + constraint["maxSkew"] - itself
+        return {domain for domain in domains if counts[domain] <= most}
+
+    def _counts_for_spread(self, constraint: Object, node: Object) -> bool:
+        honors_affinity = constraint.get("nodeAffinityPolicy") != "Ignore"
+        if honors_affinity and not node_rules.is_selected(self.pod, node):
+            return False
+        honors_taints = constraint.get("nodeTaintsPolicy") == "Honor"
+        return not (honors_taints and node_rules.untolerated_taints(self.pod, node))
+
+    def _domain(self, pod: Object, key: str) -> str | None:
+        return pod_spec.labels(self.nodes[pod["spec"]["nodeName"]]).get(key)
+
+    def _selects_all(self, terms: Sequence[Object], target: Object) -> bool:
+        return all(self._selects(term, self.pod, target) for term in terms)
+
+    def _selects(self, term: Object, owner: Object, target: Object) -> bool:
+        """Return whether a term or a spread constraint of the pod `owner` counts `target`."""
+        own_labels, labels = pod_spec.labels(owner), pod_spec.labels(target)
+        equal_keys = own_labels.keys() & (term.get("matchLabelKeys") or ())
+        unequal_keys = own_labels.keys() & (term.get("mismatchLabelKeys") or ())
+        return (
+            kube_matching.selects(term.get("labelSelector"), labels)
+            and all(labels.get(key) == own_labels[key] for key in equal_keys)
+            and all(labels.get(key) != own_labels[key] for key in unequal_keys)
+            and self._covers_namespace(term, owner, target["metadata"]["namespace"])
+        )
+
+    def _covers_namespace(self, term: Object, owner: Object, namespace: str) -> bool:
+        listed, selector = term.get("namespaces") or (), term.get("namespaceSelector")
+        if selector is None:
+            return namespace in (listed or [owner["metadata"]["namespace"]])
+        if namespace in listed or not selector:
+            return True
+        return kube_matching.selects(selector, self.namespace_labels(namespace))
+
+
+def _required_terms(pod: Object, affinity_name: str) -> list[Object]:
+    affinity = (pod["spec"].get("affinity") or {}).get(affinity_name) or {}
+    return list(affinity.get(REQUIRED_AFFINITY) or ())

@@ -1,0 +1,42 @@
+"""Ends a module's wait for a pod that Kubernetes does not create or schedule."""
+
+from __future__ import annotations
+
+import time
+from typing import TYPE_CHECKING, Any
+
+from ...shared import pending_pods
+from .. import cluster as kubernetes_cluster
+from ..api import KubernetesError
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ..api import Api
+
+
+class Watch:
+    """Remembers since when each Deployment has been stuck. A wait polls `raise_if_stuck`."""
+
+    def __init__(self, api: Api) -> None:
+        self._api = api
+        self._stuck_since: dict[str, float] = {}
+
+    def raise_if_stuck(self, name: str) -> None:
+        """Raise KubernetesError with Kubernetes' reason if the Deployment stays without its pod."""
+        live = self._api.get("Deployment", name)
+        if not (why := live and self._why_stuck(live)):
+            self._stuck_since.pop(name, None)
+            return
+        since = self._stuck_since.setdefault(name, time.monotonic())
+        if time.monotonic() - since >= pending_pods.GRACE_SECONDS:
+            raise KubernetesError(f"the pod of Deployment {name} does not start: {why}")
+
+    def _why_stuck(self, live: Mapping[str, Any]) -> str:
+        selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+        pods = self._api.list("Pod", selector)
+        if any("deletionTimestamp" in pod["metadata"] for pod in pods):
+            return ""  # the old pod still holds its place and its quota
+        waiting = (pod for pod in pods if not pending_pods.is_preempting(pod))
+        reasons = (pending_pods.why_not_created(live), *map(pending_pods.why_unscheduled, waiting))
+        return next(filter(None, reasons), "")

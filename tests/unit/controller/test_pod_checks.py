@@ -1,0 +1,79 @@
+"""Pending pods are reported, and the label mgr_role is corrected."""
+
+from datetime import UTC, datetime
+from unittest.mock import Mock
+
+import pytest
+
+from orchestrator.controller.background.pod_checks import PodChecks
+from orchestrator.model.names import ClusterKey
+
+READY = {"type": "Ready", "status": "True"}
+TAINTED = {"type": "PodScheduled", "status": "False", "message": "0/3 nodes: untolerated taint"}
+
+
+def checks_of(pods, active="a"):
+    status = {"conditions": [READY]}
+    managed = Mock(key=ClusterKey(namespace="rook-ceph", name="ceph"))
+    managed.source.latest = {"metadata": {"name": "ceph", "uid": "u", "generation": 1}, "spec": {}}
+    managed.statuses.change = lambda _key, change: status.update(change(status))
+    managed.world.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
+    managed.health.return_value = {"mgr": {"active": active}}
+    connection = Mock(list=Mock(return_value=pods))
+    return PodChecks(managed=managed, connection=connection, tell=Mock()), status
+
+
+def waiting(reason):
+    return {"containerStatuses": [{"state": {"waiting": {"reason": reason}}}]}
+
+
+@pytest.mark.parametrize(
+    ("pod_status", "expected"),
+    [
+        ({"conditions": [TAINTED]}, ["job-1: 0/3 nodes: untolerated taint"]),
+        (waiting("ImagePullBackOff"), ["job-1: ImagePullBackOff"]),
+        (waiting("ContainerCreating"), []),
+    ],
+)
+def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, expected):
+    pods = [{"metadata": {"name": "job-1"}, "status": pod_status}]
+    checks, status = checks_of(pods)
+    checks.report_pending_pods()
+    assert status["conditions"] == [READY]
+    checks.report_pending_pods()
+    checks.report_pending_pods()
+    assert [entry["message"] for entry in status["conditions"][:-1]] == expected
+    assert checks.tell.call_count == len(expected)
+    pods.clear()
+    checks.report_pending_pods()
+    assert status["conditions"] == [READY]
+
+
+def mgrs(**roles):
+    return [
+        {"metadata": {"name": mgr, "uid": mgr, "labels": {"mgr": mgr, "mgr_role": role}}}
+        for mgr, role in roles.items()
+    ]
+
+
+@pytest.mark.parametrize(
+    ("pods", "active", "expected"),
+    [
+        (mgrs(a="active", b="active"), "a", {"b": "standby"}),
+        (mgrs(a="standby", b="active"), "a", {"a": "active", "b": "standby"}),
+        (mgrs(a=""), "a", {"a": "active"}),
+        (mgrs(a="active", b="standby"), "", {}),
+    ],
+)
+def test_a_wrong_role_is_corrected_if_ceph_names_the_active_mgr(pods, active, expected):
+    checks, _ = checks_of(pods, active)
+    checks.correct_mgr_roles()
+    patches = (call.args[2:] for call in checks.connection.patch.call_args_list)
+    assert {name: body["metadata"]["labels"]["mgr_role"] for name, body in patches} == expected
+
+
+def test_ceph_is_not_asked_again_while_the_labels_stay():
+    checks, _ = checks_of(mgrs(a="active", b="standby"))
+    checks.correct_mgr_roles()
+    checks.correct_mgr_roles()
+    assert checks.managed.health.call_count == 1

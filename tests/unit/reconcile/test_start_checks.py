@@ -1,0 +1,77 @@
+"""Kubernetes is asked only when a stop is due, and its answer holds whichever operation stops."""
+
+from functools import partial
+
+import pytest
+
+from orchestrator.model.facts import StartObstacle
+from orchestrator.reconcile import start_checks
+from tests.fakes import facts
+from tests.fakes import gate_cases as cases
+from tests.fakes.plans import plan_for
+
+TAINT = StartObstacle(message="store-a has a taint; remove it")
+NEW_KEYS = {
+    "security": {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
+}
+
+
+def plan_with(edits, refused=(), **fields):
+    """Return the plan, and the daemons about which Kubernetes was asked."""
+    seen, asked = cases.cluster(), []
+    for edit in edits:
+        seen = edit(seen)
+
+    def ask(question):
+        asked.extend(question)
+        return {name: TAINT for name in question if name in refused}
+
+    plan_again = partial(plan_for, facts.spec(mgr={"count": 2}, **fields))
+    _, plan = start_checks.plan_with_answers(
+        seen, plan_again(seen), plan_again, ask, all_steps=True
+    )
+    return plan, asked
+
+
+def stops(plan):
+    return [name for step in plan.steps for name in step.stops]
+
+
+def edited(name):
+    return cases.daemon(name, record="earlier.settings", described={"labels.team": "other"})
+
+
+@pytest.mark.parametrize(
+    ("name", "edits", "fields"),
+    [
+        *((name, [cases.restart(name)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
+        *((name, [edited(name), cases.may_stop(0)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
+        ("mgr.a", [cases.old_keys("mgr")], NEW_KEYS),
+    ],
+)
+def test_no_operation_stops_a_daemon_that_could_not_start_again(name, edits, fields):
+    assert name in stops(plan_with([cases.pods, *edits], **fields)[0])
+    plan, asked = plan_with([cases.pods, *edits], refused=[name], **fields)
+    (reason,) = (reason for reason in plan.blocked if reason.code == "CannotStartAgain")
+    assert name not in stops(plan)
+    assert asked.count(name) == 1
+    assert f"{name} waits while it could not start again: {TAINT.message}" in reason.message
+
+
+def test_the_other_mons_go_on():
+    plan, _ = plan_with([cases.pods, edited("mon.a"), edited("mon.b")], refused=["mon.a"])
+    assert stops(plan) == ["mon.b"]
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        [cases.pods],
+        [cases.restart("mgr.a")],
+        [cases.pods, cases.daemon("mgr.a", drifted=("Service rook-ceph-mgr: missing",))],
+        [cases.pods, edited("mgr.a"), cases.daemon("mgr.a", running_seconds=-1.0)],
+    ],
+    ids=["no stop", "on hosts", "repair", "already down"],
+)
+def test_kubernetes_is_not_asked(edits):
+    assert plan_with(edits, refused=["mgr.a"])[1] == []
