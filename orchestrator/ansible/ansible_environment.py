@@ -115,16 +115,20 @@ class AnsibleEnvironment:
     def environment(self, forks: int) -> dict[str, str]:
         """Return the environment variables that every Ansible program gets."""
         path = self.config.environment.get("PATH", os.defpath)
-        chosen = {"ANSIBLE_CONFIG": str(self.config.path)} if self.config.path else {}
         plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
+        variables: dict[str, str] = {}
+        if self.config.path:
+            variables["ANSIBLE_CONFIG"] = str(self.config.path)
+        if not self._has_ssh_args():
+            variables["ANSIBLE_SSH_ARGS"] = SSH_ARGS
+        if plugins:
+            # We generate a YAML inventory for each step, so the yaml plugin must be enabled.
+            variables["ANSIBLE_INVENTORY_ENABLED"] = f"{plugins},yaml"
         return {
-            **chosen,
-            **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": SSH_ARGS}),
+            **variables,
             # If this variable is missing, ansible-runner sets it to False.
             logins.HOST_KEY_CHECKING: str(logins.host_key_checking(self.config) is not False),
-            # We generate a YAML inventory for each step, so the yaml plugin must be enabled.
-            **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
             **_locale_override(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
             **OURS,
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
@@ -142,7 +146,7 @@ class AnsibleEnvironment:
         config = self.config
         return "ANSIBLE_SSH_ARGS" in config.environment or (_SSH, "ssh_args") in config.values
 
-    def patience(self) -> dict[str, str]:
+    def short_timeouts(self) -> dict[str, str]:
         """Return environment variables with shorter timeouts and fewer retries.
 
         They are used when facts are read from all hosts, because some hosts may be off.
@@ -151,14 +155,14 @@ class AnsibleEnvironment:
             "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH, "retries")
         )
         limits = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
-        given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
-        if limit_options := self._ssh_limit_options(
-            given
-        ):  # ssh takes the first value of an option
-            limits["ANSIBLE_SSH_ARGS"] = f"{limit_options}{given or SSH_ARGS}"
+        ssh_args = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
+        limit_options = self._ssh_limit_options(ssh_args)
+        if limit_options:  # they come first, because ssh takes the first value of an option
+            limits["ANSIBLE_SSH_ARGS"] = f"{limit_options}{ssh_args or SSH_ARGS}"
         return limits
 
     def _ssh_limit_options(self, ssh_args: str) -> str:
+        """Return ssh options that cap the user's connection attempts and timeout, if needed."""
         common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
@@ -191,6 +195,8 @@ def _locale_override(_variables: tuple[str | None, ...]) -> dict[str, str]:
 
     After an ssh login, the session has the locale of the user's own computer. That locale may not
     be installed here.
+
+    The argument, the values of the locale variables, only serves as the key of the cache.
     """
     before = locale.setlocale(locale.LC_ALL)
     try:

@@ -33,14 +33,20 @@ class Config:
     values: Mapping[Key, str] = field(default_factory=dict)
 
     def get(self, variable: str, *keys: Key) -> str:
+        """Return a setting from its environment variable, or from ansible.cfg, or else "".
+
+        If ansible.cfg has several of the `keys`, the last one wins.
+        """
         if variable in self.environment:
             return self.environment[variable]
         return next((self.values[key] for key in reversed(keys) if key in self.values), "")
 
     def wants(self, variable: str, *keys: Key) -> bool:
+        """Return a setting as a boolean."""
         return self.get(variable, *keys).strip().strip("'\"").lower() in YES
 
     def number(self, variable: str, *keys: Key) -> int:
+        """Return a setting as an integer, or 0 if it is missing or no number."""
         text = self.get(variable, *keys).strip()
         return int(text) if text.isdecimal() else 0
 
@@ -71,14 +77,14 @@ def expand_path(text: str) -> Path:
 
 
 def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple[Path, ...]:
-    given = environment.get("ANSIBLE_CONFIG")
+    configured = environment.get("ANSIBLE_CONFIG")
     # Like Ansible, ignore a world-writable folder: anybody could plant a config file there.
-    here = () if working_dir.stat().st_mode & stat.S_IWOTH else (working_dir / NAME,)
-    usual = (*here, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
-    if not given:
-        return usual
-    path = working_dir / expand_path(given)
-    return (path / NAME if path.is_dir() else path, *usual)
+    in_working_dir = () if working_dir.stat().st_mode & stat.S_IWOTH else (working_dir / NAME,)
+    default_paths = (*in_working_dir, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
+    if not configured:
+        return default_paths
+    path = working_dir / expand_path(configured)
+    return (path / NAME if path.is_dir() else path, *default_paths)
 
 
 def _read_options(path: Path, working_dir: Path) -> dict[Key, str]:

@@ -20,7 +20,11 @@ from orchestrator.ansible.launching import holding
 
 
 class HeadStart(Launch):
-    """A launch whose process starts with the first `with` statement, and ends with it."""
+    """An ansible-playbook process that starts early, and pauses until `run` is called.
+
+    The first `with` statement starts the process. The runner enters this object a second time,
+    which does nothing. The process ends when either `with` statement ends.
+    """
 
     def __init__(self, setup: Setup, request: PlaybookRequest) -> None:
         super().__init__(setup, request)
@@ -40,10 +44,11 @@ class HeadStart(Launch):
 
     def run(
         self,
-        noted: processes.Run,  # noqa: ARG002 - the process runs already, and has the token
+        registered: processes.Run,  # noqa: ARG002 - the process runs already, and has the token
         on_event: OnEvent,
         canceled: Callable[[], bool],
     ) -> tuple[str, int]:
+        """Pass on the events so far, let the paused process continue, and wait for its end."""
         with self._lock:
             for event in self._early_events:
                 on_event(event)
@@ -53,6 +58,7 @@ class HeadStart(Launch):
         return status, code
 
     def _stop(self) -> None:
+        """Make the process exit, whether it is paused or running."""
         self._canceled = lambda: True
         with suppress(OSError):  # if this fails, the run is cancelled a second later
             holding.dismiss(self.folder)

@@ -87,12 +87,12 @@ def facts_request(extra: Mapping[str, Any]) -> PlaybookRequest:
 class Setup:
     """What the runs of one command share.
 
-    - `environment`: extra environment variables, added to those from `around`
+    - `environment`: extra environment variables, added to those from `ansible_environment`
     - `keys`: the repaired SSH key of each host that needs one
     """
 
     inventories: tuple[str, ...]
-    around: AnsibleEnvironment
+    ansible_environment: AnsibleEnvironment
     passwords: Passwords = NONE
     environment: Mapping[str, str] = field(default_factory=dict)
     keys: Mapping[str, str] = field(default_factory=dict, repr=False)
@@ -102,7 +102,7 @@ class Setup:
         """Read the user's ansible.cfg. Raises ConfigError if it is broken."""
         return cls(
             inventories=tuple(str(path.resolve()) for path in inventories),
-            around=ansible_environment.load_environment(os.environ),
+            ansible_environment=ansible_environment.load_environment(os.environ),
             **more,
         )
 
@@ -112,9 +112,9 @@ class Launch:
 
     folder: Path
 
-    def __init__(self, setup: Setup, order: PlaybookRequest) -> None:
-        self.setup, self.order = setup, order
-        self.name = _new_run_id(order.playbook)
+    def __init__(self, setup: Setup, request: PlaybookRequest) -> None:
+        self.setup, self.request = setup, request
+        self.name = _new_run_id(request.playbook)
         self.token = processes.new_token(self.name)
         self._cleanup = ExitStack()
         self._on_event: OnEvent = lambda _event: None
@@ -131,7 +131,8 @@ class Launch:
                 cancel_callback=lambda: self._canceled(),  # noqa: PLW0108 - it is replaced later
                 quiet=True,
             )
-            self._runner.config.cwd = str(self.setup.around.here)  # base of relative paths
+            # Relative paths start from the user's working directory.
+            self._runner.config.cwd = str(self.setup.ansible_environment.here)
             self.command: list[str] = self._runner.config.command
             self._runner.config.command = [*_program_command(PLAYBOOK), *self.command[1:]]
             self._cleanup = cleanup.pop_all()
@@ -141,11 +142,11 @@ class Launch:
         self._cleanup.close()
 
     def run(
-        self, noted: processes.Run, on_event: OnEvent, canceled: Callable[[], bool]
+        self, registered: processes.Run, on_event: OnEvent, canceled: Callable[[], bool]
     ) -> tuple[str, int]:
         """Run the playbook to its end. Return ansible-runner's status and the exit code."""
         self._on_event, self._canceled = on_event, canceled
-        self._runner.config.command = noted.command(self._runner.config.command)
+        self._runner.config.command = registered.command(self._runner.config.command)
         status, code = self._runner.run()
         return status, code
 
@@ -158,49 +159,55 @@ class Launch:
         return False  # so ansible-runner doesn't store the event too
 
     def _runner_arguments(self) -> dict[str, Any]:
-        setup, order, folder = self.setup, self.order, self.folder
+        """Write the run's variables, inventories, keys and passwords to its private directory.
+
+        Returns the arguments for ansible-runner.
+        """
+        setup, request, folder = self.setup, self.request, self.folder
         # These variables contain text from users, which Ansible must not render as templates. Only
         # role defaults may be templates.
-        described = deltas.descriptions((order.overlay, order.extra))
-        given = {**order.extra, "ceph_descriptions": described} if described else order.extra
-        overlay, extra = unsafe.mark_strings((order.overlay, given))
+        descriptions = deltas.descriptions((request.overlay, request.extra))
+        extra_variables = (
+            {**request.extra, "ceph_descriptions": descriptions} if descriptions else request.extra
+        )
+        overlay, extra = unsafe.mark_strings((request.overlay, extra_variables))
         overlay = write_key_files(folder, overlay, setup.keys)
-        written = variable_files.write_variables(folder, overlay, extra)
+        overlay_inventories = variable_files.write_variables(folder, overlay, extra)
         limit = folder / "env" / "limit"
-        words = [
-            *variable_files.playbook_options(order.limit, limit, check=order.check),
+        options = [
+            *variable_files.playbook_options(request.limit, limit, check=request.check),
             *setup.passwords.for_playbook(folder),
         ]
         environment = self._environment()
-        ssh = logins.install(folder, setup.around.config, environment["PATH"])
+        ssh = logins.install(folder, setup.ansible_environment.config, environment["PATH"])
         default_inventory = variable_files.write_default_inventory(folder, ssh.variables)
         return {
             "private_data_dir": str(folder),
-            "playbook": str(content.playbook(order.playbook)),
-            "inventory": [default_inventory, *setup.inventories, *written],
+            "playbook": str(content.playbook(request.playbook)),
+            "inventory": [default_inventory, *setup.inventories, *overlay_inventories],
             "artifact_dir": str(folder / "artifacts"),
-            "cmdline": shlex.join(words) or None,
+            "cmdline": shlex.join(options) or None,
             "envvars": {**environment, **ssh.environment},
             "settings": {"pexpect_timeout": CANCEL_SECONDS, "suppress_output_file": True},
         }
 
     def _environment(self) -> dict[str, str]:
-        ansible_env, order = self.setup.around, self.order
+        ansible_env, request = self.setup.ansible_environment, self.request
         collections = content.link_collection(self.folder / "collections")
         environment = {
-            **ansible_env.environment(order.forks),
+            **ansible_env.environment(request.forks),
             **ansible_environment.PLAYS,
-            **(ansible_env.patience() if order.playbook == FACTS_PLAYBOOK else {}),
-            workers.SLOW_AFTER: str(order.slow_after),
+            **(ansible_env.short_timeouts() if request.playbook == FACTS_PLAYBOOK else {}),
+            workers.SLOW_AFTER: str(request.slow_after),
             **self.setup.environment,
             "ANSIBLE_COLLECTIONS_PATH": ansible_env.collections(collections),
             "ANSIBLE_LOCAL_TEMP": str(self.folder / "tmp"),
             processes.TOKEN: self.token,
         }
-        if order.lists_inventory:
-            words = _listing_options(self.setup, self.folder)
+        if request.lists_inventory:
+            options = _listing_options(self.setup, self.folder)
             environment[listing.REQUEST_VARIABLE] = json.dumps(
-                [str(self.folder), _program_path(INVENTORY), *words]
+                [str(self.folder), _program_path(INVENTORY), *options]
             )
         return environment
 
@@ -212,7 +219,7 @@ def list_inventory(setup: Setup) -> Listing:
             [*_program_command(INVENTORY), *_listing_options(setup, folder)],
             env={
                 **os.environ,
-                **setup.around.environment(1),
+                **setup.ansible_environment.environment(1),
                 **ansible_environment.LISTING,
                 "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
             },
@@ -236,6 +243,7 @@ def _listing_options(setup: Setup, folder: Path) -> list[str]:
 
 
 def _program_command(name: str) -> list[str]:
+    """Return the command that starts an Ansible program, through launcher.py if possible."""
     if not has_launcher(name):
         return [_program_path(name)]
     cache = Path(os.environ.get("XDG_CACHE_HOME") or "~/.cache", "orchestrator", "modules")

@@ -3,6 +3,10 @@
 The lock makes sure that only one run at a time changes the cluster.
 
 This module does no I/O.
+
+A playbook takes the lock on its `lock_hosts`, renews it on its `lock_renewal_hosts` while it runs,
+and releases it on its `lock_release_hosts` at its end. The admin host is the one that runs Ceph's
+commands.
 """
 
 from dataclasses import replace
@@ -75,11 +79,12 @@ def leftover_lock_variables(plan: Plan, facts: Facts, owner: Owner) -> Variables
     """Return the variables to release a lock that this owner's interrupted run left, or None."""
     if not (facts.cluster and plan.admin_host):
         return None
-    if not _locked_hosts(facts, owner) and all(lock.id != owner.id for lock in facts.cluster.locks):
+    is_locked_in_ceph = any(lock.id == owner.id for lock in facts.cluster.locks)
+    if not (is_locked_in_ceph or _locked_hosts(facts, owner)):
         return None
     extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(plan.admin_host)}
-    bare = Variables(playbook="unlock.yml", targets=(), hosts={}, extra=extra)
-    variables = add_lock_variables(bare, facts, owner, last=True)
+    unlock = Variables(playbook="unlock.yml", targets=(), hosts={}, extra=extra)
+    variables = add_lock_variables(unlock, facts, owner, last=True)
     locked_hosts = {"lock_renewal_hosts": variables.extra["lock_release_hosts"]}
     return replace(variables, extra={**variables.extra, **locked_hosts})
 
@@ -92,10 +97,13 @@ def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variab
     if previous is None:
         return current
     lock_hosts = (*current.extra["lock_renewal_hosts"], *previous.extra["lock_renewal_hosts"])
-    stored = current.extra["lock_in_cluster"] or previous.extra["lock_in_cluster"]
-    both = {"lock_renewal_hosts": list(dict.fromkeys(lock_hosts)), "lock_in_cluster": stored}
+    in_cluster = current.extra["lock_in_cluster"] or previous.extra["lock_in_cluster"]
+    lock_variables = {
+        "lock_renewal_hosts": list(dict.fromkeys(lock_hosts)),
+        "lock_in_cluster": in_cluster,
+    }
     hosts = {**previous.hosts, **current.hosts}
-    return replace(current, hosts=hosts, extra={**current.extra, **both})
+    return replace(current, hosts=hosts, extra={**current.extra, **lock_variables})
 
 
 def unlock_variables(variables: Variables) -> Variables:

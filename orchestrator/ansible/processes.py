@@ -37,9 +37,7 @@ NOT_LINUX = (
 )
 
 _RECORD_PID_AND_EXEC = 'read -r line < /proc/$$/stat && printf "%s\\n" "$line" > "$0"; exec "$@"'
-_START_TIME_FIELD = (
-    19  # counted after the process name, which may itself contain blanks and brackets
-)
+_START_TIME_FIELD = 19  # counted after the process name, which may contain blanks and brackets
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,14 +82,15 @@ class Processes:
         """Register a run on disk. If the disk is full, the run continues unregistered."""
         run = Run(self._folder / token)
         this_process = find_process(os.getpid())
-        note = {"boot": _boot_id(), "parent": asdict(this_process) if this_process else None}
-        note |= {"private": str(private)} if private else {}
+        parent_info = {"boot": _boot_id(), "parent": asdict(this_process) if this_process else None}
+        if private:
+            parent_info["private"] = str(private)
         # Create the folder under a hidden name. Without parent.json, another command would consider
         # it abandoned and remove it.
         hidden = self._folder / f".{token}"
         with suppress(OSError):
             make_private_directory(hidden)
-            (hidden / "parent.json").write_text(json.dumps(note))
+            (hidden / "parent.json").write_text(json.dumps(parent_info))
         with suppress(OSError):
             hidden.rename(run.folder)
         return run
@@ -134,27 +133,28 @@ class Run:
         return ["/bin/sh", "-c", _RECORD_PID_AND_EXEC, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
-        note = _read_json_object(self.folder / "parent.json")
-        parent = note.get("parent") or {}
+        """Return whether the orchestrator process that started this run no longer exists."""
+        parent_info = _read_json_object(self.folder / "parent.json")
+        parent = parent_info.get("parent") or {}
         process = find_process(int(parent.get("pid", 0)))
-        return process is None or note.get("boot") != _boot_id() or asdict(process) != parent
+        return process is None or parent_info.get("boot") != _boot_id() or asdict(process) != parent
 
     def end(self, *, private: bool = False) -> int:
         """Kill the run's processes and unregister the run. Returns the number of processes.
 
         If `private` is true, the private directory of the run is removed too.
         """
-        ended: set[int] = set()
+        killed: set[int] = set()
         until = time.monotonic() + END_SECONDS
-        while (left := list(self._live_pids())) and time.monotonic() < until:
-            for pid in left:
+        while (live_pids := list(self._live_pids())) and time.monotonic() < until:
+            for pid in live_pids:
                 _kill(pid)
-            ended.update(left)
+            killed.update(live_pids)
             time.sleep(0.02)
         if private:
             self._remove_private_directory()
         self.forget()
-        return len(ended)
+        return len(killed)
 
     def _remove_private_directory(self) -> None:
         """Remove the run's private directory, whose path is stored in parent.json.
@@ -167,6 +167,7 @@ class Run:
             shutil.rmtree(path, ignore_errors=True)
 
     def forget(self) -> None:
+        """Unregister the run: remove its directory. This kills no process."""
         for name in ("main", "parent.json"):
             (self.folder / name).unlink(missing_ok=True)
         with suppress(OSError):

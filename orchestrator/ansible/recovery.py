@@ -1,4 +1,8 @@
-"""Runs the scan and the steps of a recovery. Each host gets only the secrets that it needs."""
+"""Runs the scan and the steps of a recovery. Each host gets only the secrets that it needs.
+
+A recovery restores the mons of a cluster on hosts that has lost its quorum or its mon stores.
+`plan.first` is the mon that is started first.
+"""
 
 import json
 import os
@@ -66,24 +70,31 @@ class RecoveryRunner:
                     self.file.unlink(missing_ok=True)
 
     def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
+        """Return the variables that release the lock which the recovery's steps have taken."""
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
 
     def _locked(self, variables: Variables, owner: Owner) -> Variables:
+        """Add the variables that take the lock on the admin host only, without asking Ceph."""
         without_mon_targets = replace(variables, extra={**variables.extra, "mon_targets": []})
         return locking.add_lock_variables(
             without_mon_targets, replace(self.facts, cluster=None), owner, last=False
         )
 
     def _variables(self, plan: Recovery, step: RecoveryStep) -> Variables:
-        holders = self._hosts if step.kind is StepKind.REBUILD else []
-        sources = (
+        """Return the variables of one step.
+
+        The step that rebuilds the mon store involves all reachable hosts, because any of them may
+        hold keys. It also needs the host from which the OSD maps were exported.
+        """
+        key_hosts = self._hosts if step.kind is StepKind.REBUILD else []
+        export_hosts = (
             host for other in plan.steps if other.kind is StepKind.EXPORT for host in other.hosts
         )
         return Variables(
             playbook="recover.yml",
             targets=tuple(step.hosts),
             hosts={
-                host: {"recovery": step.hosts.get(host, {})} for host in (*step.hosts, *holders)
+                host: {"recovery": step.hosts.get(host, {})} for host in (*step.hosts, *key_hosts)
             },
             extra={
                 "ceph_targets": "ceph_targets",
@@ -93,13 +104,14 @@ class RecoveryRunner:
                 "recovery_mon": plan.first.name if plan.first else "",
                 "recovery_addrs": plan.first.addrs if plan.first else "",
                 "recovery_wait": self.wait,
-                "recovery_holders": holders,
-                "recovery_source": next(sources, ""),
+                "recovery_holders": key_hosts,
+                "recovery_source": next(export_hosts, ""),
                 "recovery_file": str(self.file),
             },
         )
 
     def _secrets(self, kind: StepKind, host: HostName) -> Mapping[str, object]:
+        """Return the secrets that a host needs in a step: its OSDs' passphrases, or the backup."""
         if kind in {StepKind.LOOK, StepKind.EXPORT}:
             uuids = {osd.uuid for osd in self.facts.hosts[host].osds_lvm} & self.passphrases.keys()
             return {"passphrases": {uuid: self.passphrases[uuid] for uuid in uuids}}

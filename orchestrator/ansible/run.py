@@ -86,7 +86,7 @@ class Runner:
         self._artifacts = artifacts
         self._restored_defaults: dict[str, dict[str, Any]] = {}
         self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
-        self._late = LateHosts()
+        self._late_hosts = LateHosts()
         self._reporting_host: HostName | None = None
         self._listing: Listing | None = None
         self._processes = Processes(artifacts.with_name("processes"))
@@ -100,15 +100,21 @@ class Runner:
             self._listing = None
 
     def _read_inventory(self) -> tuple[Member, ...]:
+        """List the inventory and return its hosts. Raises InventoryError.
+
+        This also stores what later runs need from it: the hosts' variables, the repaired SSH keys,
+        and the role defaults that the inventory must not override.
+        """
         try:
-            done = self._listing = self._listing or launch.list_inventory(self._setup)
+            result = self._listing or launch.list_inventory(self._setup)
         except OSError as error:
             raise InventoryError(
                 artifacts.write_error_message(private.base_directory(), error)
             ) from error
-        if done.code != 0:
-            raise InventoryError(error_messages.inventory_error_message(done.errors, _lines))
-        listing = json.loads(done.output)
+        self._listing = result
+        if result.code != 0:
+            raise InventoryError(error_messages.inventory_error_message(result.errors, _lines))
+        listing = json.loads(result.output)
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variables = variables
         self._setup = replace(self._setup, keys=self._repaired_ssh_keys(variables))
@@ -117,7 +123,7 @@ class Runner:
             for name, host_variables in variables.items()
         }
         try:
-            return _parse_inventory_hosts(listing, done.errors)
+            return _parse_inventory_hosts(listing, result.errors)
         except InventoryError as error:  # Ansible merges all files and does not say which is wrong
             raise InventoryError(f"{', '.join(self._setup.inventories)}: {error}") from error
 
@@ -136,24 +142,28 @@ class Runner:
         This changes nothing on the hosts. A query about data placement needs only Ceph's state, so
         it is first sent only to the host that reported this state last time.
         """
-        asked = osd_query_variables(query)
+        extra = osd_query_variables(query)
         if query.thorough:
-            asked["facts_thorough"] = True
+            extra["facts_thorough"] = True
         if query.placement_question:
-            asked["facts_question"] = query.placement_question
-            answer = self._reporting_host and self._ask_for_ceph_state(self._reporting_host, asked)
-            if answer and (answer.canceled or reporting_host(answer)):
-                return answer
-        request, keys = launch.facts_request(asked | self._late.variables()), self._setup.keys
+            extra["facts_question"] = query.placement_question
+            if self._reporting_host:
+                answer = self._ask_for_ceph_state(self._reporting_host, extra)
+                if answer.canceled or reporting_host(answer):
+                    return answer
+        request = launch.facts_request(extra | self._late_hosts.variables())
+        keys_before = self._setup.keys
         outcome = self.run(request)
         if outcome.unreachable and not outcome.canceled:
             with suppress(InventoryError):  # `members` reports it
                 self._read_inventory()
-            hosts = (failure.host for failure in outcome.unreachable)
-            if any(self._setup.keys.get(host) != keys.get(host) for host in hosts):
+            unreachable_hosts = (failure.host for failure in outcome.unreachable)
+            if any(
+                self._setup.keys.get(host) != keys_before.get(host) for host in unreachable_hosts
+            ):
                 outcome = self.run(request)  # now these hosts have a corrected key
-        self._late.note(outcome)
-        return self._ensure_ceph_state(outcome, asked)
+        self._late_hosts.note(outcome)
+        return self._ensure_ceph_state(outcome, extra)
 
     def _ensure_ceph_state(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
         """Add the state of the Ceph cluster to the gathered facts, if that state is missing.
@@ -169,9 +179,14 @@ class Runner:
         return outcome
 
     def _ask_for_ceph_state(self, host: HostName, extra: Mapping[str, Any]) -> Outcome:
-        asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
+        facts_variables = {
+            name: value for name, value in extra.items() if name.startswith("facts_")
+        }
         request = PlaybookRequest(
-            playbook=FACTS_PLAYBOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1
+            playbook=FACTS_PLAYBOOK,
+            extra={**facts_variables, "facts_speaks": True},
+            limit=[host],
+            forks=1,
         )
         return self.run(request)
 
@@ -181,18 +196,18 @@ class Runner:
         The playbook is cancelled if another run takes the cluster lock. This can happen if
         the lock expires while this machine is suspended.
         """
-        others: list[Lock] = []
+        other_holders: list[Lock] = []
 
         def renew(variables: Variables, ended: Callable[[], bool]) -> None:
-            others.extend(self._renew_lock(variables, ended))
+            other_holders.extend(self._renew_lock(variables, ended))
 
         callbacks = replace(
-            self._callbacks, canceled=lambda: bool(others) or self._callbacks.canceled()
+            self._callbacks, canceled=lambda: bool(other_holders) or self._callbacks.canceled()
         )
         with lock_renewal.while_running(renew, variables, check=check):
             outcome = self._run_on_step_hosts(variables, callbacks, check=check)
-        if others and not outcome.ok:
-            return replace(outcome, holder=others[0])
+        if other_holders and not outcome.ok:
+            return replace(outcome, holder=other_holders[0])
         return outcome if check else self._ensure_ceph_state(outcome, variables.extra)
 
     def release(self, variables: Variables) -> Outcome:
@@ -247,11 +262,12 @@ class Runner:
             shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
         return (outcome.holder,) if outcome.holder else ()
 
-    def run(self, order: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
-        process = self._launch(order)
-        awaited = dict.fromkeys(order.targets, "")
+    def run(self, request: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
+        """Run one playbook to its end, write its artifacts, and return its outcome."""
+        process = self._launch(request)
+        awaited = dict.fromkeys(request.targets, "")
         collector = EventCollector(
-            run=process.name, playbook=order.playbook, check=order.check, awaited=awaited
+            run=process.name, playbook=request.playbook, check=request.check, awaited=awaited
         )
         run_artifacts = Artifacts(self._artifacts / process.name)
         started = time.monotonic()
@@ -270,13 +286,14 @@ class Runner:
         )
 
     def _launch(self, request: PlaybookRequest) -> Launch:
+        """Return the process that was started early if it fits the request, or else a new one."""
         request = replace(
             request,
             extra={**request.extra, **self._overrides},
             overlay=variable_files.add_host_defaults(self._restored_defaults, request.overlay),
         )
         early, self._head_start = self._head_start, None
-        if early and (early.setup, early.order) == (self._setup, request):
+        if early and (early.setup, early.request) == (self._setup, request):
             return early
         return Launch(self._setup, request)
 
@@ -300,7 +317,7 @@ class Runner:
             if status == "canceled":
                 registered.end()
             run_artifacts.end(status, code)
-            if process.order.lists_inventory:
+            if process.request.lists_inventory:
                 self._listing = process.listing()
         return code, status == "canceled"
 

@@ -40,6 +40,7 @@ All other types are removed by the general role `daemon`.
 
 
 def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
+    """Return the role variables of each host that the step works on."""
     match step:
         case PackageStep():
             return {host: packages.installation(request) for host, request in step.hosts.items()}
@@ -54,7 +55,7 @@ def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str,
         case ConfigStep() | HostStep():
             return {}
         case ObjectStep():
-            return {host: dict(given) for host, given in step.hosts.items()}
+            return {host: dict(variables) for host, variables in step.hosts.items()}
         case AbsentStep():
             return _removal_variables(step, facts)
         case CleanupStep():
@@ -64,6 +65,7 @@ def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str,
 
 
 def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
+    """Return the host and the entry of `mon_daemons` for each mon that the step deploys."""
     mons = {mon.name: mon for mon in step.mons}
     return [
         (
@@ -100,19 +102,24 @@ def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:
 
 
 def _osds(host: OsdHost) -> dict[str, Any]:
-    return {
+    """Return one host's variables for the role `osd`. Empty optional ones are left out."""
+    required = {
         "osd_devices": [_device(device) for device in host.devices],
         "osd_crush_location": host.crush_location,
-        **({"osd_first_place": host.first_place} if host.first_place else {}),
-        "osd_record": host.record,
-        **({"osd_claimed": list(host.claimed)} if host.claimed else {}),
-        **({"osd_ignored_uuids": list(host.ignored)} if host.ignored else {}),
-        **({"osd_restarts": list(host.restarts)} if host.restarts else {}),
-        **({"osd_restart_on": host.restart_on} if host.restart_on else {}),
-        **({"osd_rekeyed": _rekeyed_osds(host)} if host.rekeyed else {}),
-        **({"osd_renewed": list(host.renewed)} if host.renewed else {}),
-        **(_device_class_variables(host) if host.classes else {}),
+        "osd_record": host.record,  # the settings to store on the host, to detect later changes
     }
+    optional = {
+        "osd_first_place": host.first_place,
+        "osd_claimed": list(host.claimed),  # OSDs on PVCs
+        "osd_ignored_uuids": list(host.ignored),
+        "osd_restarts": list(host.restarts),
+        "osd_restart_on": host.restart_on,
+        "osd_rekeyed": _rekeyed_osds(host),
+        "osd_renewed": list(host.renewed),
+    }
+    if host.classes:
+        required |= _device_class_variables(host)
+    return required | {name: value for name, value in optional.items() if value}
 
 
 def _rekeyed_osds(host: OsdHost) -> list[dict[str, Any]]:
@@ -174,6 +181,7 @@ def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: F
 
 
 def _daemon(target: PlacedDaemon) -> dict[str, Any]:
+    """Return a daemon's id, the settings to store on its host (`record`), and its limits."""
     limits = target.resources.limits
     entry = {"id": target.id, "record": target.record}
     return {**entry, "resources": limits} if limits else entry
@@ -195,9 +203,10 @@ def _device_class_variables(host: OsdHost) -> dict[str, Any]:
 
 def _device(device: WantedDevice) -> dict[str, Any]:
     """Return a device's settings, ready for YAML. Settings with default values are left out."""
-    plain = asdict(WantedDevice(path=""))
-    values = {name: value for name, value in asdict(device).items() if value != plain[name]}
-    values |= {"osd_ids": list(device.osd_ids)} if device.osd_ids else {}
+    defaults = asdict(WantedDevice(path=""))
+    values = {name: value for name, value in asdict(device).items() if value != defaults[name]}
+    if device.osd_ids:
+        values["osd_ids"] = list(device.osd_ids)
     return {
         name: str(value) if isinstance(value, Mode) else value for name, value in values.items()
     }
@@ -206,6 +215,7 @@ def _device(device: WantedDevice) -> dict[str, Any]:
 def _group_by_host(
     name: str, entries: Sequence[tuple[HostName, dict[str, Any]]]
 ) -> dict[HostName, dict[str, Any]]:
+    """Collect the entries of each host in a list variable called `name`."""
     by_host: dict[HostName, dict[str, Any]] = {}
     for host, entry in entries:
         by_host.setdefault(host, {name: []})[name].append(entry)

@@ -38,17 +38,20 @@ def policy(variables: Mapping[str, Any]) -> Policy:
 
 
 def runtime(variables: Mapping[str, Any]) -> Runtime:
+    """Return a host's inventory variable `ceph_runtime`. Raises VariableError if it is invalid."""
     if "ceph_runtime" not in variables:
         return Runtime.UNSET
-    if (value := variables["ceph_runtime"]) not in list(filter(None, Runtime)):
+    value = variables["ceph_runtime"]
+    if value not in [runtime for runtime in Runtime if runtime is not Runtime.UNSET]:
         raise VariableError(f"ceph_runtime: {value!r}; remedy: write packages, podman or docker")
     return Runtime(value)
 
 
-def _check_repository(given: object) -> None:
-    if not given:
+def _check_repository(repository: object) -> None:
+    """Raise VariableError unless the value is a valid URL, or a valid mapping with a `url`."""
+    if not repository:
         return
-    values = given if isinstance(given, Mapping) else {"url": given}
+    values = repository if isinstance(repository, Mapping) else {"url": repository}
     for name, value in {"url": "", **values}.items():
         if re.search(r"://[^/]*@", str(value)):
             raise VariableError(
@@ -74,6 +77,7 @@ def _remedy(name: str, value: object) -> str:
 
 
 def installation(request: PackageRequest) -> dict[str, Any]:
+    """Return the variables with which the role `packages` installs the requested packages."""
     return {
         "packages_names": list(request.names),
         "packages_version": request.version,
@@ -83,6 +87,7 @@ def installation(request: PackageRequest) -> dict[str, Any]:
 
 
 def query(request: PackageRequest) -> dict[str, Any]:
+    """Return the variable with which the role `facts` asks which versions the repositories have."""
     others = {"others": list(request.others)} if request.others else {}
     asked = {"names": list(request.names), "release": request.release, "resolve": request.tag}
     return {"facts_package_query": {**asked, **others}}

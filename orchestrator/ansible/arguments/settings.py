@@ -76,10 +76,13 @@ def _is_secret_setting(setting: ConfigSetting) -> bool:
 
 
 def _setting(setting: ConfigSetting) -> dict[str, Any]:
+    """Describe an option for the role `config`: with its value, or with a Secret's reference."""
     if setting.secret:
-        place = {"section": setting.section, "name": setting.name}
-        return {**place, "secret": asdict(setting.secret)}
-    return {**_plain_setting(setting), **({} if setting.owned else {"owned": False})}
+        return {"section": setting.section, "name": setting.name, "secret": asdict(setting.secret)}
+    entry = _plain_setting(setting)
+    if not setting.owned:
+        entry["owned"] = False
+    return entry
 
 
 def _plain_setting(setting: ConfigSetting) -> dict[str, Any]:
@@ -87,9 +90,12 @@ def _plain_setting(setting: ConfigSetting) -> dict[str, Any]:
 
 
 def _module(module: ModuleSetting) -> dict[str, Any]:
-    serves = {"serves": _drop_empty_keep_false(asdict(module.serves))} if module.serves else {}
-    released = {"released": True} if module.released else {}
-    return {"name": module.name, "enabled": module.enabled, **serves, **released}
+    entry: dict[str, Any] = {"name": module.name, "enabled": module.enabled}
+    if module.serves:  # where the mgr module listens
+        entry["serves"] = _drop_empty_keep_false(asdict(module.serves))
+    if module.released:  # the manifest no longer manages this module
+        entry["released"] = True
+    return entry
 
 
 def _drop_empty_keep_false(values: Mapping[str, Any]) -> dict[str, Any]:

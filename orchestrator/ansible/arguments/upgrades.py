@@ -18,17 +18,20 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
     The variables list the daemons to upgrade. One variable holds the name of a key in the mon
     store. The playbook saves the duration of the upgrade there.
     """
-    upgraded = (change for change in step.changes if change.action is Action.UPGRADE)
-    changes = [change for change in upgraded if change.subject.noun in ORDER]
+    changes = [
+        change
+        for change in step.changes
+        if change.action is Action.UPGRADE and change.subject.noun in ORDER  # a daemon type
+    ]
     if not changes:
         return {}
     version = facts.hosts[changes[0].host or step.admin_host].ceph_version
-    name = f"{version}/{changes[0].subject.noun}"
-    times = facts.requests.upgrade_times.get(name)
+    version_and_type = f"{version}/{changes[0].subject.noun}"
+    times = facts.requests.upgrade_times.get(version_and_type)
     return {
         "upgrade_daemons": [str(change.subject) for change in changes],
         "upgrade_version": version,
-        "upgrade_times_name": StoredRequests.upgrade_times.key(name),
+        "upgrade_times_name": StoredRequests.upgrade_times.key(version_and_type),
         "upgrade_times": dict(times.document) if times else {},
         **(_restart_variables(step, facts) if step.only_restarts else {}),
     }
@@ -39,17 +42,19 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     by_host: dict[str, list[str]] = {}
     for change in step.changes:
         by_host.setdefault(str(change.host), []).append(str(change.subject))
-    hosts_to_check = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
-    return {
+    osds_to_check: list[int] = []
+    if isinstance(step, OsdStep) and step.need_consent:  # `ceph osd ok-to-stop` must agree
+        osds_to_check = [osd for host in step.hosts for osd in host.restarts]
+    restart_variables: dict[str, Any] = {
         "upgrade_daemons_by_host": by_host,
-        **OkToStopVariables(
-            upgrade_consent_osds=[osd for host in hosts_to_check for osd in host.restarts]
-        ),
-        **({} if isinstance(step, OsdStep) else _variables_for_next_part(step, facts)),
+        **OkToStopVariables(upgrade_consent_osds=osds_to_check),
     }
+    if not isinstance(step, OsdStep):
+        restart_variables |= _variables_after_last_mon_or_mgr(step, facts)
+    return restart_variables
 
 
-def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
+def _variables_after_last_mon_or_mgr(step: Step, facts: Facts) -> dict[str, Any]:
     """Return extra variables for the step that upgrades the last outdated mon or mgr.
 
     For earlier steps, the result is empty. The variables list two groups of daemons:
@@ -77,6 +82,7 @@ def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _outdated(kind: DaemonType, version: str, facts: Facts) -> list[tuple[Host, Daemon]]:
+    """Return the daemons of a type whose version is known and differs from `version`."""
     return [
         (host, daemon)
         for host, daemon in facts.daemons(kind)

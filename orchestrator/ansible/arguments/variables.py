@@ -88,27 +88,26 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     targets = _targets(step)
     service_variables = {host.host: _service_variables(host.services) for host in step.services}
     reporting_host = _ceph_reporting_host(step, facts)
-    all_hosts = (*targets, *service_variables, *(reporting_host or _mon_hosts(step, facts)))
-    by_host = _merge_host_variables(
-        _merge_host_variables(host_variables.variables_by_host(step, facts), service_variables),
-        reporting_host,
-    )
+    fact_hosts = reporting_host or _mon_hosts(step, facts)
+    all_hosts = dict.fromkeys((*targets, *service_variables, *fact_hosts))
+    by_host = host_variables.variables_by_host(step, facts)
+    by_host = _merge_host_variables(by_host, service_variables)
+    by_host = _merge_host_variables(by_host, reporting_host)
+    extra = {
+        **_common_variables(step, fsid),
+        **_step_variables(step),
+        **_mon_ok_to_stop_variables(step, facts),
+        **upgrades.variables(step, facts),
+    }
+    if step.renewed:
+        extra["ceph_renewed"] = list(step.renewed)
+    if service_variables:
+        extra["service_hosts"] = [str(name) for name in service_variables]
     return Variables(
         playbook=playbook(step),
         targets=targets,
-        hosts={name: by_host.get(name, {}) for name in dict.fromkeys(all_hosts)},
-        extra={
-            **_common_variables(step, fsid),
-            **_step_variables(step),
-            **_mon_ok_to_stop_variables(step, facts),
-            **upgrades.variables(step, facts),
-            **({"ceph_renewed": list(step.renewed)} if step.renewed else {}),
-            **(
-                {"service_hosts": [str(name) for name in service_variables]}
-                if service_variables
-                else {}
-            ),
-        },
+        hosts={name: by_host.get(name, {}) for name in all_hosts},
+        extra=extra,
         changes_mons=isinstance(step, MonStep),
     )
 
@@ -141,11 +140,13 @@ def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variabl
 
 
 def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
+    """Return the variables for one host's services, such as the exporter: `<service>_<setting>`."""
     variables: dict[str, Any] = {"host_services": [service.name for service in services]}
     for service in services:
         variables[f"{service.name}_state"] = "present" if service.present else "absent"
-        given = {**({"record": service.record} if service.present else {}), **service.settings}
-        variables |= {f"{service.name}_{key}": value for key, value in given.items()}
+        if service.present:
+            variables[f"{service.name}_record"] = service.record
+        variables |= {f"{service.name}_{key}": value for key, value in service.settings.items()}
     return variables
 
 
@@ -186,6 +187,7 @@ def playbook(step: Step) -> str:
 
 
 def _targets(step: PlainStep) -> tuple[HostName, ...]:
+    """Return the hosts that a step works on. The admin host is the one that runs Ceph commands."""
     match step:
         case OsdStep() | CleanupStep():
             return tuple(host.host for host in step.hosts)
@@ -214,8 +216,10 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
 
     Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
     """
-    if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
+    only_restarts_osds = isinstance(step, OsdStep) and step.only_restarts
+    if not (isinstance(step, ObjectStep) or only_restarts_osds):
         return {}
+    # A RestartStep is an ObjectStep too. The restart of a mon may change the leader.
     if isinstance(step, RestartStep) and step.changes[0].subject.noun is DaemonType.MON:
         return {}
     leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
@@ -250,8 +254,10 @@ def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
 
 def _mon(mon: PlacedMon) -> dict[str, str]:
     host = str(mon.host or "")
-    heard = {"heard": endpoints.address_vector(mon.address, mon.heard)} if mon.heard else {}
-    return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs, **heard}
+    entry = {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs}
+    if mon.heard:  # the mon's current ports, if they are about to change
+        entry["heard"] = endpoints.address_vector(mon.address, mon.heard)
+    return entry
 
 
 def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kind of step
@@ -287,15 +293,22 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case CleanupStep():
             return _cleanup_variables(step)
         case ObjectStep():
-            of_roles = {
-                name: value for given in step.roles.values() for name, value in given.items()
+            role_variables = {
+                name: value
+                for variables in step.roles.values()
+                for name, value in variables.items()
             }
-            return {"object_roles": list(step.roles), **of_roles, **_losses(step)}
+            return {
+                "object_roles": list(step.roles),
+                **role_variables,
+                **_data_loss_variables(step),
+            }
         case _:
             assert_never(step)
 
 
-def _losses(step: ObjectStep) -> dict[str, Any]:
+def _data_loss_variables(step: ObjectStep) -> dict[str, Any]:
+    """Return the variable that logs the data losses of this step in Ceph, or {} if it has none."""
     records = losses.records(step.changes)
     return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
 

@@ -20,12 +20,12 @@ _REASON = re.compile(
 )
 _ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
 _SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
-_MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
-_PADDING = re.compile(r"(?i)^Data could not be sent .{1,400} over ssh: (?=\S)")
+_ERROR_PREFIX = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
+_SSH_ERROR_PREFIX = re.compile(r"(?i)^Data could not be sent .{1,400} over ssh: (?=\S)")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
-_REMEDY = (
+_VAULT_REMEDY = (
     "give its password with --ask-vault-pass, or name a file with it: --vault-password-file or "
     "ANSIBLE_VAULT_PASSWORD_FILE"
 )
@@ -40,11 +40,11 @@ _REMEDIES = {
     **dict.fromkeys(
         ("sudo: not found", "sudo: command not found"), "install sudo, or log in as root"
     ),
-    "no vault secrets found": _REMEDY,
+    "no vault secrets found": _VAULT_REMEDY,
 }
 """Maps a phrase in an Ansible error message to the advice that we add to that message."""
 
-_KEPT_LINES = 3
+_SHOWN_LINES = 3
 
 
 Lines = Callable[[str], list[str]]
@@ -52,16 +52,19 @@ Lines = Callable[[str], list[str]]
 
 def with_remedy(text: str) -> Explanation:
     """Return the message of a failed task, with advice on how to fix it if we have any."""
-    if "Finalization of task args" in text and (lookup := text.partition("The lookup plugin ")[2]):
-        cause = lookup.partition(". Use -v")[0]
+    lookup_error = text.partition("The lookup plugin ")[2]
+    if lookup_error and "Finalization of task args" in text:
+        cause = lookup_error.partition(". Use -v")[0]
         return Explanation(
             f"the lookup {cause}", "correct it in the inventory, such as in ceph_secrets"
         )
-    if login := failures.explained(text):
-        return login
+    if login_failure := failures.explained(text):
+        return login_failure
     text = text.removeprefix("Task failed: ")
     remedy = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
-    return Explanation(text.rstrip(".") if remedy else _PADDING.sub("", text), remedy)
+    if remedy:
+        return Explanation(text.rstrip("."), remedy)
+    return Explanation(_SSH_ERROR_PREFIX.sub("", text), "")
 
 
 def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
@@ -72,12 +75,12 @@ def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
     if failed := _FAILED.search(stderr):
         return _parse_failure_message(failed["path"].strip(), stderr, lines_of)
     lines = [line.strip() for line in stderr.splitlines() if line.strip()]
-    marked = next((index for index, line in enumerate(lines) if _MARK.match(line)), None)
-    kept = lines[marked:] if marked is not None else lines
-    text = _MARK.sub("", " ".join(kept[-_KEPT_LINES:]))
+    first_error = next((index for index, line in enumerate(lines) if _ERROR_PREFIX.match(line)), 0)
+    error_lines = lines[first_error:]
+    text = _ERROR_PREFIX.sub("", " ".join(error_lines[-_SHOWN_LINES:]))
     if not text:
         return "ansible-inventory failed without a message"
-    remedy = f"; remedy: {_REMEDY}" if _VAULT.search(text) else ""
+    remedy = f"; remedy: {_VAULT_REMEDY}" if _VAULT.search(text) else ""
     if not remedy and text.startswith("YAML parsing failed"):  # Ansible does not name the file
         remedy = "; remedy: correct the file in group_vars or host_vars; yamllint finds it"
     return f"the inventory cannot be read: {text.rstrip('.')}{remedy}"
@@ -125,11 +128,11 @@ def _relevant_plugin_error(path: str, stderr: str) -> str:
     INI plugin, depending on the file extension.
     """
     reasons = dict(_plugin_errors(stderr))
-    named = reasons.pop("auto", "")
-    if named and _NO_PLUGIN not in named:
-        return named
-    likely = reasons.get("yaml" if path.endswith(_YAML) else "ini", "")
-    return likely or next(iter(reasons.values()), "")
+    auto_plugin_error = reasons.pop("auto", "")
+    if auto_plugin_error and _NO_PLUGIN not in auto_plugin_error:
+        return auto_plugin_error
+    format_error = reasons.get("yaml" if path.endswith(_YAML) else "ini", "")
+    return format_error or next(iter(reasons.values()), "")
 
 
 def _plugin_errors(stderr: str) -> Iterator[tuple[str, str]]:

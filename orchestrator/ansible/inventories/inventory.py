@@ -76,6 +76,7 @@ def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
 def _read_checked(
     name: str, variables: Mapping[str, Mapping[str, Any]], read: Callable[[Mapping[str, Any]], T]
 ) -> T:
+    """Call `read` with the variables of one host. Add the host's name to its error message."""
     try:
         return read(variables.get(name, {}))
     except (LabelError, packages.VariableError) as error:
@@ -93,10 +94,11 @@ def _firewall(variables: Mapping[str, Any]) -> object:
 
 
 def _groups(listing: Mapping[str, Any]) -> dict[str, frozenset[str]]:
-    names = [name for name in listing if name not in {"_meta", "all"}]
-    return {
-        name: frozenset(_hosts(listing, name, set())) for name in names if name != "ungrouped"
-    } | {"ungrouped": frozenset(listing.get("ungrouped", {}).get("hosts", ()))}
+    """Return the hosts of each group, including those of its child groups."""
+    names = [name for name in listing if name not in {"_meta", "all", "ungrouped"}]
+    groups = {name: frozenset(_hosts(listing, name, set())) for name in names}
+    groups["ungrouped"] = frozenset(listing.get("ungrouped", {}).get("hosts", ()))
+    return groups
 
 
 def _groups_of(
@@ -108,11 +110,13 @@ def _groups_of(
     then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
     """
     host_groups = sorted(group for group, hosts in groups.items() if name in hosts)
-    given = {kind: str(variables.get(f"{kind}_group_name", GROUPS[kind])) for kind in GROUPS}
-    renamed = (
-        kind for kind, group in given.items() if group in host_groups and group != GROUPS[kind]
+    group_names = {kind: str(variables.get(f"{kind}_group_name", GROUPS[kind])) for kind in GROUPS}
+    renamed_kinds = (
+        kind
+        for kind, group in group_names.items()
+        if group in host_groups and group != GROUPS[kind]
     )
-    return (*host_groups, *(alias(kind, given[kind]) for kind in renamed))
+    return (*host_groups, *(alias(kind, group_names[kind]) for kind in renamed_kinds))
 
 
 def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
@@ -167,12 +171,11 @@ def _reject_case_duplicates(names: Iterable[str]) -> None:
 
 def _address(name: str, variables: Mapping[str, Any]) -> str:
     """Return the IP address that the inventory gives for a host, or "" if it gives none."""
-    for text in (
-        *(_resolve_template(variables.get(key, ""), variables) for key in _ADDRESSES),
-        name,
-    ):
+    configured = [_resolve_template(variables.get(key, ""), variables) for key in _ADDRESSES]
+    for text in (*configured, name):
         with contextlib.suppress(ValueError):
-            if not (address := ipaddress.ip_address(text)).is_unspecified:
+            address = ipaddress.ip_address(text)
+            if not address.is_unspecified:
                 return str(address)
     return ""
 

@@ -15,7 +15,7 @@ from typing import Any
 
 VARIABLES = ("ansible_ssh_private_key_file", "ansible_private_key_file")
 _BEGIN, _MAGIC = "-----BEGIN ", b"openssh-key-v1\0"
-_OTHERS = 0o077
+_GROUP_AND_OTHER_BITS = 0o077
 
 
 class KeyRefusedError(Exception):
@@ -51,10 +51,12 @@ def write_key_files(
         return overlay
     all_group = dict((overlay or {}).get("all") or {})
     hosts = {name: dict(variables) for name, variables in (all_group.get("hosts") or {}).items()}
-    wanted = keys if not overlay else {name: keys[name] for name in keys if name in hosts}
+    keys_of_run = keys
+    if overlay:  # the run only uses the hosts of its extra inventory
+        keys_of_run = {name: key for name, key in keys.items() if name in hosts}
     folder = private_dir / "keys"
     folder.mkdir(mode=0o700)
-    for number, (name, text) in enumerate(wanted.items()):
+    for number, (name, text) in enumerate(keys_of_run.items()):
         path = folder / str(number)
         path.touch(mode=0o600)
         path.write_text(text)
@@ -63,6 +65,7 @@ def write_key_files(
 
 
 def _key_path(host_variables: Mapping[str, Any], folder: Path) -> Path | None:
+    """Return a host's key file, or None if it has none or only Ansible can resolve the path."""
     value = next((str(host_variables[name]) for name in VARIABLES if host_variables.get(name)), "")
     value = value.replace("{{ inventory_dir }}", str(folder))
     path = Path(value).expanduser()
@@ -85,11 +88,14 @@ def _repaired_key(path: Path, environment: Mapping[str, str]) -> str:
             )
         return ""
     after = before.replace("\r\n", "\n").rstrip("\n") + "\n"
-    open_to_others = path.stat().st_mode & _OTHERS and path.stat().st_uid == os.getuid()
+    open_to_others = (
+        path.stat().st_mode & _GROUP_AND_OTHER_BITS and path.stat().st_uid == os.getuid()
+    )
     return after if after != before or open_to_others else ""
 
 
 def _has_passphrase(text: str) -> bool:
+    """Return whether a key is encrypted. An OpenSSH key names its cipher after the magic bytes."""
     if "ENCRYPTED" in text:
         return True
     lines = [line.strip() for line in text.splitlines()]

@@ -88,19 +88,22 @@ def possible_osd_nodes(
 
     During the cluster's deletion, the cleanup policy decides instead. If it wipes the disks,
     return every node that the cluster may have used. Otherwise return no nodes.
+
+    `scanned()` returns the nodes that have a cached disk scan.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)
-    wanted = spec.cleanup_policy.confirmation == DESTROY if deleting else asked
-    if not wanted:
+    if deleting and spec.cleanup_policy.confirmation != DESTROY:
+        return []
+    if not deleting and not asked:
         return []
     facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
-        known = scanned()
+        scanned_nodes = scanned()
         return [
             host
             for host in facts.hosts.values()
-            if host.name in known or _may_be_used(host, cluster)
+            if host.name in scanned_nodes or _may_be_used(host, cluster)
         ]
     disk_inventory, _ = planning.survey(spec, facts)
     return [host for host in disk_inventory.hosts if disk_inventory.selector(host) is not None]
@@ -139,12 +142,16 @@ def _spec(raw: Raw) -> CephClusterSpec:
 
 
 def hosts_to_rescan(
-    hosts: Sequence[Host], now: Mapping[HostName, NodeState], notes: Mapping[HostName, CachedScan]
+    hosts: Sequence[Host],
+    current_states: Mapping[HostName, NodeState],
+    cached_scans: Mapping[HostName, CachedScan],
 ) -> list[HostName]:
     """Return the reachable hosts whose cached disk scan is missing or outdated."""
     return [
         host.name
         for host in hosts
         if host.reachable
-        and notes.get(host.name, NO_SCAN).basis.stale(now.get(host.name, NodeState()))
+        and cached_scans.get(host.name, NO_SCAN).basis.stale(
+            current_states.get(host.name, NodeState())
+        )
     ]

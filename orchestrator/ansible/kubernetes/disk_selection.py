@@ -25,11 +25,11 @@ def fields_for_node(spec: Raw, node: HostName) -> dict[str, Any]:
     """Return the fields of the CephCluster spec that select the disks of one node."""
     storage = spec.get("storage") or {}
     policy = spec.get("cleanupPolicy") or {}
-    everywhere = bool(storage.get("useAllNodes"))
-    nodes = () if everywhere else storage.get("nodes") or ()
+    uses_all_nodes = bool(storage.get("useAllNodes"))
+    nodes = [] if uses_all_nodes else (storage.get("nodes") or [])
     return {
         "wipe": bool(policy.get("wipeDevicesFromOtherClusters")),
-        "all": everywhere,
+        "all": uses_all_nodes,
         "cluster": _selection(storage),
         "own": [_selection(entry) for entry in nodes if _matches_node(entry, node)],
     }

@@ -28,7 +28,10 @@ def main() -> None:
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     with socket.socket(fileno=os.dup(0)) as requests:
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-        while descriptors := socket.recv_fds(requests, 1, 1)[1]:
+        while True:
+            _, descriptors, _, _ = socket.recv_fds(requests, 1, 1)
+            if not descriptors:  # the socket was closed
+                return
             with Connection(descriptors[0]) as caller:
                 if os.fork() == 0:
                     requests.close()
@@ -37,6 +40,7 @@ def main() -> None:
 
 
 def _answer_query(caller: Connection, module: str) -> None:
+    """In the forked child: send its pid, receive one query, and send the answer as JSON."""
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     os.setsid()
     caller.send(os.getpid())

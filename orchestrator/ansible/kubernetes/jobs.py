@@ -150,32 +150,34 @@ def _needs_privileges(cluster: Mapping[str, Any]) -> bool:
 def _pod(
     metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose, *, privileged: bool
 ) -> Object:
-    data = data_dir(spec)
-    home = f"{data}/{metadata['namespace']}"
+    """Build the Job's pod spec. `privileged` only affects the init container."""
+    host_data_dir = data_dir(spec)
+    cluster_dir = f"{host_data_dir}/{metadata['namespace']}"
     network = spec.get("network") or {}
-    on_host = network.get("provider") == "host" or bool(network.get("hostNetwork"))
-    classes = spec.get("priorityClassNames") or {}
-    priority = classes.get(purpose.key) or classes.get("all")
-    volumes = {
+    uses_host_network = network.get("provider") == "host" or bool(network.get("hostNetwork"))
+    priority_classes = spec.get("priorityClassNames") or {}
+    priority = priority_classes.get(purpose.key) or priority_classes.get("all")
+    volumes = {  # the path in the container: (the volume's name, the path on the node)
         "/dev": ("devices", "/dev"),
         "/run/udev": ("udev", "/run/udev"),
-        "/var/lib/ceph-orchestrator": ("records", f"{home}/orchestrator"),
-        "/var/log/ceph": ("rook-ceph-log", f"{home}/log"),
-        "/var/lib/ceph/crash": ("rook-ceph-crash", f"{home}/crash"),
-        mon_folders.PLACE: (_DATA, data),
+        "/var/lib/ceph-orchestrator": ("records", f"{cluster_dir}/orchestrator"),
+        "/var/log/ceph": ("rook-ceph-log", f"{cluster_dir}/log"),
+        "/var/lib/ceph/crash": ("rook-ceph-crash", f"{cluster_dir}/crash"),
+        mon_folders.PLACE: (_DATA, host_data_dir),
     }
+    optional: Object = {}
+    if priority:
+        optional["priorityClassName"] = priority
+    if uses_host_network:
+        optional |= {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
+    if purpose.searches_mon_data:
+        optional["initContainers"] = [_mon_search_container(spec, purpose, privileged=privileged)]
     return {
         "restartPolicy": "Never",
         "terminationGracePeriodSeconds": 5,
         "serviceAccountName": "rook-ceph-osd",
         "tolerations": tolerations(spec, purpose),
-        **({"priorityClassName": priority} if priority else {}),
-        **({"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"} if on_host else {}),
-        **(
-            {"initContainers": [_mon_search_container(spec, purpose, privileged=privileged)]}
-            if purpose.searches_mon_data
-            else {}
-        ),
+        **optional,
         "containers": [
             {
                 "name": CONTAINER,

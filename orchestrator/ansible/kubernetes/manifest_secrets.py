@@ -19,14 +19,15 @@ Values = dict[str, dict[str, str]]
 def names(spec: Raw) -> tuple[str, ...]:
     """Return the names of the Secrets from which a spec takes values."""
     sections = (spec.get("cephConfigFromSecret") or {}).values()
-    config_secrets = [
+    secret_names = [
         str(reference["name"]) for options in sections for reference in options.values()
     ]
-    dashboard_spec = spec.get("dashboard") or {}
-    dashboard = [DASHBOARD_SECRET] if dashboard_spec.get("enabled") else []
-    certificate = dashboard_spec.get("sslCertificateRef") or certificates.DASHBOARD
-    secure = [certificate] if dashboard and dashboard_spec.get("ssl") else []
-    return tuple(dict.fromkeys((*config_secrets, *dashboard, *secure)))
+    dashboard = spec.get("dashboard") or {}
+    if dashboard.get("enabled"):
+        secret_names.append(DASHBOARD_SECRET)
+        if dashboard.get("ssl"):
+            secret_names.append(dashboard.get("sslCertificateRef") or certificates.DASHBOARD)
+    return tuple(dict.fromkeys(secret_names))
 
 
 def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:
@@ -47,6 +48,7 @@ def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = (
 
 
 def _decode_text(raw: object) -> str | None:
+    """Decode a value of a Secret. Return None if it is neither text nor encrypted data."""
     try:
         data = base64.b64decode(str(raw), validate=True)
         return data.decode()

@@ -64,8 +64,8 @@ def parse_pod_report(pod: Raw) -> tuple[Folder, ...] | None:
     """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
     messages = [_termination_message(status) for status in statuses if status.get("name") == STEP]
-    *lines, end = (messages[0] if messages else "").split("\n")
-    if end != "done":
+    *lines, last_line = (messages[0] if messages else "").split("\n")
+    if last_line != "done":
         return None
     matches = (_LINE.fullmatch(line) for line in lines)
     return tuple(
@@ -99,7 +99,8 @@ def from_other_clusters(
 def _own_fsid_and_key_digest(secret: Raw | None) -> tuple[str, str]:
     data = (secret or {}).get("data") or {}
     fsid, key = (_decode_base64(data.get(name)) for name in ("fsid", "mon-secret"))
-    return fsid.decode("utf-8", "replace"), hashlib.sha256(key).hexdigest() if key else ""
+    key_digest = hashlib.sha256(key).hexdigest() if key else ""
+    return fsid.decode("utf-8", "replace"), key_digest
 
 
 def _decode_base64(value: object) -> bytes:

@@ -2,6 +2,11 @@
 
 It restores the Kubernetes objects that point to the mon stores. The operator then starts all
 daemons as usual. No playbook is used, because this code handles secret keys.
+
+A recovery is needed when the mons have lost their quorum or their data. The work is done by the
+program `kubernetes_recovery` of the collection: either on the namespace's objects (`_step`), or in
+a pod that has access to a node's disks (`_on_node`). `recovery.kept` lists the mon stores that the
+cluster continues with.
 """
 
 import base64
@@ -64,7 +69,7 @@ class NodeRecoveryRunner:
     @cached_property
     def known(self) -> Raw:
         """The fsid, mons and OSDs stored in the namespace. The mons may come from the backup."""
-        return self._step("read", self._saved(MON_ENDPOINTS))
+        return self._step("read", self._object_in_backup(MON_ENDPOINTS))
 
     @property
     def listed(self) -> Raw:
@@ -105,12 +110,18 @@ class NodeRecoveryRunner:
         self.damaged.extend([(mon, node) for mon in report["damaged"]])
 
     def scan_osds(self, fsid: str) -> None:
-        on_claims = [osd["id"] for osd in self.known["osds"] if osd["on_claim"]]
-        given = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": on_claims}
+        """Read the OSDs on each reachable node into `scans`.
+
+        An OSD on a PVC that no scan has found is listed under the pseudo host "claims".
+        """
+        pvc_osd_ids = [osd["id"] for osd in self.known["osds"] if osd["on_claim"]]
+        arguments = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": pvc_osd_ids}
         users = tuple(self._users["names"])
 
         def scan_node(node: str) -> tuple[HostName, HostScan]:
-            osds = (ScannedOsd(**osd) for osd in self._on_node(node, task="osds", **given)["osds"])
+            osds = (
+                ScannedOsd(**osd) for osd in self._on_node(node, task="osds", **arguments)["osds"]
+            )
             return HostName(node), HostScan(osds=tuple(osds), users=users)
 
         with ThreadPoolExecutor(max_workers=8) as pool:
@@ -118,14 +129,17 @@ class NodeRecoveryRunner:
                 pool.map(scan_node, sorted(self._pod_names.keys() - self.unreachable.keys()))
             )
         scanned_ids = {osd.id for scan in self.scans.values() for osd in scan.osds}
-        idle = (number for number in on_claims if number not in scanned_ids)
-        if unread := tuple(
-            ScannedOsd(id=number, uuid="", problem="it does not run") for number in idle
-        ):
+        unread = tuple(
+            ScannedOsd(id=osd_id, uuid="", problem="it does not run")
+            for osd_id in pvc_osd_ids
+            if osd_id not in scanned_ids
+        )
+        if unread:
             self.scans[HostName("claims")] = HostScan(osds=unread)
 
     @cached_property
     def _users(self) -> Raw:
+        """The `names` and `keys` of the Ceph users that the namespace's Secrets hold."""
         return self._step("users", {})
 
     def rebuild(
@@ -135,17 +149,20 @@ class NodeRecoveryRunner:
 
         All daemons stay stopped until `carry_out`.
         """
-        lost = [node.member.address for node in self._nodes.values() if node.trouble]
+        lost_node_addresses = [node.member.address for node in self._nodes.values() if node.trouble]
         self._step("stop", {"kept": [plan.mon]})
-        self._step("stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost})
+        self._step(
+            "stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost_node_addresses}
+        )
         source = {
             "uuid": plan.source.uuid,
             "passphrase": self.passphrases.get(plan.source.uuid, ""),
         }
         maps = self._on_node(plan.source_node, task="export", fsid=fsid, **source)
-        for start in maps["starts"] if plan.source_node != plan.node else ():
-            piece = self._on_node(plan.source_node, task="give", start=start)
-            self._on_node(plan.node, task="take", **piece)
+        if plan.source_node != plan.node:  # copy the exported OSD maps, piece by piece
+            for start in maps["starts"]:
+                piece = self._on_node(plan.source_node, task="give", start=start)
+                self._on_node(plan.node, task="take", **piece)
         options = {
             "fsid": fsid,
             "epoch": plan.source.epoch,
@@ -171,12 +188,17 @@ class NodeRecoveryRunner:
 
     @cached_property
     def to_restore(self) -> list[Raw]:
+        """The backup's objects that must be created again in the namespace."""
         if self.known["fsid"]:
             return []  # the namespace is intact, so missing objects were deleted on purpose
         return self.missing(lambda body: body["metadata"]["name"].startswith(_RESTORED_FROM_BACKUP))
 
     def services(self, recovery: Recovery) -> dict[str, str]:
-        """Return the address of each mon that is behind a Service."""
+        """Return the address of each mon that is behind a Service.
+
+        With host networking there are none. Raises RefusedError if a mon's node then has a new
+        address.
+        """
         network = mapping_at(self.cluster, "spec", "network")
         mons = [mon for mon in self._mons(recovery) if mon["address"] != mon["node_address"]]
         if not (network.get("provider") == "host" or network.get("hostNetwork")):
@@ -197,7 +219,7 @@ class NodeRecoveryRunner:
         try:
             return self._on_node(newest.node, task="keys", mon=newest.mon)
         except FactsError as error:
-            data = self._saved(MON_SECRET).get("data", {})
+            data = self._object_in_backup(MON_SECRET).get("data", {})
             if "ceph-secret" not in data:
                 raise
             warn(f"Warning: the keys are those of the backup, as the store tells none: {error}")
@@ -205,6 +227,7 @@ class NodeRecoveryRunner:
         return {key: base64.b64decode(data[name]).decode() for key, name in fields.items()}
 
     def reserve_addresses(self, recovery: Recovery) -> None:
+        """Create the mons' Services with their old addresses. Raises FactsError if that fails."""
         try:
             self._step("reserve", self.services(recovery))
         except FactsError as error:
@@ -220,21 +243,31 @@ class NodeRecoveryRunner:
         store, which needs no copy.
         """
         self._step("stop", {"kept": [store.mon for store in recovery.kept]})
-        for store in recovery.kept if copy else ():
-            self._on_node(
-                store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
-            )
-        folders = (*(store.mon for store in self.stores), *(mon for mon, _ in self.damaged))
-        wanted = {
+        if copy:
+            for store in recovery.kept:
+                self._on_node(
+                    store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
+                )
+        mons_with_folders = (
+            *(store.mon for store in self.stores),
+            *(mon for mon, _ in self.damaged),
+        )
+        to_restore = {
             "objects": self.to_restore,
             "mons": self._mons(recovery),
-            "used": [*self.known["used"], *self.known["mons"], *recovery.others, *folders],
+            "used": [
+                *self.known["used"],
+                *self.known["mons"],
+                *recovery.others,
+                *mons_with_folders,
+            ],
             "fsid": recovery.kept[0].fsid,
             "keys": keys,
         }
-        self._step("restore", wanted)
+        self._step("restore", to_restore)
 
     def _mons(self, recovery: Recovery) -> list[dict[str, Any]]:
+        """Return the name, address and node of each mon that the cluster continues with."""
         members = recovery.kept[0].members
         return [
             {
@@ -252,13 +285,13 @@ class NodeRecoveryRunner:
     def _nodes(self) -> Mapping[str, nodes.Node]:
         return {node.member.name: node for node in nodes.read(self.api.nodes(), self.settings)}
 
-    def _saved(self, name: str) -> Raw:
+    def _object_in_backup(self, name: str) -> Raw:
         return next((body for body in self.saved if body["metadata"]["name"] == name), {})
 
     def _on_node(self, node: str, **given: object) -> Raw:
-        place = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
+        container = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
         try:
-            return self._call(pod={**place, "pod": self._pod_names[node]}, given=given)
+            return self._call(pod={**container, "pod": self._pod_names[node]}, given=given)
         except FactsError as error:
             raise FactsError(f"{node}, in the step `{given['task']}`: {error}") from error
 

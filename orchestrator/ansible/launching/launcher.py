@@ -39,8 +39,8 @@ _NO_MODULES = (".lock", "-part")
 def fingerprint(files: list[Path]) -> str:
     """Return a hash that changes when one of `files` is edited or replaced."""
     states = ((str(path), path.stat()) for path in sorted(files))
-    marks = [(name, state.st_size, state.st_ctime_ns) for name, state in states]
-    return hashlib.sha256(repr(marks).encode()).hexdigest()[:16]
+    sizes_and_times = [(name, state.st_size, state.st_ctime_ns) for name, state in states]
+    return hashlib.sha256(repr(sizes_and_times).encode()).hexdigest()[:16]
 
 
 def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
@@ -102,6 +102,7 @@ def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable
 
 
 def remember_routing(cache_dir: Path) -> None:
+    """Make Ansible cache its parsed `meta/runtime.yml` files, which route names to plugins."""
     from ansible.utils.collection_loader import _collection_finder as finder  # noqa: PLC0415
 
     if parse := getattr(finder, "_meta_yml_to_dict", None):  # Ansible lets tools replace it
@@ -109,11 +110,13 @@ def remember_routing(cache_dir: Path) -> None:
 
 
 def _modules(folder: Path) -> list[Path]:
-    ours = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
-    return [path for path in ours if not path.name.endswith(_NO_MODULES)]
+    """Return the packed modules in a folder that belong to our collection or to Ansible itself."""
+    modules = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
+    return [path for path in modules if not path.name.endswith(_NO_MODULES)]
 
 
 def _is_private(folder: Path) -> bool:
+    """Return whether this user owns the folder and nobody else has access."""
     state = folder.lstat()
     return state.st_uid == os.geteuid() and not state.st_mode & 0o077
 
@@ -147,6 +150,11 @@ def main() -> None:
 
 
 def run_program(cache_root: str, sources: str) -> None:
+    """Run the Ansible program in `sys.argv`. If this Ansible release is tested, use the cache.
+
+    `holding.wait()` pauses a process that was started early until the command needs it.
+    `listing.beside()` also lists the inventory in a child process, if the command asked for that.
+    """
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
@@ -158,20 +166,20 @@ def run_program(cache_root: str, sources: str) -> None:
             runpy.run_path(sys.argv[0], run_name="__main__")
         return
     gc.freeze()  # so that the forked workers share these objects and do not copy them
-    packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
-    saved = None
+    ansible_cache = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
+    our_cache = None
     with suppress(OSError, RuntimeError):  # without the cache, the run is only slower
         version = fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
-        saved = Path(cache_root).expanduser() / version
-        remember_routing(saved)
-        restore_modules(saved, packed)
+        our_cache = Path(cache_root).expanduser() / version
+        remember_routing(our_cache)
+        restore_modules(our_cache, ansible_cache)
     try:
         with listing.beside():
             runpy.run_path(sys.argv[0], run_name="__main__")
     finally:
-        if saved:
+        if our_cache:
             with suppress(OSError):
-                save_modules(packed, saved)
+                save_modules(ansible_cache, our_cache)
         gc.freeze()  # Python would examine all objects once more before it exits
 
 

@@ -86,9 +86,12 @@ class Templates:
         original = _engine.TemplateEngine._compile_template  # noqa: SLF001
 
         def compile_template(engine: Any, text: str, options: Any) -> Any:  # noqa: ANN401
-            code, plain = self._code.get(text), _engine.TemplateOptions.DEFAULT
-            same = options.overrides == plain.overrides and options.escape_backslashes
-            if code is None or not same:
+            code = self._code.get(text)
+            default_overrides = _engine.TemplateOptions.DEFAULT.overrides
+            has_usual_options = (
+                options.overrides == default_overrides and options.escape_backslashes
+            )
+            if code is None or not has_usual_options:
                 return original(engine, text, options)
             environment = engine.environment
             return environment.template_class.from_code(
@@ -107,13 +110,11 @@ class Templates:
             return
         self._task = task
         connection = [value for name, value in variables.items() if name.startswith("ansible_")]
-        plain = [value for value in connection if isinstance(value, str)]
-        task_templates = list(templates_in([task.args, task.delegate_to, plain]))
+        connection_strings = [value for value in connection if isinstance(value, str)]
+        task_templates = list(templates_in([task.args, task.delegate_to, connection_strings]))
         conditions = [task.when, task.args.get("that")]
-        for text in [
-            *task_templates,
-            *templates_behind([*task_templates, *_strings_in(conditions)], variables),
-        ]:
+        texts_with_variables = [*task_templates, *_strings_in(conditions)]
+        for text in [*task_templates, *templates_behind(texts_with_variables, variables)]:
             if text not in self._code:
                 self._code[text] = self._compile(text)
 

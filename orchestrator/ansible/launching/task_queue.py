@@ -31,15 +31,18 @@ def install(allowed: Patches) -> None:
 def _preload() -> None:
     """Patch Ansible to load plugins and compile templates before it forks a worker."""
     original = StrategyBase._queue_task
-    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
+    # `cache` makes each of these run only once, at the first task that needs it.
+    load_plugins = cache(preloading.load_plugins)
+    templates = cache(preloading.precompile)
     load_module = cache(preloading.load_module)
 
     def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
+        # The first arguments are the host, the task and its variables.
         load_plugins()
         load_module(args[1].action)
         if compiler := templates():
             compiler.prepare(*args[1:3])
-        holding.wait()
+        holding.wait()  # a process that was started early pauses here until the command needs it
         return original(self, *args, **kwargs)
 
     StrategyBase._queue_task = queue_task
@@ -50,12 +53,12 @@ def _patch_worker_limit(slots: workers.WorkerSlots) -> None:
     original = StrategyBase._queue_task
 
     def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
-        if listed := getattr(self, "_workers", None):
+        if ansible_workers := getattr(self, "_workers", None):
             try:
-                slots.wait_for_one(listed)
+                slots.wait_for_one(ansible_workers)
             except workers.WorkerDiedError as error:
                 raise AnsibleError(str(error)) from None
-            constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(listed))
+            constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(ansible_workers))
         return original(self, *args, **kwargs)
 
     StrategyBase._queue_task = queue_task

@@ -92,9 +92,10 @@ class WorkerSlots:
         Raise WorkerDiedError if a worker has died. Without this check, Ansible would reuse the dead
         worker's slot and wait forever for its result.
         """
-        while not self.has_room(
-            running := [worker for worker in slots if worker and worker.is_alive()]
-        ):
+        while True:
+            running = [worker for worker in slots if worker and worker.is_alive()]
+            if self.has_room(running):
+                break
             self.sleep(running)
         if codes := [worker.exitcode for worker in slots if worker and worker.exitcode]:
             raise WorkerDiedError(f"a worker of Ansible has died with the exit code {codes[0]}")
@@ -107,5 +108,5 @@ class WorkerSlots:
         self._started = {worker: self._started.get(worker, now) for worker in running}
         # On an overloaded machine all hosts seem slow, and more workers would make that worse.
         slow_after = self.slow_after * min(max(1.0, self.load()), MOST_LOAD_FACTOR)
-        counted = sum(now - began < slow_after for began in self._started.values())
-        return counted < self.forks and len(running) < max(self.forks, MOST_WORKERS)
+        not_slow = sum(now - began < slow_after for began in self._started.values())
+        return not_slow < self.forks and len(running) < max(self.forks, MOST_WORKERS)

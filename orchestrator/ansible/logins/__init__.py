@@ -52,10 +52,11 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
     environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}
     if custom_ssh and is_strict:
         environment["CEPH_ORCHESTRATOR_KNOWN_HOSTS_ONLY"] = "1"
+    variables = {}
+    if not custom_ssh:
+        variables["ansible_ssh_executable"] = "{{ " + choice + " else 'ssh' }}"
     return Wrapper(
         command=_TO_KNOWN_HOSTS if is_strict else "ssh",
         environment=environment,
-        variables={}
-        if custom_ssh
-        else {"ansible_ssh_executable": f"{{{{ {choice} else 'ssh' }}}}"},
+        variables=variables,
     )

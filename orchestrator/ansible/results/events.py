@@ -138,11 +138,12 @@ class EventCollector:
         self.unreachable_hosts = frozenset(data.get("dark", {}))
         self.failed_hosts = self.unreachable_hosts | frozenset(data.get("failures", {}))
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))
-        for host, changes in data.get("changed", {}).items() if self.check else ():
-            if changes > self.shown_changes[host]:
-                self.differences.append(
-                    secret_changes_summary(HostName(host), changes - self.shown_changes[host])
-                )
+        if not self.check:
+            return
+        for host, changes in data.get("changed", {}).items():
+            hidden_changes = changes - self.shown_changes[host]
+            if hidden_changes > 0:
+                self.differences.append(secret_changes_summary(HostName(host), hidden_changes))
 
     def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
         result = data.get("res") or {}
@@ -165,6 +166,7 @@ class EventCollector:
     def _record_facts(
         self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]
     ) -> None:
+        """Store a host's facts. If they are incomplete, record a failure instead."""
         if isinstance(result.get("host"), Mapping) and result["host"].keys() >= _REQUIRED_FACTS:
             self.reports[host] = {"host": result["host"], "cluster": result.get("cluster")}
         else:
@@ -175,6 +177,7 @@ class EventCollector:
     def _record_failure(
         self, host: HostName, kind: str, data: Mapping[str, Any], result: Mapping[str, Any]
     ) -> None:
+        """Store a host's failure. A message that `no_log` hides never replaces an earlier one."""
         if "censored" in result and host in self.failures:
             return
         is_cause_hidden = "censored" in result and kind == "unreachable"
@@ -247,10 +250,10 @@ def _module_name(data: Mapping[str, Any]) -> str:
 
 def _causes(result: Mapping[str, Any]) -> list[Cause]:
     """Read the `failures` of a module. If `no_log` hides them, its role sets `ROLE_failures`."""
-    noted = (result.get("ansible_facts") or {}).items()
+    set_facts = (result.get("ansible_facts") or {}).items()
     lists = (
         result.get("failures"),
-        *(value for name, value in noted if name.endswith("_failures")),
+        *(value for name, value in set_facts if name.endswith("_failures")),
     )
     return [
         Cause(entry["object"], entry["code"], entry["message"][:LONGEST_MESSAGE])
@@ -275,6 +278,7 @@ def failure_message(result: Mapping[str, Any]) -> str:
 
 
 def _explain(result: Mapping[str, Any]) -> Explanation:
+    """Return the cause of a task's failure, with a remedy if one is known."""
     items = [item for item in result.get("results") or () if _is_failed_item(item)]
     if items:
         *others, last = dict.fromkeys(map(_explain, items))
@@ -284,8 +288,9 @@ def _explain(result: Mapping[str, Any]) -> Explanation:
     if str(result.get("msg")).startswith(_MODULE_DID_NOT_ANSWER):
         # Show only the shell's errors. What a module has printed before it died may hold secrets.
         printed = f"{result.get('module_stdout')}\n{result.get('module_stderr')}".splitlines()
-        for line in (line for line in printed if line.endswith(_SHELL_ERRORS)):
-            return error_messages.with_remedy(line[:LONGEST_MESSAGE])
+        shell_errors = [line for line in printed if line.endswith(_SHELL_ERRORS)]
+        if shell_errors:
+            return error_messages.with_remedy(shell_errors[0][:LONGEST_MESSAGE])
         return _MODULE_DIED
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
         text = str(result.get(name) or "").strip()

@@ -43,7 +43,7 @@ INVENTORY_FIELDS = (
 
 ESSENTIAL = QuorumFacts.__required_keys__
 
-_LONGEST = 300
+_MAX_LENGTH = 300
 
 _HOST = TypeAdapter(Host)
 _CLUSTER = TypeAdapter(Cluster)
@@ -145,8 +145,9 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     names = [reported for reported in (host.hostname, host.fqdn) if reported]
     if not host.reachable or not names or any(names_match(name, reported) for reported in names):
         return host
+    hostname = host.hostname[:_MAX_LENGTH]
     text = (
-        f"the machine calls itself {host.hostname[:_LONGEST]} and the inventory calls it {name}; "
+        f"the machine calls itself {hostname} and the inventory calls it {name}; "
         "if they are the same, give it one name in both places"
     )
     return Host(name=name, reachable=False, error=text, refusal="HostnameMismatch")
@@ -158,10 +159,10 @@ def names_match(inventory_name: HostName, hostname: str) -> bool:
     Upper and lower case don't matter, and a short name matches its full name. An IP address
     or localhost in the inventory matches any name.
     """
-    ours, theirs = inventory_name.lower(), hostname.lower()
-    if not theirs or endpoints.is_address(ours) or is_localhost(ours):
+    in_inventory, on_machine = inventory_name.lower(), hostname.lower()
+    if not on_machine or endpoints.is_address(in_inventory) or is_localhost(in_inventory):
         return True
-    return ours == theirs or ours.split(".")[0] == theirs.split(".")[0]
+    return in_inventory == on_machine or in_inventory.split(".")[0] == on_machine.split(".")[0]
 
 
 def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
@@ -169,14 +170,15 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
     If the result can't be parsed, the host is marked as unreachable.
     """
-    known = {host_field.name for host_field in fields(Host)}
-    values = {key: value for key, value in raw.items() if key in known}
+    field_names = {host_field.name for host_field in fields(Host)}
+    values = {key: value for key, value in raw.items() if key in field_names}
     try:
         return _HOST.validate_python({**values, "name": name})
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])
-        text = f"its facts are not understood: {where[:_LONGEST]}: {first['msg'][:_LONGEST]}"
+        message = first["msg"][:_MAX_LENGTH]
+        text = f"its facts are not understood: {where[:_MAX_LENGTH]}: {message}"
         return Host(name=name, reachable=False, error=text)
 
 
@@ -212,6 +214,7 @@ def fallback_reporting_host(outcome: Outcome) -> HostName | None:
 
 
 def _has_peon_mon(host: object) -> bool:
+    """Return whether a host's raw facts list a mon that is in quorum but not its leader."""
     daemons = host.get("daemons") if isinstance(host, Mapping) else ()
     listed = daemons if isinstance(daemons, list | tuple) else ()
     return any(
@@ -232,17 +235,19 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     the quorum is missing from it. A wrong list would make the plan create or remove mons by
     mistake.
     """
-    known = {cluster_field.name for cluster_field in fields(Cluster)}
-    values = {key: value for key, value in raw.items() if key in known and value is not None}
+    field_names = {cluster_field.name for cluster_field in fields(Cluster)}
+    values = {key: value for key, value in raw.items() if key in field_names and value is not None}
     reported_errors = values.pop("errors", None)
     errors = tuple(map(str, reported_errors)) if isinstance(reported_errors, list | tuple) else ()
     broken = _invalid_sections(values)
     if not all(values.get(name) for name in ESSENTIAL) or broken & ESSENTIAL:
         return None
-    kept = {key: value for key, value in values.items() if key not in broken}
+    valid_sections = {key: value for key, value in values.items() if key not in broken}
     all_errors = (*errors, *(f"{name}: not understood" for name in sorted(broken)))
-    unanswered = tuple(name for name in PLANNED_FROM if name not in kept)
-    cluster = _CLUSTER.validate_python({**kept, "errors": all_errors, "unanswered": unanswered})
+    unanswered = tuple(name for name in PLANNED_FROM if name not in valid_sections)
+    cluster = _CLUSTER.validate_python(
+        {**valid_sections, "errors": all_errors, "unanswered": unanswered}
+    )
     return cluster if {mon.name for mon in cluster.mons} >= set(cluster.quorum_names) else None
 
 

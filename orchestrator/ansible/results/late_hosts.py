@@ -24,14 +24,18 @@ class LateHosts:
     _until: dict[HostName, float] = field(default_factory=dict)
 
     def note(self, outcome: Outcome) -> None:
+        """Add the hosts that timed out in this run, and drop those that answered or have expired.
+
+        A host that is already listed keeps its expiry time.
+        """
         now = self.clock()
-        late = (
+        timed_out = (
             failure.host
             for failure in outcome.unreachable
             if any(cause.code == TOO_LATE for cause in failure.causes)
         )
-        known = {host: until for host, until in self._until.items() if until > now}
-        expiries = dict.fromkeys(late, now + REMEMBERED_SECONDS) | known
+        unexpired = {host: until for host, until in self._until.items() if until > now}
+        expiries = dict.fromkeys(timed_out, now + REMEMBERED_SECONDS) | unexpired
         self._until = {
             host: until for host, until in expiries.items() if host not in outcome.reports
         }

@@ -56,7 +56,7 @@ def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(ar
     ],
 )
 def test_a_look_has_its_own_limits(around, text, expected):
-    assert around(text).patience() == expected
+    assert around(text).short_timeouts() == expected
 
 
 def test_ssh_does_not_compress_unless_the_user_has_own_arguments(around):
@@ -68,7 +68,7 @@ def test_ssh_does_not_compress_unless_the_user_has_own_arguments(around):
 
 
 def test_retries_of_the_environment_are_limited_too(around):
-    assert around(ANSIBLE_SSH_RETRIES="10").patience() == {"ANSIBLE_SSH_RETRIES": "1"}
+    assert around(ANSIBLE_SSH_RETRIES="10").short_timeouts() == {"ANSIBLE_SSH_RETRIES": "1"}
 
 
 def test_ansible_asks_nobody_and_large_results_are_not_cut(around, tmp_path):
