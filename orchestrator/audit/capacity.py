@@ -11,7 +11,9 @@ from orchestrator.model.facts import Cluster, OsdUsage
 from orchestrator.model.names import OsdId
 from orchestrator.shared.wording import format_bytes, join_limited
 
+_TREE = "ceph osd df tree"
 _NEARLY_FULL = 0.8
+_UNEQUAL_FACTOR = 1.5
 _FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
 _LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 _DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
@@ -23,7 +25,9 @@ _WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 1 << 30
 def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
     """Group the OSDs' usage by CRUSH root and device class. The keys are names for messages."""
     usage = cluster.osd_usage or {}
-    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size]
+    # The usage of a down OSD is out of date, or 0.
+    known = {osd.id for osd in cluster.osds if osd.up and osd.id in usage and usage[osd.id].size}
+    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in known]
     has_several_roots = len({osd.location.get("root") for osd in osds}) > 1
 
     def name(osd: rule_places.Leaf) -> str:
@@ -150,32 +154,47 @@ def _balance(name: str, effect: str, cluster: Cluster) -> Remedy:
 
 
 def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the rules whose failure domains differ so much that the largest cannot be filled."""
-    cluster, seen = inputs.cluster, set()
-    osds, usage = rule_places.weighted(cluster), cluster.osd_usage or {}
-    for group in inputs.evaluator.rules.alike:
-        names = [pool.name for pool in group.pools if not state.is_mgr_pool(pool.name)]
-        if len(group.takes) != 1 or not names or group.takes[0] in seen:
-            continue
-        take = group.takes[0]
-        seen.add(take)
-        (count, level), members = take.levels[0], [osd for osd in osds if take.reaches(osd)]
-        weights: dict[str, float] = defaultdict(float)
-        for osd in (osd for osd in members if level in osd.location):
-            weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)
-        usable = _usable_share(weights, min(count, take.copies))
-        if usable <= 1 - _LOSS_FOR_HINT:
-            smallest, *_, largest = sorted(weights, key=weights.__getitem__)
-            least, most = weights[smallest], weights[largest]
-            text = (
-                f"{level} {largest} weighs {most:.1f}, and {smallest} {least:.1f}: "
-                f"{join_limited(names, state.MAX_NAMES)} cannot use {1 - usable:.0%} of the disks"
-            )
-            measured = [usage[osd.id] for osd in members if osd.id in usage and usage[osd.id].size]
-            is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
-            is_serious = is_filling and usable <= 1 - _LOSS_FOR_WARNING
-            severity = Severity.WARNING if is_serious else Severity.HINT
-            yield Problem(severity, text, ["ceph osd df tree"], [largest, smallest, *names])
+    """Yield the rules whose failure domains differ so much in weight that capacity is lost."""
+    pools_by_take: dict[rule_places.Take, list[str]] = defaultdict(list)
+    for group in (group for group in inputs.evaluator.rules.alike if len(group.takes) == 1):
+        for pool in (pool for pool in group.pools if not state.is_mgr_pool(pool.name)):
+            pools_by_take[group.takes[0]].append(pool.name)
+    for take, pools in pools_by_take.items():
+        yield from _unequal_domains(take, pools, inputs.cluster)
+
+
+def _unequal_domains(
+    take: rule_places.Take, pools: Sequence[str], cluster: Cluster
+) -> Iterator[Problem]:
+    count, level = take.levels[0]
+    domains_per_pg = min(count, take.copies)
+    osds = [osd for osd in rule_places.weighted(cluster) if take.reaches(osd)]
+    weights: dict[str, float] = defaultdict(float)
+    for osd in (osd for osd in osds if level in osd.location):
+        weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)
+    if not any(weights.values()):
+        return
+    lightest, heaviest = (
+        min(weights, key=weights.__getitem__),
+        max(weights, key=weights.__getitem__),
+    )
+    subject = (
+        f"{level} {heaviest} weighs {weights[heaviest]:.3g}, and {lightest} {weights[lightest]:.3g}"
+    )
+    names, affected = join_limited(pools, state.MAX_NAMES), [heaviest, lightest, *pools]
+    usable = _usable_share(weights, domains_per_pg)
+    # CRUSH draws again if it hits a domain twice. With few domains, that favors the light ones.
+    has_few_domains = domains_per_pg < len(weights) <= 2 * domains_per_pg
+    if usable <= 1 - _LOSS_FOR_HINT:
+        usage = cluster.osd_usage or {}
+        measured = [usage[osd.id] for osd in osds if osd.id in usage and usage[osd.id].size]
+        is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
+        is_serious = is_filling and usable <= 1 - _LOSS_FOR_WARNING
+        text = f"{subject}: {names} cannot use {1 - usable:.0%} of the disks"
+        yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, [_TREE], affected)
+    elif has_few_domains and weights[heaviest] >= _UNEQUAL_FACTOR * weights[lightest]:
+        text = f"{subject}: CRUSH gives the lighter ones more than their share of {names}"
+        yield Problem(Severity.HINT, text, [_TREE], affected)
 
 
 def _usable_share(weights: Mapping[str, float], domains_per_pg: int) -> float:

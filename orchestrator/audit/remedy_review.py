@@ -100,6 +100,7 @@ class RemedyReview:
                 yield (
                     f"moves {moved}; then the fullest OSD is osd.{osd.id} with {osd.after:.0%} "
                     f"(the fullest now has {fullest_now:.0%})"
+                    f"{'; an estimate' if forecast.estimate else ''}"
                 )
             else:
                 yield f"moves {moved}; how full the OSDs get is not known"

@@ -258,8 +258,8 @@ CHECKS = (
     Check(
         name="FailureDomainsUnequal",
         looks_for="The hosts or racks of a rule differ so much in weight that a tenth of the "
-        "capacity or more cannot be filled.",
-        danger="Writes stop early, and no balancer can help.",
+        "capacity or more cannot be filled, or that the lighter ones fill faster.",
+        danger="Writes stop early. A balancer cannot fill a domain beyond one replica of each PG.",
         remedy="Move or add disks to the lightest failure domains.",
         field=_DISKS,
         find=capacity.unequal_domains,

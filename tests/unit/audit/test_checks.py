@@ -35,11 +35,11 @@ def with_pool_stats(**sums):
     return report
 
 
-def with_heavy_host(fill):
-    report = made_up(hosts=3, fill=fill)
+def with_heavy_host(fill, hosts=3, factor=3):
+    report = made_up(hosts=hosts, fill=fill)
     root, first_host, *_ = report["crushmap"]["buckets"]
     for item in (*first_host["items"], root["items"][0]):
-        item["weight"] *= 3
+        item["weight"] *= factor
     return report
 
 
@@ -139,7 +139,8 @@ CASES = [
         set_pool(made_up(pools={"a": 8, "b": 8}), 1, tier_of=1),
     ),
     ("FailureDomainsUnequal", WARNING, "cannot use 40%", with_heavy_host(0.5)),
-    ("FailureDomainsUnequal", HINT, "host h0 weighs 6.0", with_heavy_host(0.1)),
+    ("FailureDomainsUnequal", HINT, "host h0 weighs 6,", with_heavy_host(0.1)),
+    ("FailureDomainsUnequal", HINT, "their share", with_heavy_host(0.1, hosts=5, factor=2)),
     ("AutoscalerBlocked", HINT, "skips fast, as the rule by_host", with_class_rule()),
     ("PoolWastesCapacity", WARNING, "takes 1.6 TiB", with_pool_stats(num_bytes=100 * GIB)),
     ("PoolWastesCapacity", HINT, "need 1.2 TiB", with_pool_stats(num_bytes=400 * GIB)),
@@ -194,11 +195,12 @@ def test_each_check_has_a_case():
         created_by("19.2.2"),
         raise_check(made_up(), "RECENT_CRASH", muted=True),
         set_pg_states(made_up(), {"active+clean": 60, "peering": 2, "creating+activating": 2}),
-        set_osds(made_up(), [0], up=0, weight=0, **{"in": 0}),
+        set_osds(made_up(hosts=8), [0], up=0, weight=0, **{"in": 0}),
         set_metadata(made_up(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB),
         with_maps(1_500),
+        with_heavy_host(0.001, hosts=12, factor=2),
     ],
-    ids=range(7),
+    ids=range(8),
 )
 def test_what_is_harmless_is_no_finding(report):
     assert findings(report) == {}
@@ -208,6 +210,11 @@ def test_a_real_sound_cluster_has_only_hints():
     """It has three hosts, of which one has a single OSD."""
     severities = {code: found.severity for code, found in findings(real_and_sound()).items()}
     assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
+
+
+def test_down_osds_do_not_count_as_empty():
+    report = set_osds(made_up(pgs=512, fill=0.5), [0, 1], up=0)
+    assert "CapacityLostToImbalance" not in findings(report)
 
 
 def test_a_renamed_zone_is_served_from_its_old_pools():
