@@ -77,6 +77,12 @@ def answers(gateway: Daemon) -> bool:
     return gateway.running and not (gateway.not_serving or gateway.stuck)
 
 
+def listens(host: Host, gateway: Daemon) -> bool:
+    """Return whether a gateway on a host has opened a port, and has not failed to start."""
+    has_port = any(port.daemon == gateway.name and port.listens for port in host.held_ports)
+    return has_port and not gateway.stuck
+
+
 def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
     """Return where a gateway on a host listens. HTTP is preferred to HTTPS."""
     tls_ports = _tls_ports(host, gateway)

@@ -61,14 +61,25 @@ def store_endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
 
 
 def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
-    """Yield the URL of each gateway of the store that serves."""
+    """Yield the URL of each gateway of the store that serves, then of those that only listen.
+
+    A gateway that listens and has missed a probe may just be busy, or wait for a full cluster.
+    """
     store = child.key.name
-    for adopted in foreign_gateways.find_gateways(facts):
-        if adopted.zone == store and served.answers(adopted.daemon):
-            scheme = "https" if adopted.has_only_tls else "http"
-            yield addresses.url(
-                scheme, adopted.bound_address or addresses.of_host(adopted.host), adopted.ports[0]
-            )
-    for host, gateway in gateways.existing_gateways(store, facts):
-        if served.answers(gateway):
-            yield served.listener(host, gateway, child.spec).url
+    listeners = [
+        (adopted.host, adopted.daemon, _adopted_url(adopted))
+        for adopted in foreign_gateways.find_gateways(facts)
+        if adopted.zone == store
+    ]
+    listeners += [
+        (host, gateway, served.listener(host, gateway, child.spec).url)
+        for host, gateway in gateways.existing_gateways(store, facts)
+    ]
+    yield from (url for _, gateway, url in listeners if served.answers(gateway))
+    yield from (url for host, gateway, url in listeners if served.listens(host, gateway))
+
+
+def _adopted_url(adopted: foreign_gateways.ForeignGateway) -> str:
+    scheme = "https" if adopted.has_only_tls else "http"
+    address = adopted.bound_address or addresses.of_host(adopted.host)
+    return addresses.url(scheme, address, adopted.ports[0])

@@ -9,7 +9,9 @@ import pytest
 from orchestrator.console import credentials
 from orchestrator.kinds.object_stores.s3_users import access, users
 from orchestrator.model.applications.access import Credentials
+from orchestrator.model.facts import HeldPort
 from orchestrator.model.objects import Objects
+from tests.fakes import facts
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import (
     POOLS,
@@ -49,6 +51,14 @@ def test_an_advertised_address_wins():
 )
 def test_what_is_missing_is_named(given, text):
     assert text in reached(**given).problem
+
+
+@pytest.mark.parametrize(("listens", "url"), [(True, "http://store-b:80"), (False, "")])
+def test_a_gateway_that_misses_a_probe_counts_only_if_it_listens(listens, url):
+    seen = room(*POOLS, b=[gateway("objects.b", not_serving="port 80 gives no answer")])
+    port = HeldPort(port=80, daemon="rgw.objects.b", listens=listens)
+    seen = facts.changed(seen, replace(seen.hosts["store-b"], held_ports=(port,)))
+    assert access.store_endpoint(child("objects", SMALLEST), seen) == url
 
 
 def test_keys_are_printed_for_s3_clients():
