@@ -15,6 +15,7 @@ COMMAND = f"{UTILS}.cluster.osds.decommission_commands.DecommissionCommand"
 MOVE = f"{UTILS}.placement.throttled_move.Move"
 ORDER = "orchestrator.kinds.daemon_sets.rollout"
 HOST_SET = "orchestrator.kinds.daemon_sets.on_hosts.HostSet"
+PLANNING = "orchestrator.planning"
 GATE = "orchestrator.planning.gate.Gate"
 
 
@@ -98,6 +99,18 @@ FAULTS = [
     (
         *(f"{HOST_SET}._repair", answer(None), CLIENTS),
         *("server_crashes:2 server_crashes:5", "only ["),
+    ),
+    (
+        *(f"{PLANNING}.decommissioning.power_off._services_without_spare", answer(()), CLIENTS),
+        *("maintenance:1 server_crashes:0 status", "clients need store-2"),
+    ),
+    (
+        *("orchestrator.kinds.daemon_sets.ports.served_port", answer(81), CLIENTS),
+        *("edit_gateway_port status", "nothing answers"),
+    ),
+    (
+        *(f"{PLANNING}.daemons.postponed_edits.reasons", answer(()), CLIENTS),
+        *("edit_server_count:1 run maintenance:1 edit_servers:1 run", "lacks an edit"),
     ),
     (f"{MOVE}._dispatch", answer(None), GENTLE, "add_host run", "active is set without need"),
     (

@@ -112,6 +112,20 @@ def test_a_life_by_chance_with_clients_or_shards(seed):
     lives.play(*lives.of_full_seed(seed))
 
 
+def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
+    def advice():
+        life.status()
+        (maintenance,) = life.world().statuses.status["overview"]["operations"]
+        return maintenance["progress"]
+
+    with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
+        life = lives.play(NODES, [])
+        life.maintenance(1)
+        assert "PodDisruptionBudgets do not protect" in advice()
+        life.run()
+        assert advice() == "it may be switched off"
+
+
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
         life = lives.Life(*GENTLE)

@@ -36,22 +36,30 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
 def certificate_at(address: str, port: int) -> str:
     """Return the certificate that the server at this port presents, as PEM, or ""."""
     try:
-        with closing(_connection(address, port, tls=True)) as connection:
-            connection.connect()
-            certificate = connection.sock.getpeercert(binary_form=True)
+        with socket.create_connection((address, port), _SECONDS) as connection:
+            certificate = _certificate_of(connection)
     except OSError:
         return ""
     return ssl.DER_cert_to_PEM_cert(certificate) if certificate else ""
 
 
+def _certificate_of(connection: socket.socket) -> bytes | None:
+    with _tls_context().wrap_socket(connection) as secured:
+        return secured.getpeercert(binary_form=True)
+
+
 def _connection(address: str, port: int, *, tls: bool) -> http.client.HTTPConnection:
     if not tls:
         return http.client.HTTPConnection(address, port, timeout=_SECONDS)
+    return http.client.HTTPSConnection(address, port, timeout=_SECONDS, context=_tls_context())
+
+
+def _tls_context() -> ssl.SSLContext:
     # Skip verification: the certificate is issued for the clients' DNS name, not for this address,
     # and the request contains no secret.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    return http.client.HTTPSConnection(address, port, timeout=_SECONDS, context=context)
+    return context
 
 
 def nfs_problem(address: str, port: int) -> str:
