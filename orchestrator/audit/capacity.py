@@ -19,7 +19,7 @@ _LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 _DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 _RATIO_MARGIN = 0.05
 """How far below a ratio each OSD must be before it is lowered. A report gives only estimates."""
-_WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 1 << 30
+_WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 64 << 20
 
 
 def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
@@ -86,15 +86,17 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
     is_known = bool(fills) or cluster.osd_usage is None  # None: the pools are nearly empty
     checks = state.health_checks(cluster)
     is_over_a_ratio = bool(checks.keys() & {"OSD_NEARFULL", "OSD_BACKFILLFULL", "OSD_FULL"})
+    # A recovery may need the room, and the OSDs' fill is still changing.
+    is_moving = state.count_pgs(cluster, "remapped", "degraded") or state.down_osds(cluster)
     lowest_allowed, suggestions = 0.0, []
     for name in names:
         default = _DEFAULT_RATIOS[name]
         most = default - _RATIO_MARGIN
-        has_room = is_known and max(fills, default=0) < most and not is_over_a_ratio
+        has_room = is_known and max(fills, default=0) < most and not (is_over_a_ratio or is_moving)
         # `nearfull` only raises a warning, and stops nothing.
         is_safe = (has_room or name == "nearfull") and default > lowest_allowed
         lowest_allowed = default if is_safe else cluster.full_ratios[name]
-        obstacle = f"add disks or delete data, until `ceph osd df` has all OSDs under {most:.0%}"
+        obstacle = f"have all PGs clean, and all OSDs under {most:.0%} in `ceph osd df`"
         suggestions.append(
             Remedy(
                 goal=f"a lower ratio {name}",

@@ -93,7 +93,7 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
                 text = f"pool {pool.name} has {has}, and needs {wanted}"
                 is_autoscaled = remedies.is_autoscaled(pool) and pool not in skipped_by_autoscaler
                 severity = Severity.HINT if is_autoscaled else Severity.WARNING
-                yield Problem(severity, text, [remedies.more_pgs(pool, wanted, cluster)])
+                yield Problem(severity, text, [remedies.more_pgs(pool, wanted, inputs)])
 
 
 def cache_tiers(inputs: CheckInputs) -> Iterator[Problem]:

@@ -12,6 +12,7 @@ from itertools import count
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Remedy
+from orchestrator.kinds.pools import placement_groups
 from orchestrator.model.applications import redundancy
 from orchestrator.model.daemons import survival
 from orchestrator.model.disks import rule_places
@@ -53,6 +54,22 @@ def _stretch_obstacle(cluster: Cluster) -> str:
     return "leave stretch mode, in which the mons set this" if cluster.tiebreaker else ""
 
 
+def _rule_pg_limit_obstacle(pool: Pool, added_replicas: int, inputs: CheckInputs) -> str:
+    """Return the obstacle if the OSDs of the pool's rule would pass `mon_max_pg_per_osd`.
+
+    These may be only a few of the cluster's OSDs, such as its SSDs.
+    """
+    cluster = inputs.cluster
+    ids = {osd.id for osd in state.osds_of(pool, cluster, inputs.evaluator)}
+    of_rule = replace(
+        cluster,
+        osds=tuple(osd for osd in cluster.osds if osd.id in ids),
+        pools=tuple(other for other in cluster.pools or () if other.rule == pool.rule),
+    )
+    excess = placement_groups.Budget(of_rule).excess("that", added_replicas)
+    return excess[0].message if excess else ""
+
+
 def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:
     """Return what must come first if some PG may have fewer whole replicas than `min_size` now."""
     if min_size <= pool.min_size:
@@ -81,7 +98,7 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
         return
     cluster = inputs.cluster
     size = pool.size + 1 if redundancy.has_data(pool, cluster) else COPIES
-    min_size = size - 1
+    min_size, added_replicas = size - 1, pool.pg_num * (size - pool.size)
     commands = [set_pool(pool, "size", size)]
     if pool.min_size == 1:  # `osd_pool_default_min_size` could make Ceph choose another value
         commands.append(set_pool(pool, "min_size", min_size))
@@ -90,11 +107,12 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
         goal=f"more replicas for pool {pool.name}",
         commands=tuple(commands),
         edits=({"pool": pool.name, "copies": size},),
-        added_pg_replicas=pool.pg_num * (size - pool.size),
+        added_pg_replicas=added_replicas,
         effect="" if size == COPIES else later,
         obstacle=_flag_obstacle(pool, "nosizechange")
         or _stretch_obstacle(cluster)
         or broken_pgs_obstacle(cluster)
+        or _rule_pg_limit_obstacle(pool, added_replicas, inputs)
         or (_min_size_obstacle(pool, min_size, cluster) if pool.size > 1 else ""),
     )
 
@@ -208,16 +226,18 @@ def _pg_num_obstacle(pool: Pool, cluster: Cluster) -> str:
     )
 
 
-def more_pgs(pool: Pool, pg_num: int, cluster: Cluster) -> Remedy:
+def more_pgs(pool: Pool, pg_num: int, inputs: CheckInputs) -> Remedy:
     pg_num = min(pg_num, _MOST_PGS)
+    added_replicas = (pg_num - pool.pg_num) * pool.size
     limit = int(pool.parameters.get("pg_num_max", 0))
     is_limited = 0 < limit < pg_num
     return Remedy(
         goal=f"more PGs for pool {pool.name}",
         commands=(set_pool(pool, "pg_num", pg_num),),
         edits=({"pool": pool.name, "pg_num": pg_num},),
-        added_pg_replicas=(pg_num - pool.pg_num) * pool.size,
-        obstacle=_pg_num_obstacle(pool, cluster)
+        added_pg_replicas=added_replicas,
+        obstacle=_pg_num_obstacle(pool, inputs.cluster)
+        or _rule_pg_limit_obstacle(pool, added_replicas, inputs)
         or (f"raise the pool's pg_num_max, which is {limit}" if is_limited else ""),
     )
 

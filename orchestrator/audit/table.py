@@ -307,7 +307,7 @@ CHECKS = (
     Check(
         name="PoolWastesCapacity",
         looks_for="A pool takes a fifth more on disk than its data and redundancy need, and at "
-        "least 1 GiB more.",
+        "least 64 MiB more.",
         danger="The cluster fills sooner than its data suggests.",
         remedy="Keep small objects in a replicated pool, on OSDs with an allocation unit of 4 KiB.",
         field=_NO_FIELD,

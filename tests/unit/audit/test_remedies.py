@@ -53,7 +53,15 @@ def quincy():
     return set_version(made_up(), "17.2.6", "quincy")
 
 
+def on_one_rack():
+    """Return a report whose pool has too many PGs for its rack, but not for the cluster."""
+    report = with_two_replicas(hosts=6, racks=2, pgs=512)
+    report["crushmap"]["rules"][0]["steps"][0] = {"op": "take", "item": -8, "item_name": "r0"}
+    return report
+
+
 WITHHELD = [
+    ("TooFewCopies", "would have 256 placement groups", on_one_rack()),
     ("TooFewCopies", "% full, and Ceph stops", with_two_replicas(0.7)),
     ("MinSizeTooLow", "% full, and Ceph stops", with_two_replicas(0.7)),
     ("TooFewCopies", "too few OSDs", with_two_replicas(hosts=2)),
@@ -71,6 +79,7 @@ WITHHELD = [
     ("CapacityLostToImbalance", "jewel", set_osd_map(uneven(), require_min_compat_client="jewel")),
     ("FlagLeftOn", "% full, and Ceph stops", with_noout(0.6)),
     ("FullRatiosRaised", "under 90%", set_osd_map(made_up(fill=0.94), full_ratio=0.97)),
+    ("FullRatiosRaised", "all PGs clean", degraded(set_osd_map(made_up(), full_ratio=0.97))),
     ("VersionEndOfLife", "with BlueStore", set_metadata(quincy(), osd_objectstore="filestore")),
     ("VersionEndOfLife", "end PG_DAMAGED", raise_check(quincy(), "PG_DAMAGED", "ERR", muted=True)),
     ("VersionEndOfLife", "osd.1", set_osds(quincy(), [1], up=0)),
