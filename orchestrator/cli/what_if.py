@@ -196,16 +196,19 @@ def _show_moves(
         *predicted.harms.values(),
         *(f"{top} would be outside all roots in use" for top in unknown_roots),
     ]
+    warnings = [*harms, *filter(None, [predicted.estimate])]
     if output == "text":
         echo(
             escaping.lines(
-                (*forecasts.lines(predicted), *(f"warning: {harm}" for harm in harms))
+                (*forecasts.lines(predicted), *(f"warning: {text}" for text in warnings))
             ).strip()
         )
     else:
-        document = {"ok": not harms, "warnings": harms, "data": forecasts.document(predicted)}
+        document = {"ok": not warnings, "warnings": warnings, "data": forecasts.document(predicted)}
         echo(documents.dumps(document, output))
     if page:
         title = f"{source.name} after rebalancing"
         report.write_picture(page, source.cluster, title, forecasts.summary(predicted), predicted)
-    sys.exit(ending.BLOCKED if harms else ending.CONVERGED)
+    if harms:
+        sys.exit(ending.BLOCKED)
+    sys.exit(ending.FAILED if predicted.estimate else ending.CONVERGED)

@@ -40,6 +40,13 @@ _BY_SEVERITY = {"warning": 3, "critical": 4}
     type=click.Path(dir_okay=False, path_type=Path),
     help="Also write a page with the findings and the CRUSH tree.",
 )
+@click.option(
+    "--since",
+    "earlier_path",
+    metavar="REPORT",
+    type=click.Path(allow_dash=True, path_type=Path),
+    help="Compare with this earlier report: what is new or gone, and when the OSDs will be full.",
+)
 @options.output_format_option("text")
 def audit(  # noqa: PLR0913 - one for each option
     target: options.Target,
@@ -49,6 +56,7 @@ def audit(  # noqa: PLR0913 - one for each option
     whole: bool,
     accept: tuple[str, ...],
     page: Path | None,
+    earlier_path: Path | None,
     output: str,
 ) -> NoReturn:
     """Find the risks that HEALTH_OK hides, in any Ceph cluster.
@@ -57,34 +65,48 @@ def audit(  # noqa: PLR0913 - one for each option
     Nothing is installed or changed there.
     """
     from orchestrator import audit as checks
-    from orchestrator.console import findings
+    from orchestrator.cli.audit import report_files, since
+    from orchestrator.console import audit_history
 
     codes = _known_codes([code for text in accept for code in text.split(",")])
-    if page and named and page.exists() and page.resolve() == Path(named).resolve():
-        raise click.UsageError(
-            f"--report would overwrite {named}; name a new file, such as audit.html"
-        )
-    if page and not page.parent.is_dir():
-        raise click.UsageError(f"--report {page}: its folder does not exist; make it")
+    if page:
+        _check_page(page, [Path(path) for path in (named, earlier_path) if path])
+    if named == str(earlier_path) == "-":
+        raise click.UsageError("only one report can be piped in; give the other as a file")
+    earlier = since.read(earlier_path) if earlier_path else None
     with sources.opened(named, ssh_words, target, by_kubectl=True) as opened:
+        if earlier:
+            since.require_comparable(earlier, opened)
         source = sources.with_details(opened)
         shows_hints = whole or bool(page) or output != "text"
         audited = checks.audit(source.facts, source.cluster, source.ask, advises_hints=shows_hints)
-    shown = findings.AuditReport(
+    shown = audit_history.DatedAuditReport(
         cluster=source.cluster,
         findings=[finding for finding in audited.findings if finding.check.name not in codes],
         accepted=[finding for finding in audited.findings if finding.check.name in codes],
         unknown=[*audited.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
+        reported_at=report_files.made_at(source.report or {}),
+        history=since.history(earlier, source, audited.findings) if earlier else None,
     )
     if output == "text":
-        echo(findings.text(shown, whole=whole))
+        echo(audit_history.text(shown, whole=whole))
     else:
         from orchestrator.console import documents
 
-        echo(documents.dumps(findings.document(shown), output))
+        echo(documents.dumps(audit_history.document(shown), output))
     if page:
         report.write_audit(page, shown)
     sys.exit(_BY_SEVERITY.get(shown.severity, 0))
+
+
+def _check_page(page: Path, reports: Sequence[Path]) -> None:
+    for path in reports:
+        if page.exists() and page.resolve() == path.resolve():
+            raise click.UsageError(
+                f"--report would overwrite {path}; name a new file, such as audit.html"
+            )
+    if not page.parent.is_dir():
+        raise click.UsageError(f"--report {page}: its folder does not exist; make it")
 
 
 def _known_codes(codes: Sequence[str]) -> set[str]:

@@ -66,6 +66,7 @@ class Source:
     """The facts of a cluster, and a way to query it. `lacks` lists what is not known.
 
     `report` is the output of `ceph report`, if the facts are derived from it.
+    `has_more_than_report` says that further Ceph commands have contributed.
     """
 
     name: str
@@ -75,6 +76,7 @@ class Source:
     lacks: tuple[str, ...] = ()
     query: Query | None = None
     report: Mapping[str, Any] | None = None
+    has_more_than_report: bool = False
 
 
 def source_options(command: Callable[..., R]) -> Callable[..., R]:
@@ -197,6 +199,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
         ask=lambda question: parsing.parse_forecast(report.ask(question)),
         lacks=tuple(lacks),
         report=answers["report"],
+        has_more_than_report=len(answers) > 1,
     )
 
 

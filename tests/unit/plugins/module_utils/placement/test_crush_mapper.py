@@ -95,7 +95,7 @@ def random_weight_set(rng, buckets):
 
 def random_case(seed):
     """Return a CRUSH dump, a pool and reweights. Even seeds have only straw2, and classes."""
-    rng, is_modern = random.Random(seed), seed % 2 == 0
+    rng, is_modern = random.Random(seed), seed % 2 == 0  # noqa: S311 - no secret
     buckets, osds = random_tree(rng, ["straw2"] if is_modern else ALGORITHMS)
     dump = {
         "devices": [{"id": osd, "name": f"osd.{osd}"} for osd in range(osds)],

@@ -1,0 +1,330 @@
+"""`audit` and `what-if` with reports that are old, incomplete, bundled, or from two days."""
+
+import gzip
+import io
+import json
+import tarfile
+import zipfile
+from collections import Counter
+from copy import deepcopy
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from bench import reports
+from orchestrator.ansible import content
+from orchestrator.cli import cli
+from orchestrator.cli.audit import sources
+
+TIB = 1 << 40
+SHAPE = reports.Shape(hosts=4, pools={"data": 128}, fill=0.3)
+
+
+@pytest.fixture(autouse=True)
+def _in_an_empty_folder_without_crushtool(monkeypatch, tmp_path):
+    monkeypatch.setattr(content.module_util("common.program"), "_PATH", "")
+    monkeypatch.chdir(tmp_path)
+
+
+def report_of(day=1, shape=SHAPE, **pool):
+    report = reports.report(shape) | {"timestamp": f"2026-03-{day:02}T12:00:00.000000+0000"}
+    report["osdmap"]["pools"][0] |= pool
+    return report
+
+
+def computed_maps(report):
+    return content.module_util("views.report_view").Report({"report": report})._maps
+
+
+def with_pg_counts(report):
+    pgs = (pg for pool in computed_maps(report).pools.values() for pg in pool.pgs)
+    counts = Counter(osd for pg in pgs for osd in pg.acting)
+    return report | {
+        "num_pg_by_osd": [{"osd": osd, "num_acting_pg": counts[osd]} for osd in counts]
+    }
+
+
+def run(command, given, *words):
+    given = json.dumps(given, indent=4) if isinstance(given, dict) else given
+    return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
+
+
+def audited(report, *words):
+    return json.loads(run("audit", report, "-o", "json", *words).stdout)
+
+
+def findings(report, code):
+    return [finding for finding in audited(report)["findings"] if finding["code"] == code]
+
+
+def severities(report, code):
+    return [finding["severity"] for finding in findings(report, code)]
+
+
+def test_two_shards_that_pg_temp_puts_on_one_osd_are_lost_together():
+    report = report_of(type=3, size=3, min_size=2, erasure_code_profile="k2m1")
+    report["osdmap"]["erasure_code_profiles"] = {"k2m1": {"k": "2", "m": "1"}}
+    assert run("what-if", report, "--lose", "osd.5").exit_code == 0
+    report["osdmap"]["pg_temp"] = [{"pgid": "1.1f", "osds": [0, 5, 5]}]
+    assert "without osd.5: DATA IS LOST" in run("what-if", report, "--lose", "osd.5").stdout
+    assert severities(report, "OneLossLosesData") == ["critical"]
+
+
+@pytest.mark.parametrize(
+    ("pool", "error", "severity", "headline"),
+    [
+        ({}, 0, "critical", "DATA IS LOST"),
+        ({}, 1, "warning", "CANNOT TELL"),
+        ({"pool_name": ".mgr"}, 0, "warning", "DATA IS LOST"),
+        ({"pool_name": "device_health_metrics"}, 0, "warning", "DATA IS LOST"),
+    ],
+)
+def test_only_a_proved_loss_of_clients_data_is_critical(pool, error, severity, headline):
+    report = with_pg_counts(report_of(crush_rule=1, size=2, min_size=1, **pool))
+    report["num_pg_by_osd"][0]["num_acting_pg"] += error
+    assert severities(report, "OneLossLosesData") == [severity]
+    assert headline in run("what-if", report, "--lose", "h0").stdout
+
+
+def test_a_placement_that_the_report_contradicts_is_an_estimate_and_not_safe():
+    report = with_pg_counts(report_of())
+    assert "an estimate" not in run("audit", report).output
+    report["num_pg_by_osd"][0]["num_acting_pg"] += 1
+    assert "the PGs are an estimate" in run("audit", report).stdout
+    for words in (("--lose", "osd.0"), ("--move", "osd.0 host=h1")):
+        result = run("what-if", report, *words)
+        assert (result.exit_code, "the PGs are an estimate" in result.stdout) == (1, True)
+
+
+@pytest.mark.parametrize(("described", "weight"), [(0, 1), (2, 1), (2, 8), (8, 1)])
+def test_a_missing_size_comes_from_the_crush_weight(described, weight):
+    report = report_of()
+    del report["osd_metadata"][described:]
+    for item in (item for bucket in report["crushmap"]["buckets"] for item in bucket["items"]):
+        item["weight"] *= weight
+    assert computed_maps(report).sizes == dict.fromkeys(range(8), TIB)
+    assert run("what-if", report, "--lose", "h3", "--must-heal").exit_code == 0
+
+
+def test_the_worst_loss_of_all_is_found():
+    report = report_of(shape=reports.Shape(hosts=5, osds_per_host=3, pools={"a": 64}, fill=0.6))
+    names = [*(f"osd.{osd}" for osd in range(15)), *(f"h{host}" for host in range(5))]
+    source = sources.of_report("", report)
+    healings = [source.ask({"lose": [name]}).losses[0].healing for name in names]
+    worst = max(healing.fullest.after for healing in healings)
+    lacking = {name for name, healing in zip(names, healings, strict=True) if healing.overfull}
+    (finding,) = findings(report, "NoRoomToRecover")
+    assert f"to {worst:.0%}" in finding["evidence"][-1]
+    assert {name.removeprefix("host/") for name in finding["affected"]} == lacking
+
+
+def test_a_loss_that_is_too_costly_to_try_is_not_called_safe(monkeypatch):
+    monkeypatch.setattr(content.module_util("placement.losses"), "_BUDGET_PER_BUCKET_TYPE", 0)
+    unknown = audited(report_of(shape=replace(SHAPE, fill=0.7)))["unknown"]
+    assert any("too large to try each loss" in line for line in unknown)
+
+
+def as_of_ceph(major, report):
+    """Return the report without what this release lacks."""
+    pgs = computed_maps(report).pools[1].pgs
+    old = deepcopy(with_pg_counts(report)) | {"version": f"{major}.2.9"}
+    old["timestamp"] = "2026-03-01 12:00:00.000000"
+    osd_map, (stats,) = old["osdmap"], old["pool_stats"]
+    if major < 14:
+        del old["monmap"]["min_mon_release_name"], stats["store_stats"]
+        del osd_map["crush_node_flags"], osd_map["device_class_flags"]
+    if major < 13:
+        del osd_map["flags_set"], stats["stat_sum"]["num_omap_bytes"], old["servicemap"]
+        moved = ("osd_sum", "pool_stats", "num_pg_by_state", "num_pg_by_osd")
+        old["pgmap"] = {name: old.pop(name) for name in moved}
+    if major < 12:
+        for name in ("pg_upmap", "pg_upmap_items", "require_osd_release", "full_ratio"):
+            del osd_map[name]
+        osd_map["pools"][0]["crush_ruleset"] = 7 + osd_map["pools"][0].pop("crush_rule")
+        for rule in old["crushmap"]["rules"]:
+            rule |= {"ruleset": 7 + rule["rule_id"], "min_size": 1, "max_size": 10}
+        sums = {"num_bytes": pgs[0].bytes, "num_objects": 1}
+        listed = [
+            {"pgid": f"1.{seed:x}", "state": "active+clean", "acting": pg.acting, "stat_sum": sums}
+            for seed, pg in enumerate(pgs)
+        ]
+        usage = {"osd_stats_sum": old["pgmap"]["osd_sum"], "full_ratio": 0.95}
+        old["pgmap"] = {"pg_stats": listed, **usage}
+        old["health"] = {"overall_status": "HEALTH_OK", "summary": []}
+    return old
+
+
+@pytest.mark.parametrize("major", range(10, 16))
+def test_the_report_of_an_old_release_gets_the_same_answer(major):
+    report = report_of(crush_rule=1, size=2)
+    old = as_of_ceph(major, report)
+    assert severities(old, "OneLossLosesData") == ["critical"]
+    of_old, of_new = (run("what-if", given, "--lose", "osd.1").stdout for given in (old, report))
+    assert of_old == of_new
+
+
+def test_the_gateways_of_an_old_release_stand_in_for_each_other():
+    about = {"zone_name": "default", "ceph_version": reports.VERSION}
+    gateways = {
+        f"h{n}.rgw0": {"addr": f"10.0.0.{n}:0/1", "metadata": about | {"hostname": f"h{n}"}}
+        for n in range(2)
+    }
+    services = {"rgw": {"daemons": {"summary": "", **gateways}}}
+    report = as_of_ceph(14, report_of()) | {"servicemap": {"services": services}}
+    assert severities(report, "OneLossStopsService") == []
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"version": "0.94.10"}, "is a report of Ceph 0.94.10, and only Ceph 10 and newer"),
+        ({"version": "10.2.7-7-g5e2", "monmap": {}}, "of Ceph 10.2.7, and has an empty monmap"),
+        ({"version": "10.2.7", "health": {}}, "of Ceph 10.2.7, and is not understood"),
+    ],
+)
+def test_a_refusal_names_the_release(fields, message):
+    result = run("audit", report_of() | {"pgmap": {}} | fields)
+    assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
+
+
+SOUND, BAD = (json.dumps(report_of(day, size=size)).encode() for day, size in ((1, 3), (2, 1)))
+LOG = b"a line of a log\n" * 9000
+
+
+def zipped(members):
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w") as archive:
+        for name, member in members.items():
+            archive.writestr(name, member)
+    return packed.getvalue()
+
+
+def tarred(members):
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w:gz") as archive:
+        for name, member in members.items():
+            info = tarfile.TarInfo(name)
+            info.size = len(member)
+            archive.addfile(info, io.BytesIO(member))
+    return packed.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("saved", "has_two"),
+    [
+        (SOUND + BAD, True),
+        (BAD + b"\nreport 12\n" + SOUND, True),
+        (json.dumps(json.loads(BAD), sort_keys=True).encode() + SOUND, True),
+        (zipped({"a": SOUND, "b.gz": gzip.compress(BAD), "log": gzip.compress(LOG)[:40]}), True),
+        (tarred({"a": SOUND, "log": LOG, "b": BAD.decode().encode("utf-16")}), True),
+        (BAD + BAD, False),
+        (BAD[:901] + b"report 3417766021\n" + BAD[901:], False),
+        (zipped({"ceph.log": LOG, "status": b'{"pgmap": {}}', "report": BAD}), False),
+        (zipped({"bundle.tgz": tarred({"report": BAD})}), False),
+    ],
+    ids=range(9),
+)
+def test_the_newest_report_is_found_wherever_it_is(saved, has_two):
+    result = run("audit", saved)
+    assert (result.exit_code, "only the newest" in result.stderr) == (4, has_two)
+
+
+@pytest.mark.parametrize(
+    ("saved", "message"),
+    [
+        (SOUND + BAD.replace(b"f" * 32, b"e" * 32), "has 2 reports, of 2 clusters"),
+        (SOUND + BAD.replace(b"03-02", b"03-01"), "their times give no order"),
+        (SOUND + BAD[:500], "is cut off"),
+        (zipped({"ceph.log": LOG}), "has no file with a report"),
+        (gzip.compress(b'{"a": [' + b"[]," * 3_000_000, 1), "values, the limit for a report"),
+    ],
+    ids=range(5),
+)
+def test_what_cannot_be_judged_as_one_report_is_refused(saved, message):
+    result = run("audit", saved)
+    assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
+
+
+def test_an_unpacked_bundle_is_searched():
+    Path("bundle/ceph").mkdir(parents=True)
+    Path("bundle/ceph.log").write_bytes(LOG)
+    Path("bundle/ceph/ceph_report").write_bytes(BAD)
+    assert CliRunner().invoke(cli, ["audit", "bundle"]).exit_code == 4
+
+
+def since(report):
+    Path("earlier.json").write_text(json.dumps(report))
+    return "--since", "earlier.json"
+
+
+def codes(changes):
+    return [change["code"] for change in changes]
+
+
+def test_findings_are_new_or_gone_by_what_they_concern():
+    shape = replace(SHAPE, pools={"data": 128, "more": 128})
+    earlier, today = report_of(1, shape, min_size=1), report_of(11, replace(shape, fill=0.4))
+    earlier["osdmap"]["flags_set"] = ["noout", "pglog_hardlimit"]
+    for pool in today["osdmap"]["pools"]:
+        pool["min_size"] = 1
+    changes = audited(today, *since(earlier))["since"]
+    assert (codes(changes["new"]), codes(changes["gone"])) == (["MinSizeTooLow"], ["FlagLeftOn"])
+    assert [line.partition(":")[0] for line in changes["new"][0]["evidence"]] == ["pool more"]
+
+
+def test_a_finding_whose_figures_change_is_not_new():
+    earlier, today = (
+        report_of(day, replace(SHAPE, fill=fill), pg_num=16, pg_placement_num=16)
+        for day, fill in ((1, 0.51), (2, 0.52))
+    )
+    result = audited(today, *since(earlier))
+    assert "TooFewPGs" in codes(result["findings"])
+    assert "TooFewPGs" not in codes([*result["since"]["new"], *result["since"]["gone"]])
+
+
+def test_a_finding_that_gets_worse_is_named():
+    text = run("audit", report_of(2, size=1, min_size=1), *since(report_of(size=2))).stdout
+    assert "  worse  TooFewCopies: critical, was warning" in text
+
+
+def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
+    today, words = report_of(11, replace(SHAPE, fill=0.4)), since(report_of())
+    growth = audited(today, *words)["since"]
+    assert (growth["cluster"]["days_left"], growth["cluster"]["full_on"]) == (55, "2026-05-05")
+    fill = max(computed_maps(today).used.values()) / TIB
+    days_left = (0.95 - fill) / (fill / 40)  # it has gained a quarter of its data in ten days
+    assert growth["fullest_osd"]["days_left"] == pytest.approx(days_left, abs=0.1)
+    text = run("audit", today, *words, "--report", "audit.html").stdout
+    line = "the cluster is at 40% and grows by 81.9 GiB a day: full (95%) in 55 days, on 2026-05-05"
+    assert line in text
+
+
+@pytest.mark.parametrize(
+    ("fill", "words"),
+    [
+        (0.3, "is at 30% and does not grow"),
+        (0.2, "is at 20% and shrinks by 81.9 GiB a day"),
+        (0.3001, "not full within 100 years"),
+        (0.96, "it is full (95%) already"),
+    ],
+)
+def test_a_cluster_without_a_day_on_which_it_fills(fill, words):
+    today = report_of(11, replace(SHAPE, fill=fill))
+    assert words in run("audit", today, *since(report_of())).stdout
+
+
+@pytest.mark.parametrize(
+    ("earlier", "message"),
+    [
+        (report_of(9), "after the audited report of 2026-03-05 12:00:00 UTC; swap the two"),
+        (report_of(5), "both reports were made at 2026-03-05 12:00:00 UTC"),
+        (json.loads(SOUND.replace(b"f" * 32, b"e" * 32)), "give two reports of one cluster"),
+        (report_of() | {"timestamp": "soon"}, "has the timestamp 'soon'"),
+    ],
+    ids=range(4),
+)
+def test_reports_that_cannot_be_compared_are_refused(earlier, message):
+    result = run("audit", report_of(5), *since(earlier))
+    assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
