@@ -183,7 +183,7 @@ def until_applied(site: Site, *names: str) -> None:
 
 
 @pytest.mark.long
-def test_a_bad_edit_stops_one_daemon_of_each_set_until_it_is_undone(
+def test_a_bad_edit_stops_at_most_one_daemon_of_a_set_until_it_is_undone(
     built: Site, shell: use.Shell, s3: use.S3
 ) -> None:
     def until_told(name: str, words: str) -> None:
@@ -195,13 +195,14 @@ def test_a_bad_edit_stops_one_daemon_of_each_set_until_it_is_undone(
     store, filesystem = "cephobjectstore/objects", "cephfilesystem/files"
     patch(built, store, gateway={"instances": 2})
     until_applied(built, store)
-    active = use.active_mds(shell)
+    active, mds_pods = use.active_mds(shell), built.names("pods", "app=rook-ceph-mds")
 
     frontends = "beast port=8080 ssl_port=8443 ssl_certificate=/nowhere.pem"
     patch(built, store, gateway={"rgwCommandFlags": {"rgw_frontends": frontends}})
     patch(built, filesystem, metadataServer={"resources": {"requests": {"cpu": "999"}}})
     until_told(store, "rgw.objects.a does not serve: 1 of 2 pods are ready")
-    until_told(filesystem, "does not serve: 0 of 1 pods are ready (Unschedulable)")
+    until_told(filesystem, "insufficient cpu")
+    assert built.names("pods", "app=rook-ceph-mds") == mds_pods
     with s3.writing():
         assert use.active_mds(shell) == active
 

@@ -12,6 +12,7 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPl
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
+from orchestrator.planning import gate
 from orchestrator.planning.daemons import postponed_edits
 
 
@@ -71,6 +72,7 @@ def _member(
         outage=outage,
         work=work,
         restarts=bool(daemon.record),
+        blocker=gate.start_blocker(view, daemon.name),
         postponed=tuple(postponed_edits.reasons(daemon, directive, record)),
         rest=directive.rest,
     )

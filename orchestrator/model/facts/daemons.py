@@ -52,6 +52,7 @@ class Daemon(Supervised):
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
     - `lost_secrets`: the Secrets in which its keyring is missing
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
+    - `cannot_start`: on a host, why it could not start again although it runs, with the remedy
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
 
@@ -100,6 +101,7 @@ class Daemon(Supervised):
     monmap_age: float = -1.0
     unreached: tuple[str, ...] = ()
     left_alone: bool = False
+    cannot_start: str = ""
     lost_secrets: tuple[str, ...] = ()
     version: str = ""
     stale: str = ""

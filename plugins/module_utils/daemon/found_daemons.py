@@ -20,7 +20,7 @@ from ..host import listeners
 from ..mon import mon_reach, monmap, store_problem
 from ..osd import osd_sizes
 from ..shared import daemon_types, polling
-from ..systemd import unit_states
+from ..systemd import next_start, unit_states
 from ..systemd.supervisor import SUPERVISOR
 from . import container_facts, endpoints, running_version, serving
 
@@ -62,6 +62,7 @@ class Daemon:
     unit: str = ""
     image: str = ""
     outdated: str = ""
+    cannot_start: str = ""
     described: dict[str, str] = field(default_factory=dict)
 
     def result(self) -> dict[str, Any]:
@@ -251,6 +252,8 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     elif kind == "osd" and host_image.is_ceph_ansible_container(place):
         daemon.data = daemon.keyring = True  # only its container sees the folder's content
     daemon.outdated = container_facts.why_outdated(place, unit)
+    if unit.active == "active":
+        daemon.cannot_start = next_start.lasting_obstacle(place.unit, unit.properties)
     if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):

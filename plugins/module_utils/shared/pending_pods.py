@@ -17,7 +17,8 @@ def why_unscheduled(pod: Mapping[str, Any]) -> str:
     """Return the scheduler's reason, or "" if the pod has a node or was not examined yet."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if condition["type"] == "PodScheduled" and condition["status"] == "False":
-            return str(condition.get("message") or condition.get("reason") or "Unschedulable")
+            parts = (condition.get("reason"), condition.get("message"))
+            return ": ".join(filter(None, parts)) or "Unschedulable"
     return ""
 
 

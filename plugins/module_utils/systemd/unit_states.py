@@ -15,11 +15,11 @@ from ..shared import daemon_types
 from . import systemctl
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
 ETC = Path(systemctl.FOLDER)
 _STARTED = "ExecMainStartTimestampMonotonic"
-_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,{_STARTED}"
+_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,ExecStart,{_STARTED}"
 _SECONDS = 10.0
 _IDLE = ("inactive", "")
 
@@ -42,6 +42,7 @@ class Unit:
     pausing: bool = False
     pid: str = ""
     name: str = field(default="", compare=False)
+    properties: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def wanted(self) -> bool:
@@ -160,6 +161,7 @@ def as_unit(values: dict[str, str]) -> Unit:
         pausing=values.get("SubState", "").startswith("auto-restart"),
         pid=values.get("MainPID", ""),
         name=values.get("Id", ""),
+        properties=values,
     )
 
 

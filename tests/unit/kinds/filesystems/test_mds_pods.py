@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.facts import StartObstacle
 from tests.fakes import facts
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
     FILES,
@@ -70,6 +71,13 @@ def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
     assert lines(plan) == ["update mds.files-b"]
     assert [change.subject for change in plan.later] == ["mds.files-a"]
     assert list(plan.roles) == ["mds", "filesystems"]
+
+
+def test_an_mds_that_could_not_start_again_holds_only_its_own_set():
+    obstacles = {"mds.files-b": StartObstacle(message="no node has room; add one")}
+    plan = planned(replace(pods("old", "old"), start_obstacles=obstacles))
+    assert lines(plan) == []
+    assert "CannotStartAgain" in codes(plan.blocked)
 
 
 def test_a_filesystem_without_an_active_mds_is_not_ready(records):

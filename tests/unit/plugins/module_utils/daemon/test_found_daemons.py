@@ -90,7 +90,7 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
     found, _views, errors = host.collect()
     assert sorted(found) == ["mgr.a", "osd.3", "osd.5"]
     assert found["mgr.a"] == {
-        **dict.fromkeys(("unit", "image", "outdated"), ""),
+        **dict.fromkeys(("unit", "image", "outdated", "cannot_start"), ""),
         "type": "mgr",
         "id": "a",
         "fsid": "",
