@@ -79,7 +79,8 @@ options:
       - A what-if query about data placement. It has one of the keys C(lose), C(each) and C(edits).
       - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names bucket types, such as
         C(host), and simulates the failure of each single bucket. With C(each), the key C(healings)
-        limits for how many buckets of each type the recovery is simulated.
+        limits for how many buckets of each type the recovery is simulated. With C(only_overfull),
+        those are skipped whose recovery cannot fill an OSD up to C(backfillfull_ratio).
       - C(edits) lists changes of the maps. Edits with the same C(key) are evaluated together. If
         they are C(forced), the results include them even if they are harmful. With C(edits), the
         key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass, replace
+from graphlib import TopologicalSorter
 from typing import TYPE_CHECKING, Any
 
 from ..common.managed_file import HostError
@@ -76,8 +77,11 @@ class Mapper:
             bucket["id"]: Bucket(bucket, overrides.get(bucket["id"], {}), straw_version)
             for bucket in crush["buckets"]
         }
+        children = {number: bucket.items for number, bucket in self._buckets.items()}
+        TopologicalSorter(children).prepare()  # raises ValueError for a bucket inside itself
         self._types = {bucket["id"]: bucket["type_id"] for bucket in crush["buckets"]}
         self._reweights: dict[int, int] = {}
+        self._usable_counts: dict[tuple[int, int, bool], int] = {}
         self.remembers = remembers
         self._size = pool["size"]
         rule = {rule["rule_id"]: rule for rule in crush["rules"]}[pool["crush_rule"]]
@@ -86,6 +90,7 @@ class Mapper:
     def places(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs for each x in `inputs`. `reweights` has the reweights below 1."""
         self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
+        self._usable_counts.clear()
         starts = range(0, len(inputs), _PGS_AT_ONCE)
         batches = (inputs[first : first + _PGS_AT_ONCE] for first in starts)
         return [osds for batch in batches for osds in self._run_together(batch)]
@@ -131,6 +136,7 @@ class Mapper:
         """Choose distinct items for a replicated pool. Later ones move up if one is not found."""
         items: list[int] = []
         leaves: list[int] = []
+        room = min(room, self._count_usable(step, parent))
         for replica in range(step.count):
             if len(items) >= room:
                 break
@@ -187,8 +193,9 @@ class Mapper:
         """Choose distinct items for an erasure-coded pool. One that is not found leaves a hole."""
         items: dict[int, int] = {}
         leaves = [HOLE] * room
+        usable = self._count_usable(step, parent)
         for failures in range(step.tries):
-            if len(items) == room:
+            if len(items) == room or (usable < room and len({*items.values()} - {HOLE}) == usable):
                 break
             for shard in [shard for shard in range(room) if shard not in items]:
                 item, r = yield from self._descend(step, parent, (shard, failures), 0)
@@ -237,6 +244,27 @@ class Mapper:
                 return HOLE, r
             bucket = self._buckets[item]
         return None, 0
+
+    def _count_usable(self, step: _Choice, parent: Bucket) -> int:
+        """Count the items that a step can choose. Once all are taken, each retry would fail."""
+        # `choose` does not look below a bucket, and `chooseleaf` of OSDs can keep one that is out.
+        may_be_out = step.wants_leaves == (step.type_id == _OSD_TYPE)
+        key = (parent.id, step.type_id, may_be_out)
+        if key not in self._usable_counts:
+            items = self._below(parent.id, step.type_id)
+            self._usable_counts[key] = sum(may_be_out or self._has_osd_in(item) for item in items)
+        return self._usable_counts[key]
+
+    def _below(self, bucket: int, type_id: int) -> Iterator[int]:
+        for item in self._buckets[bucket].items:
+            if self._types.get(item, _OSD_TYPE) == type_id:
+                yield item
+            elif item < 0:
+                yield from self._below(item, type_id)
+
+    def _has_osd_in(self, item: int) -> bool:
+        osds = self._below(item, _OSD_TYPE) if item < 0 else [item]
+        return any(self._reweights.get(osd, _ONE) for osd in osds)
 
     def _accepts(self, osd: int, x: int) -> bool:
         """Return whether an OSD takes this PG. Its reweight is the share of PGs that it takes."""

@@ -80,6 +80,9 @@ class Future:
 
         at_once = self.crush.seeds_at_once
         lowered = {osd: weight for osd, weight in self.reweights.items() if weight < 1}
+        # An OSD that was removed from the OSD map but not from the CRUSH map counts as out.
+        removed = (osd for osd in self.maps.crush.parents if osd >= 0 and osd not in self.reweights)
+        lowered.update(dict.fromkeys(removed, 0))
         jobs = [
             (entry, range(entry["pg_placement_num"])[first : first + at_once])
             for entry in self.pools.values()

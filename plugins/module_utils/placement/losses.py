@@ -47,6 +47,7 @@ class Losses:
         self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
         self._pgs_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
         self._undersized: list[tuple[int, int]] = []
+        self._incomplete: set[tuple[int, int]] = set()
         self._codes = {
             pool: erasure_codes.of_pool(maps.pools[pool].entry, maps.dump) for pool in maps.pools
         }
@@ -61,7 +62,10 @@ class Losses:
                 name = (number, seed)
                 for osd in pg.acting:
                     self._pgs_on[osd].append(name)
-                if len(set(pg.acting) - self._down) < least:
+                replicas = len(set(pg.acting) - self._down)
+                if replicas < pool.entry["size"]:
+                    self._incomplete.add(name)
+                if replicas < least:
                     self._undersized.append(name)
 
     def answer(self, question: Json) -> dict[str, Any]:
@@ -127,7 +131,7 @@ class Losses:
     def _cost(self, osds: Collection[int]) -> int:
         """Return the work for the forecast of one recovery, as a number of PGs to map."""
         pools, start_cost = self._maps.pools.values(), self._maps.crush.start_cost
-        hit_pgs = {pg for osd in osds for pg in self._pgs_on[osd]}
+        hit_pgs = self._incomplete.union(*(self._pgs_on[osd] for osd in osds))
         remapped_replicas = sum(self._maps.pools[pool].entry["size"] for pool, __ in hit_pgs)
         every_pg = sum(len(pool.pgs) + start_cost for pool in pools)
         return 1 + every_pg + _COST_OF_REMAPPED_REPLICA * remapped_replicas

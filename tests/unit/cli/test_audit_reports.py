@@ -108,6 +108,20 @@ def test_a_missing_size_comes_from_the_crush_weight(described, weight):
     assert run("what-if", report, "--lose", "h3", "--must-heal").exit_code == 0
 
 
+def test_an_osd_that_is_only_in_the_crush_map_has_no_pgs():
+    removed, out = report_of(), report_of()
+    del removed["osdmap"]["osds"][7]
+    out["osdmap"]["osds"][7] |= {"in": 0, "weight": 0}
+    assert computed_maps(removed).pools[1].pgs == computed_maps(out).pools[1].pgs
+
+
+def test_a_bucket_inside_itself_is_refused():
+    report = report_of()
+    report["crushmap"]["buckets"][0]["items"].append({"id": -1, "weight": 1 << 20})
+    result = run("audit", report)
+    assert (result.exit_code, "cycle" in result.stderr) == (2, True)
+
+
 def test_the_worst_loss_of_all_is_found():
     report = report_of(shape=reports.Shape(hosts=5, osds_per_host=3, pools={"a": 64}, fill=0.6))
     names = [*(f"osd.{osd}" for osd in range(15)), *(f"h{host}" for host in range(5))]
