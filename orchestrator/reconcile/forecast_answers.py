@@ -16,8 +16,14 @@ def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | 
     `asked` are the edits that the forecast is for. Only the forecast is copied, so that planning
     again gives the same plan and the same edits.
     """
-    answer = newer_cluster.forecast if newer_cluster else None
-    answer = answer or (Forecast() if newer_cluster and not newer_cluster.errors else _NO_ANSWER)
-    flags = pace.blocking_flags(facts.cluster) if facts.cluster else ()
+    if newer_cluster and newer_cluster.forecast:
+        answer = newer_cluster.forecast
+    elif newer_cluster and not newer_cluster.errors:
+        answer = Forecast()
+    else:
+        answer = _NO_ANSWER
+    if facts.cluster is None:
+        return replace(facts, cluster=None)
+    flags = pace.blocking_flags(facts.cluster)
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
-    return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))
+    return replace(facts, cluster=replace(facts.cluster, forecast=forecast))

@@ -2,6 +2,9 @@
 
 A view is the facts plus what this plan has already decided. One such decision is a daemon's
 directive, which says whether the daemon is upgraded, pinned to its version, or suspended.
+
+`memory.mode` is set if a command does only one task, such as checking an adoption or planning the
+resources (pools and so on). It is None in a normal run.
 """
 
 from collections.abc import Iterator
@@ -45,20 +48,25 @@ def _failed(host: Host, failure: Failure) -> Host:
 
 def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     """Decide the upgrade, the packages and each daemon's directive, and then find the cluster."""
-    is_trial = isinstance(memory.mode, Adoption | Validation)
-    view = view if is_trial else upgrading.mark_daemons(objects, view)
+    only_checks_manifest = isinstance(memory.mode, Adoption | Validation)
+    if not only_checks_manifest:
+        view = upgrading.mark_daemons(objects, view)
+    # Later planners see the hosts as they will be once packages and images are installed.
     packages = _packages(objects, view, memory)
     view = packages.predict(view)
     image_plan = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
     view = view.expecting(image_plan.afterwards)
-    view = view if is_trial else view.with_directives(conversions.directives(view))
+    if not only_checks_manifest:
+        view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
-    # The options that add-ons need depend on Ceph's version.
-    objects = objects if is_trial else addons.with_options(objects, view)
+    if not only_checks_manifest:
+        objects = addons.with_options(objects, view)  # add-ons' options depend on Ceph's version
 
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
     usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
-    usable, excluded = (usable, ()) if is_deletion else foreign_hosts.exclude(usable)
+    excluded: tuple[Reason, ...] = ()
+    if not is_deletion:
+        usable, excluded = foreign_hosts.exclude(usable)
     outside = view.hosts.keys() - {name for name, host in usable.hosts.items() if host.reachable}
     views = Views(
         inventory=view,
@@ -69,31 +77,36 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         ),
     )
     if is_deletion:
-        place = location.locate_for_deletion(objects.cluster.spec, views)
+        cluster_location = location.locate_for_deletion(objects.cluster.spec, views)
     elif isinstance(memory.mode, Adoption) and objects.children:
-        place = Location()  # to check adopted manifests, each resource's changes are enough
+        # To check adopted manifests, each resource's changes are enough.
+        cluster_location = Location()
     else:
-        place = _for_mode(location.locate(objects.cluster, views, excluded), views, memory)
+        cluster_location = _for_mode(
+            location.locate(objects.cluster, views, excluded), views, memory
+        )
     return Inputs(
         objects=objects,
         views=views,
-        location=place,
+        location=cluster_location,
         packages=packages,
         images=image_plan,
-        expected=place.context,
+        expected=cluster_location.context,
     )
 
 
-def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
+def _for_mode(cluster_location: Location, views: Views, memory: Memory) -> Location:
     """Return the location, always with an admin host if only the resources are planned.
 
     Problems that block the CephCluster's own steps must not block the resources.
     """
     if not isinstance(memory.mode, Resources | Validation):
-        return place
+        return cluster_location
     cluster, hosts = views.inventory.cluster, views.inventory.hosts
-    admin_host = place.layout.admin_host or next(iter(hosts), None)
-    layout = replace(place.layout, fsid=cluster.fsid if cluster else None, admin_host=admin_host)
+    admin_host = cluster_location.layout.admin_host or next(iter(hosts), None)
+    layout = replace(
+        cluster_location.layout, fsid=cluster.fsid if cluster else None, admin_host=admin_host
+    )
     return Location(layout=layout)
 
 
@@ -116,19 +129,19 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
             yield throttle.UNFINISHED
         return
     yield from shared_conf.blocking_reasons(facts)
-    is_tolerated_cluster = facts.cluster and facts.cluster.fsid in confirmations.tolerated_fsids(
-        cluster.annotations
-    )
-    if (memory.mode or cluster.deleting or is_tolerated_cluster) and from_cephadm.is_in_charge(
-        facts
-    ):
+    tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
+    is_tolerated_cluster = facts.cluster is not None and facts.cluster.fsid in tolerated_fsids
+    is_normal_run = not (memory.mode or cluster.deleting)
+    # Only a normal run can take a cluster over from cephadm.
+    if (not is_normal_run or is_tolerated_cluster) and from_cephadm.is_in_charge(facts):
         yield from_cephadm.STILL_ON
-    elif not (memory.mode or cluster.deleting):
+    elif is_normal_run:
         yield from from_cephadm.blocking_reasons(facts)
         yield from images.validation_errors(cluster.spec, facts)
 
 
 def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
+    """Return a Reason for each error with which a step of these types has failed in this run."""
     texts = dict.fromkeys(why for (kind, _, _), why in memory.given_up.items() if kind in kinds)
     return tuple(Reason(code="StepFailed", message=text) for text in texts)
 

@@ -38,9 +38,9 @@ class Tree:
 
     def mark(self, share: float) -> str:
         """Return the CSS class for a utilization between 0 and 1."""
-        return (
-            "over" if share >= self.backfillfull else "near" if share >= self.nearfull else "fine"
-        )
+        if share >= self.backfillfull:
+            return "over"
+        return "near" if share >= self.nearfull else "fine"
 
 
 def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
@@ -54,16 +54,22 @@ def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
 
 def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
     """Return the buckets at this depth of the tree, in natural order: host2 before host10."""
-    inside = grouped((osd for osd in osds if len(osd.place) > depth), lambda osd: osd.place[depth])
+    osds_by_bucket = grouped(
+        (osd for osd in osds if len(osd.place) > depth), lambda osd: osd.place[depth]
+    )
     return [
         Bucket(
             name=name,
-            buckets=_buckets(inside[name], depth + 1),
-            osds=[osd for osd in inside[name] if len(osd.place) == depth + 1],
-            now=max((osd.now for osd in inside[name] if osd.now is not None), default=None),
-            after=max((osd.after for osd in inside[name] if osd.after is not None), default=None),
+            buckets=_buckets(osds_by_bucket[name], depth + 1),
+            osds=[osd for osd in osds_by_bucket[name] if len(osd.place) == depth + 1],
+            now=max((osd.now for osd in osds_by_bucket[name] if osd.now is not None), default=None),
+            after=max(
+                (osd.after for osd in osds_by_bucket[name] if osd.after is not None), default=None
+            ),
         )
-        for name in sorted(inside, key=lambda name: re.sub(r"\d+", lambda n: n[0].zfill(9), name))
+        for name in sorted(
+            osds_by_bucket, key=lambda name: re.sub(r"\d+", lambda n: n[0].zfill(9), name)
+        )
     ]
 
 
@@ -74,13 +80,19 @@ def current_fills(cluster: Cluster) -> tuple[OsdFill, ...]:
     """
     if cluster.osd_usage == {}:
         return ()
-    order = ["root", *survival.levels(cluster)[:0:-1]]
+    levels_above_osd = survival.levels(cluster)[1:]
+    order = ["root", *reversed(levels_above_osd)]
     return tuple(_fill(osd, cluster, order) for osd in cluster.osds if osd.host)
 
 
 def _fill(osd: Osd, cluster: Cluster, order: Sequence[str]) -> OsdFill:
     usage, location = (cluster.osd_usage or {}).get(osd.id), leaf(osd, cluster).location
-    share = (usage.used / usage.size if usage and usage.size else 0.0) if osd.in_ else None
+    if not osd.in_:
+        share = None
+    elif usage and usage.size:
+        share = usage.used / usage.size
+    else:
+        share = 0.0
     return OsdFill(
         id=osd.id,
         place=tuple(f"{kind} {location[kind]}" for kind in order if kind in location),

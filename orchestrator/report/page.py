@@ -22,17 +22,24 @@ from orchestrator.shared.wording import format_bytes
 
 HERE = Path(__file__).parent
 
-SAYINGS = {
+ENDING_TEXTS = {
     Ending.OPEN: "was killed: the next run goes on from here",
     Ending.CONVERGED: "converged: nothing is left to do",
     Ending.BLOCKED: "blocked: something in the manifest cannot be done now",
     Ending.FAILED: "failed",
     Ending.INTERRUPTED: "interrupted: the next run goes on from here",
 }
-GOING_ON = "still goes on"
-MARKS = {"ok": "good", "converged": "good", "blocked": "warn", "open": "warn", "failed": "bad"}
-MARKS |= {"warning": "warn", "critical": "bad"}
-HEALTHS = {"HEALTH_OK": "good", "HEALTH_WARN": "warn", "HEALTH_ERR": "bad"}
+STILL_RUNNING_TEXT = "still goes on"
+STATE_CSS_CLASSES = {
+    "ok": "good",
+    "converged": "good",
+    "blocked": "warn",
+    "open": "warn",
+    "failed": "bad",
+    "warning": "warn",
+    "critical": "bad",
+}
+HEALTH_CSS_CLASSES = {"HEALTH_OK": "good", "HEALTH_WARN": "warn", "HEALTH_ERR": "bad"}
 
 
 def page(
@@ -53,10 +60,11 @@ def page(
     rows = sections.run_rows(record, tasks, spans)
     results = sections.results_in_host_order(record, tasks)
     cards, reasons = sections.host_cards(record, status), _reasons(record)
+    is_still_running = running and record.ending is Ending.OPEN
     return _template("page.html.j2").render(
         tree=crush_tree.tree(record.fills, record.full_ratios),
         record=record,
-        saying=GOING_ON if running and record.ending is Ending.OPEN else SAYINGS[record.ending],
+        saying=STILL_RUNNING_TEXT if is_still_running else ENDING_TEXTS[record.ending],
         status=status,
         ceph=status.get("ceph") or {},
         storage=status.get("storage") or {},
@@ -96,12 +104,13 @@ def picture(
     )
 
 
-def audit(shown: AuditReport, created_at: datetime) -> str:
-    cluster = shown.cluster
+def audit(report: AuditReport, created_at: datetime) -> str:
+    """Render the HTML page of `orchestrator audit`."""
+    cluster = report.cluster
     fills = crush_tree.current_fills(replace(cluster, osd_usage=cluster.osd_usage or None))
     tree = crush_tree.tree(fills, cluster.full_ratios)
     return _template("audit.html.j2").render(
-        shown=shown,
+        shown=report,
         tree=replace(tree, has_fills=cluster.osd_usage != {}, has_future=False),
         made=created_at,
         version=__version__,
@@ -159,4 +168,4 @@ def _css_class(word: str) -> str:
 
     The report always shows the word too, never the colour alone.
     """
-    return HEALTHS.get(word) or MARKS.get(word, "plain")
+    return HEALTH_CSS_CLASSES.get(word) or STATE_CSS_CLASSES.get(word, "plain")

@@ -113,14 +113,14 @@ def parse(document: dict[str, Any]) -> RunRecord | None:
 def with_end(record: RunRecord, result: Result, ended: str) -> RunRecord:
     """Return a copy of the run record with the run's end time and result."""
     outcome = result.outcome
-    known = {run.run for run in record.runs}
-    unseen = outcome is not None and outcome.run not in known
-    extra = (PlaybookRun(run=outcome.run, playbook=outcome.playbook),) if outcome and unseen else ()
+    runs = record.runs
+    if outcome and outcome.run not in {run.run for run in runs}:  # it has sent no progress event
+        runs = (*runs, PlaybookRun(run=outcome.run, playbook=outcome.playbook))
     return replace(
         record,
         ended=ended,
         ending=_ending(result),
-        runs=(*record.runs, *extra),
+        runs=runs,
         left=result.plan.changes,
         blocked=result.plan.blocked,
         notices=result.plan.notices,
@@ -164,7 +164,7 @@ def _daemon_state_text(daemon: Daemon, facts: Facts) -> str:
     return ", ".join(word for word in (unit, _state_in_ceph(daemon, facts)) if word)
 
 
-def _state_in_ceph(daemon: Daemon, facts: Facts) -> str:
+def _state_in_ceph(daemon: Daemon, facts: Facts) -> str:  # noqa: PLR0911 - one for each state
     """Return the state of a daemon in Ceph.
 
     The result is empty if Ceph didn't answer or doesn't know the daemon.
@@ -176,8 +176,9 @@ def _state_in_ceph(daemon: Daemon, facts: Facts) -> str:
         case DaemonType.MON:
             return "in quorum" if daemon.id in cluster.quorum_names else "not in quorum"
         case DaemonType.MGR:
-            standby = "standby" if daemon.id in cluster.mgr.standbys else ""
-            return "active" if daemon.id == cluster.mgr.active else standby
+            if daemon.id == cluster.mgr.active:
+                return "active"
+            return "standby" if daemon.id in cluster.mgr.standbys else ""
         case DaemonType.OSD:
             known = {str(osd.id): osd for osd in cluster.osds}
             osd = known.get(daemon.id)

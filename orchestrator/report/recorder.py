@@ -37,22 +37,22 @@ class Recorder:
     ) -> None:
         self._view = view
         self._write = write
-        self._known = known
+        self._latest_facts = known
         self._now = now
         self._record: RunRecord | None = None
-        self._planned: tuple[Change, ...] = ()
-        self._troubles: list[str] = []
+        self._planned_changes: tuple[Change, ...] = ()
+        self._write_errors: list[str] = []
 
     def trouble(self, text: str) -> None:
         """Remember the error message for a state file that could not be written."""
-        self._troubles.append(text)
+        self._write_errors.append(text)
 
     def begin(self, cluster: CephCluster) -> None:
         """Start recording a new `orchestrator run`.
 
         The saved data of the previous run stays until the first playbook of the new run begins.
         """
-        self._planned = ()
+        self._planned_changes = ()
         self._record = RunRecord(
             namespace=cluster.key.namespace,
             name=cluster.key.name,
@@ -62,21 +62,24 @@ class Recorder:
         )
 
     def on_step(self, plan: Plan, step: Step) -> None:
-        self._planned = step.changes
+        self._planned_changes = step.changes
         if self._record and plan.forecast and not self._record.fills:
             self._record = replace(self._record, fills=plan.forecast.osds)
         self._view.on_step(plan, step)
 
     def on_progress(self, progress: Progress) -> None:
+        """Pass an event on to the console. A playbook's first event also saves the record."""
         record = self._record
         if record and not (record.runs and record.runs[-1].run == progress.run):
             self._record_playbook_run(record, progress)
         self._view.on_progress(progress)
 
     def _record_playbook_run(self, record: RunRecord, progress: Progress) -> None:
-        run = PlaybookRun(run=progress.run, playbook=progress.playbook, changes=self._planned)
-        self._planned = ()
-        facts = self._known()
+        run = PlaybookRun(
+            run=progress.run, playbook=progress.playbook, changes=self._planned_changes
+        )
+        self._planned_changes = ()
+        facts = self._latest_facts()
         hosts = host_summaries(facts) if facts else record.hosts
         self._save_record(replace(record, runs=(*record.runs, run), hosts=hosts))
 
@@ -91,14 +94,14 @@ class Recorder:
         if self._record:
             self._save_record(with_end(self._record, result, self._current_timestamp()))
         self._record = None
-        if not self._troubles:
+        if not self._write_errors:
             return result
         text = (
-            f"{self._troubles[0]}; this run went on, but its status and report are incomplete: "
+            f"{self._write_errors[0]}; this run went on, but its status and report are incomplete: "
             "free some space there and run again"
         )
         notices = (*result.plan.notices, Reason(code="StateNotWritten", message=text))
-        self._troubles = []
+        self._write_errors = []
         return replace(result, plan=replace(result.plan, notices=notices))
 
     def _save_record(self, record: RunRecord) -> None:

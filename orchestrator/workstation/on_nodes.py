@@ -166,12 +166,12 @@ class KubernetesWorkstation(Workstation):
         """
         until = time.monotonic() + patience_seconds
         while True:
-            advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
+            # A pass returns this pause if it has finished one stage of work, and more follow.
+            has_advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
             resources = self.object_passes.objects.found(self.cluster)
             is_progressing = any(resource.phase == Phase.PROGRESSING for resource in resources)
-            if self.interruption.event.is_set() or not (
-                advanced or (is_progressing and time.monotonic() < until)
-            ):
+            is_worth_waiting = is_progressing and time.monotonic() < until
+            if self.interruption.event.is_set() or not (has_advanced or is_worth_waiting):
                 break
             self.interruption.sleep(PAUSE_SECONDS)
         return tuple(
@@ -203,10 +203,10 @@ def build_kubernetes_workstation(
 ) -> KubernetesWorkstation:
     """Build the Workstation that runs CLI commands for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
-    given = selection.object(connection, settings.namespace)
+    selected = selection.object(connection, settings.namespace)
     settings = _with_stored_settings(settings, connection)
     operator_config = operator_settings.read(settings.environment)
-    raw = operator_config.applied(given)
+    raw = operator_config.applied(selected)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
@@ -218,7 +218,9 @@ def build_kubernetes_workstation(
         identity({}),  # not the pod's name: the command may run in the operator's pod
         times=settings.times,
     )
-    was_free, visit = _is_free(lease), Visit(lasts=lambda: not lease.held, announce=on_job)
+    was_free = _is_free(lease)
+    # Without the Lease, the command is a "visit": its Jobs and caches must not disturb an operator.
+    visit = Visit(lasts=lambda: not lease.held, announce=on_job)
     clusters = ManagedClusters(
         settings=settings,
         connection=connection,
@@ -228,7 +230,7 @@ def build_kubernetes_workstation(
         ),
         ansible_for=runner_for(settings, lambda: was_free or lease.held, visit),
     )
-    drivers = client_profiles(settings, connection)
+    csi_profiles = client_profiles(settings, connection)
     managed = clusters.managed(raw)
     managed.cancellation.token = managed.child_runner.cancellation.token = Token(interruption.event)
     managed.world.children = partial(
@@ -249,8 +251,10 @@ def build_kubernetes_workstation(
         recorder=recorder,
         managed=managed,
         lease=lease,
-        passes=Passes(connection=connection, tell=event_writer(connection), profiles=drivers),
-        object_passes=replace(object_passes(connection, drivers, settings.environment), view=view),
+        passes=Passes(connection=connection, tell=event_writer(connection), profiles=csi_profiles),
+        object_passes=replace(
+            object_passes(connection, csi_profiles, settings.environment), view=view
+        ),
     )
 
 
@@ -267,8 +271,8 @@ def _merged_children_lister(
         by_key = {child.key: child for child in list_stored(cluster)}
         for child in manifest_children:
             stored = by_key.get(child.key, child)
-            kept = {"context": stored.context, "uid": stored.uid} if stored.context else {}
-            by_key[child.key] = replace(child, cephx_status=stored.cephx_status, **kept)
+            stored_fields = {"context": stored.context, "uid": stored.uid} if stored.context else {}
+            by_key[child.key] = replace(child, cephx_status=stored.cephx_status, **stored_fields)
         return tuple(by_key.values())
 
     return children
@@ -324,6 +328,7 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
 
 
 def _is_free(lease: Lease) -> bool:
+    """Return whether no operator holds the Lease. False if we may not read it."""
     try:
         return not lease.holder()
     except ForbiddenError:
@@ -337,6 +342,7 @@ def _with_stored_settings(settings: Settings, connection: Connection) -> Setting
 
 
 def stored_settings(connection: Connection, operator_namespace: str) -> dict[str, str]:
+    """Return the settings in the operator's ConfigMap, or {} if we may not read it."""
     try:
         stored = connection.get(CONFIG_MAP, operator_namespace, SETTINGS) or {}
     except ForbiddenError:

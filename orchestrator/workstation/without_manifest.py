@@ -21,7 +21,7 @@ class Hosts:
     """Gathers facts from the hosts of an inventory. `scratch` is a folder for Ansible's files."""
 
     def __init__(
-        self, inventories: tuple[Path, ...], view: ProgressView, given: Passwords, scratch: Path
+        self, inventories: tuple[Path, ...], view: ProgressView, passwords: Passwords, scratch: Path
     ) -> None:
         self._interruption = on_hosts.Interruption()
         self.runner = Runner(
@@ -29,7 +29,7 @@ class Hosts:
             artifacts=scratch / "runs",
             on_progress=view.on_progress,
             canceled=self._interruption.event.is_set,
-            passwords=given,
+            passwords=passwords,
         )
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
@@ -48,7 +48,7 @@ class Hosts:
 
 
 def find_all_hosts(
-    inventories: tuple[Path, ...], view: ProgressView, given: Passwords
+    inventories: tuple[Path, ...], view: ProgressView, passwords: Passwords
 ) -> tuple[Facts, set[str], str]:
     """Return the facts, the names of the inventory's variables, and a new inventory if needed.
 
@@ -56,21 +56,24 @@ def find_all_hosts(
     may see only that there are containers, then cephadm's list of hosts, and then the container
     engines of those hosts.
     """
-    facts, variables = _gather_facts(inventories, view, given)
-    first, text = inventories[0].absolute(), ""
-    home = str(first if first.is_dir() else first.parent)
-    for _attempt in range(3 * inventory.is_needed(facts)):
-        if text != (text := inventory.text(facts, variables, home)):
+    facts, variables = _gather_facts(inventories, view, passwords)
+    first = inventories[0].absolute()
+    inventory_dir = str(first if first.is_dir() else first.parent)
+    text = ""
+    attempts = 3 if inventory.is_needed(facts) else 0
+    for _attempt in range(attempts):
+        previous_text, text = text, inventory.text(facts, variables, inventory_dir)
+        if text != previous_text:
             with tempfile.TemporaryDirectory() as scratch:
                 Path(scratch, INVENTORY).write_text(text, encoding="utf-8")
-                facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), view, given)
+                facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), view, passwords)
     return facts, {name for of_host in variables.values() for name in of_host}, text
 
 
 def _gather_facts(
-    inventories: tuple[Path, ...], view: ProgressView, given: Passwords
+    inventories: tuple[Path, ...], view: ProgressView, passwords: Passwords
 ) -> tuple[Facts, dict[str, dict[str, Any]]]:
     """Return the facts, and the inventory's variables."""
     with tempfile.TemporaryDirectory() as scratch:
-        hosts = Hosts(inventories, view, given, Path(scratch))
+        hosts = Hosts(inventories, view, passwords, Path(scratch))
         return hosts.facts(), hosts.runner.variables

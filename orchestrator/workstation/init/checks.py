@@ -51,9 +51,9 @@ def fatal_checks(hosts: Sequence[Host]) -> Iterator[Check]:
                 "hosts",
                 f"{host.name} has Ceph daemons; `orchestrator adopt` is for a cluster that exists",
             )
-    for name, same in grouped((host for host in hosts if host.reachable), short_name).items():
-        if len(same) > 1 or name == "localhost":
-            text = f"{name} is the host name of {join_limited([host.name for host in same])}"
+    for name, namesakes in grouped((host for host in hosts if host.reachable), short_name).items():
+        if len(namesakes) > 1 or name == "localhost":
+            text = f"{name} is the host name of {join_limited([host.name for host in namesakes])}"
             yield Check(
                 "FAILED",
                 "names",
@@ -61,7 +61,9 @@ def fatal_checks(hosts: Sequence[Host]) -> Iterator[Check]:
             )
         # Ansible would parse other characters as a range, a port or a template.
         elif not _HOST_NAME.fullmatch(name):
-            text = f"{same[0].name} calls itself {name!r}; give it a plain name with hostnamectl"
+            text = (
+                f"{namesakes[0].name} calls itself {name!r}; give it a plain name with hostnamectl"
+            )
             yield Check("FAILED", "names", text)
 
 
@@ -72,18 +74,19 @@ def shared_networks(hosts: Sequence[Host]) -> list[str]:
     equally fast.
     """
     all_addresses = [address for host in hosts for address in permanent_addresses(host)]
+    if len(hosts) <= 1:
+        return []
     network_by_interface: dict[str, str] = {}
-    for address in permanent_addresses(hosts[0]) if len(hosts) > 1 else ():
-        if len({other.ip for other in all_addresses if other.network == address.network}) >= len(
-            hosts
-        ):
-            network_by_interface.setdefault(
-                hosts[0].interfaces.get(str(address), str(address)), str(address.network)
-            )
+    for address in permanent_addresses(hosts[0]):
+        ips_in_network = {other.ip for other in all_addresses if other.network == address.network}
+        if len(ips_in_network) >= len(hosts):
+            interface = hosts[0].interfaces.get(str(address), str(address))
+            network_by_interface.setdefault(interface, str(address.network))
     return list(network_by_interface.values())
 
 
 def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
+    """Warn if the hosts share another network than the one that the mons will use."""
     networks, used = shared_networks(list(facts.hosts.values())), [mon.address for mon in plan.mons]
     others = [network for network in networks if not is_allowed_ip(used[0], [network], None)]
     if others:
@@ -97,7 +100,9 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
 
 def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     """Yield all checks for hosts that have passed `fatal_checks`."""
-    osds = Counter(decision.host for decision in plan.devices if decision.state is State.SELECTED)
+    osd_counts = Counter(
+        decision.host for decision in plan.devices if decision.state is State.SELECTED
+    )
     yield Check("ok", "names", join_limited(list(facts.hosts)))
     yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
     yield from (
@@ -109,9 +114,10 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     if not plan.steps:
         return
     yield from _check_mon_reachability(plan, facts, shell)
-    yield from _other_networks(plan, facts) if plan.mons else ()
-    tight = (note.message for note in plan.notices if note.code == "MemoryTight")
-    yield from _warnings("memory", tight, "4 GiB for each OSD, and 4 more")
+    if plan.mons:
+        yield from _other_networks(plan, facts)
+    memory_warnings = (note.message for note in plan.notices if note.code == "MemoryTight")
+    yield from _warnings("memory", memory_warnings, "4 GiB for each OSD, and 4 more")
     package_requests = (
         request
         for step in plan.steps
@@ -128,16 +134,25 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
         )
     else:
         yield Check("ok", "packages", f"Ceph {', '.join(sorted(versions - {''}))}")
-    text = f"{pluralize(osds.total(), 'empty disk')} on {pluralize(len(osds), 'host')}"
-    few = [f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"]
-    yield from _warnings("disks", few if len(osds) < COPIES else (), text)
-    for host in (host for host in facts.hosts.values() if not osds[host.name]):
-        loops = any(disk.type == "loop" for disk in host.devices) and not host.allow_loop_devices
-        advice = "; for a trial on loop devices, give --allow-loop-devices" if loops else ""
+    text = f"{pluralize(osd_counts.total(), 'empty disk')} on {pluralize(len(osd_counts), 'host')}"
+    too_few_hosts = [
+        f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"
+    ]
+    yield from _warnings("disks", too_few_hosts if len(osd_counts) < COPIES else (), text)
+    for host in facts.hosts.values():
+        if osd_counts[host.name]:
+            continue
+        has_unused_loops = (
+            any(disk.type == "loop" for disk in host.devices) and not host.allow_loop_devices
+        )
+        advice = (
+            "; for a trial on loop devices, give --allow-loop-devices" if has_unused_loops else ""
+        )
         yield Check("warning", "disks", f"{host.name} has no empty disk{advice}")
 
 
 def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
+    """Return a warning for each text, or one "ok" check with `otherwise` if there is no text."""
     return [Check("warning", topic, text) for text in texts] or [Check("ok", topic, otherwise)]
 
 
@@ -147,18 +162,23 @@ def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterat
     Skip mons whose firewall ports the first run will open.
     """
     hosts = facts.hosts.values()
-    opened = [host.name for host in hosts if host.firewall_managed and host.closed_ports]
-    addresses = [mon.address for mon in plan.mons if mon.host not in opened]
+    firewalled_hosts = [host.name for host in hosts if host.firewall_managed and host.closed_ports]
+    addresses = [mon.address for mon in plan.mons if mon.host not in firewalled_hosts]
     problems = list(_reach(addresses, facts, shell)) if addresses else []
     yield from problems
     if addresses and not problems:
         yield Check("ok", "networks", f"all hosts reach {join_limited(addresses)}")
     if plan.mons and not problems and not any(host.mon_ports for host in hosts):
-        how = f"the run opens the firewall of {join_limited(opened)}" if opened else "open"
+        how = (
+            f"the run opens the firewall of {join_limited(firewalled_hosts)}"
+            if firewalled_hosts
+            else "open"
+        )
         yield Check("ok", "ports", f"those of the mons are free, and {how}")
 
 
 def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[Check]:
+    """Yield a failed check for each host that cannot connect to port 3300 of the addresses."""
     command = shells.program("reach", *addresses)
     answers, errors = shells.outputs(
         facts.hosts, lambda host: shell.on_host(host, command, as_root=False)
@@ -171,6 +191,7 @@ def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[
 
 
 def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
+    """Yield warnings about clocks that are not synchronized or that differ too much."""
     answers, _ = shells.outputs(
         facts.hosts, lambda host: shell.on_host(host, _SYNCHRONIZED, as_root=False)
     )
@@ -186,25 +207,25 @@ def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
 
 def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
     """Yield a warning if two clocks certainly differ too much. `ranges` comes from `offset`."""
-    if ranges:
-        ahead, behind = (
-            max(ranges, key=lambda host: ranges[host][0]),
-            min(ranges, key=lambda host: ranges[host][1]),
-        )
-        if (seconds := ranges[ahead][0] - ranges[behind][1]) > _DRIFT_SECONDS:
-            yield f"{ahead} is {seconds:.2f} s ahead of {behind}, and mons allow {_DRIFT_SECONDS} s"
+    if not ranges:
+        return
+    ahead = max(ranges, key=lambda host: ranges[host][0])
+    behind = min(ranges, key=lambda host: ranges[host][1])
+    seconds = ranges[ahead][0] - ranges[behind][1]
+    if seconds > _DRIFT_SECONDS:
+        yield f"{ahead} is {seconds:.2f} s ahead of {behind}, and mons allow {_DRIFT_SECONDS} s"
 
 
 def offset(command: Sequence[str]) -> tuple[float, float]:
     """Return the lower and upper bound, in seconds, of how far a remote clock is ahead of ours."""
-    least, most = list[float](), list[float]()
+    lower_bounds, upper_bounds = list[float](), list[float]()
     with subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0
     ) as clock:
-        while clock.stdin and clock.stdout and len(most) < _CLOCK_SAMPLES:
+        while clock.stdin and clock.stdout and len(upper_bounds) < _CLOCK_SAMPLES:
             asked_at = time.time()
             clock.stdin.write(b"\n")
             remote_time = float(clock.stdout.readline())
-            least.append(remote_time - time.time())
-            most.append(remote_time - asked_at)
-    return max(least), min(most)
+            lower_bounds.append(remote_time - time.time())
+            upper_bounds.append(remote_time - asked_at)
+    return max(lower_bounds), min(upper_bounds)

@@ -1,6 +1,7 @@
-"""Gathers facts, drafts the inventory and manifests, and checks them with a trial plan.
+"""Drafts the inventory and manifests for `orchestrator init`, and checks them with a trial plan.
 
-Everything is written to a temporary folder, so no state is left behind.
+Facts are gathered twice: first by address, to learn the hosts' names and disks, and then with the
+drafted inventory. Everything is written to a temporary folder, so no state is left behind.
 """
 
 import json
@@ -39,22 +40,21 @@ Disks = Mapping[str, Sequence[tuple[Device, str]]]
 def examine(
     name: str, logins: Sequence[Variables], shared: Variables, view: ProgressView, given: Passwords
 ) -> tuple[dict[str, str], list[Check]]:
-    """Return the drafted files by path, and the checks. After a fatal check there are no files."""
-    login_by_address = {
-        str(login["ansible_host"])
-        + (f"-{login['ansible_port']}" if login["ansible_port"] else ""): login
-        for login in logins
-    }
+    """Return the drafted files by path, and the checks. After a fatal check there are no files.
+
+    `logins` has the connection variables of each host, and `shared` those of all hosts.
+    """
+    login_by_address = {_address_and_port(login): login for login in logins}
     with tempfile.TemporaryDirectory() as scratch:
-        first = _build_workstation(
-            Path(scratch), _texts(name, login_by_address, shared, {}), view, given
+        first_workstation = _build_workstation(
+            Path(scratch), _draft_files(name, login_by_address, shared, {}), view, given
         )
-        hosts = list(_gather_facts(first).hosts.values())
+        hosts = list(_gather_facts(first_workstation).hosts.values())
         if fatal := list(checks.fatal_checks(hosts)):
             return {}, fatal
         by_name = {checks.short_name(host): login_by_address[host.name] for host in hosts}
         disks = {checks.short_name(host): _disks(host) for host in hosts}
-        texts = _texts(name, by_name, shared, disks, checks.shared_networks(hosts))
+        texts = _draft_files(name, by_name, shared, disks, checks.shared_networks(hosts))
         workstation = _build_workstation(Path(scratch), texts, view, given)
         facts = _gather_facts(workstation)
         with ssh_shell.opened(workstation) as shell:
@@ -62,14 +62,21 @@ def examine(
             return texts, list(checks.of_plan(workstation.plan()[0], facts, shell))
 
 
+def _address_and_port(login: Variables) -> str:
+    """Return a temporary inventory name for a host whose hostname is not known yet."""
+    if login["ansible_port"]:
+        return f"{login['ansible_host']}-{login['ansible_port']}"
+    return str(login["ansible_host"])
+
+
 def _build_workstation(
-    folder: Path, texts: Mapping[str, str], view: ProgressView, given: Passwords
+    folder: Path, texts: Mapping[str, str], view: ProgressView, passwords: Passwords
 ) -> on_hosts.Workstation:
     (folder / INVENTORY).write_text(texts[INVENTORY], encoding="utf-8")
     manifests = {path: text for path, text in texts.items() if path != INVENTORY}
     manifest = parse_files(manifests, source=MANIFESTS, kinds=CHILDREN)
     home = files.Home(folder / "state")
-    return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
+    return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, passwords)
 
 
 def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
@@ -97,46 +104,45 @@ def _disks(host: Host) -> list[tuple[Device, str]]:
     Partitions and logical volumes are left out: even if they are empty, somebody created them for a
     purpose.
     """
-    tree, types = (
-        unusable_devices.Tree(host=host),
-        {"disk", "mpath", "loop" if host.allow_loop_devices else "disk"},
-    )
-    return [
-        (
-            disk,
-            next((text for _, text in unusable_devices.unusable_findings(disk, tree, None)), small),
-        )
-        for disk in host.devices
-        for small in [_TOO_SMALL if disk.size < unusable_devices.MINIMUM_BYTES else ""]
-        if disk.type in types and disk.size
-    ]
+    tree = unusable_devices.Tree(host=host)
+    types = {"disk", "mpath", "loop"} if host.allow_loop_devices else {"disk", "mpath"}
+    disks = []
+    for disk in host.devices:
+        if disk.type in types and disk.size:
+            size_problem = _TOO_SMALL if disk.size < unusable_devices.MINIMUM_BYTES else ""
+            problems = (text for _, text in unusable_devices.unusable_findings(disk, tree, None))
+            disks.append((disk, next(problems, size_problem)))
+    return disks
 
 
-def _texts(
+def _draft_files(
     name: str,
     hosts: Mapping[str, Variables],
     shared: Variables,
     disks: Disks,
     networks: Sequence[str] = (),
 ) -> dict[str, str]:
-    def filled(variables: Variables) -> Variables:
+    """Return the inventory and the manifests by path. Pools are drafted only with enough disks."""
+
+    def without_empty(variables: Variables) -> Variables:
         return {key: value for key, value in variables.items() if value}
 
     inventory = {
-        "vars": filled(shared),
-        "hosts": {host: filled(variables) for host, variables in hosts.items()},
+        "vars": without_empty(shared),
+        "hosts": {host: without_empty(variables) for host, variables in hosts.items()},
     }
-    counts = [sum(not why for _, why in listed) for listed in disks.values()]
+    usable_disks_per_host = [sum(not why for _, why in listed) for listed in disks.values()]
     values = {
         "name": name,
         "inventory": yaml.safe_dump({"all": inventory}, sort_keys=False, width=1000),
         "hosts": len(hosts),
         "disks": disks,
         "networks": networks,
-        "domain": "host" if sum(map(bool, counts)) >= checks.COPIES else "osd",
+        "domain": "host" if sum(map(bool, usable_disks_per_host)) >= checks.COPIES else "osd",
     }
     paths = [INVENTORY, f"{MANIFESTS}/cluster.yaml"]
-    paths += [f"{MANIFESTS}/storage.yaml"] if sum(counts) >= checks.COPIES else []
+    if sum(usable_disks_per_host) >= checks.COPIES:
+        paths.append(f"{MANIFESTS}/storage.yaml")
     return {path: _render(Path(path).name, values) for path in paths}
 
 

@@ -69,14 +69,14 @@ def gather(
         missing |= unanswered
     else:
         missing["ceph/"] = "the mons do not answer"
-    return orchestrator_files | {
-        name: without_secrets(text) for name, text in texts.items()
-    }, missing | failed
+    redacted = {name: without_secrets(text) for name, text in texts.items()}
+    return orchestrator_files | redacted, missing | failed
 
 
 def _orchestrator_files(
     workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts
 ) -> dict[str, str]:
+    """Return the files that the orchestrator itself provides, such as the plan and the status."""
     key, plan = workstation.cluster.key, workstation.plan()[0]
     if not facts.platform.stores_objects:  # in Kubernetes, the operator writes the status
         one_round.refresh_status(key, workstation.world)
@@ -104,6 +104,7 @@ def without_secrets(text: str) -> str:
 
 
 def write(file: Path, texts: Mapping[str, str]) -> None:
+    """Write the files into a new tar.gz archive. If that fails, remove the archive."""
     file.touch(mode=0o600, exist_ok=False)
     try:
         with tarfile.open(file, "w:gz", compresslevel=6) as archive:

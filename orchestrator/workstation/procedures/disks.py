@@ -30,9 +30,10 @@ def health(
         return shell.on_host(host, shells.program("disk", "smart", *paths))
 
     shell.connect(by_host)
+    texts, _errors = shells.outputs(by_host, command)
     return {
         (host, path): disk_health
-        for host, text in shells.outputs(by_host, command)[0].items()
+        for host, text in texts.items()
         for path, report in json.loads(text).items()
         if (disk_health := smart.read(report))
     }
@@ -51,6 +52,7 @@ def named(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
 def set_lights(
     shell: shells.Shell, disks: list[tuple[HostName, Device]], state: str
 ) -> list[dict[str, str]]:
+    """Turn the disks' locator LEDs "on" or "off", and return a row for each disk."""
     shell.connect({host for host, _ in disks})
     for host, disk in disks:
         try:
@@ -62,6 +64,7 @@ def set_lights(
 
 
 def _names(host: Host, disk: Device) -> set[str]:
+    """Return all names that users may give a disk: its serial number, its OSDs, and `host:path`."""
     paths = {disk.name, disk.path, disk.stable_path, *disk.links}
     on_volumes = (osd for osd in host.osds_lvm if paths.intersection(osd.devices))
     osds = {osd.id for osd in on_volumes if osd.fsid == host.conf.fsid}

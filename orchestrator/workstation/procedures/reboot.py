@@ -2,6 +2,9 @@
 
 Hosts are rebooted in groups, one group per round. Progress is stored as requests in the mons'
 config-key store, so that the same command can resume an interrupted reboot.
+
+A host is in maintenance mode (noout) while it reboots. The module `reboots` returns the reasons to
+wait as texts, in which "" means no reason.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -60,12 +63,10 @@ class Reboot:
         patience: WaitLimit,
         say: Callable[[str], None],
     ) -> None:
-        self._workstation, self._arguments, self._timeout, self._print = (
-            workstation,
-            arguments,
-            patience,
-            say,
-        )
+        self._workstation = workstation
+        self._arguments = arguments
+        self._timeout = patience
+        self._print = say
         workstation.world.memory.mode = planner.Restarts()  # don't apply manifest changes now
 
     @property
@@ -73,6 +74,7 @@ class Reboot:
         return mon_playbooks.gather_facts(self._workstation)
 
     def cancel(self) -> None:
+        """Give up the unfinished reboots: end their maintenance, and remove their requests."""
         unfinished = reboots.reboot_requests(self._facts)
         in_maintenance = (
             name for name in unfinished if decommissioning.host_request(self._facts, name)
@@ -81,7 +83,7 @@ class Reboot:
             name for name in in_maintenance if not reboots.foreign_request_reason(self._facts, name)
         ]
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, unfinished)))
-        self._store({}, unfinished)
+        self._update_requests({}, unfinished)
         self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
         for name in ended:
             self._print(f"{name}: its maintenance has ended, and noout is unset")
@@ -89,8 +91,8 @@ class Reboot:
     def propose(self) -> list[Group]:
         """Print the plan, and return the groups of hosts. Raises NotFoundError or RefusedError."""
         facts, arguments = self._facts, self._arguments
-        only_asking = arguments.if_needed and not arguments.before
-        names = reboots.choose_hosts(facts, arguments.names, only_asking=only_asking)
+        skips_unneeded = arguments.if_needed and not arguments.before
+        names = reboots.choose_hosts(facts, arguments.names, only_asking=skips_unneeded)
         for request in reboots.reboot_requests(facts).values():
             if missing_hooks := {*request.hooks} - {*arguments.request.hooks}:
                 raise RefusedError(
@@ -100,66 +102,76 @@ class Reboot:
             self._print("no host asks for a reboot")
             return rounds
         self._print(escaping.lines(reboots.plan_lines(facts, rounds)))
-        blockers = (
-            () if reboots.has_begun(facts, rounds[0][0]) else self._restart_blockers(rounds[0])
-        )
-        if why := next(filter(None, blockers), ""):
-            self._print(f"the first round must wait: {why}")
+        if not reboots.has_begun(facts, rounds[0][0]):
+            why = next(filter(None, self._restart_blockers(rounds[0])), "")
+            if why:
+                self._print(f"the first round must wait: {why}")
         return rounds
 
     def carry_out(self, rounds: Sequence[Group]) -> None:
+        """Store a request for each host, unless a reboot is resumed. Then reboot each group."""
         if not reboots.reboot_requests(self._facts):
-            self._store({name: self._arguments.request for group in rounds for name in group})
+            self._update_requests(
+                {name: self._arguments.request for group in rounds for name in group}
+            )
         for group in rounds:
             self._reboot_group(group)
 
     def _reboot_group(self, group: Group) -> None:
+        """Reboot one group, or resume its reboot. Once it serves again, end its maintenance."""
         began, arguments, names = self._timeout.clock(), self._arguments, ", ".join(group)
-        if is_resumed := reboots.has_begun(self._facts, group[0]):
-            down = {name: reboots.reboot_requests(self._facts)[name] for name in group}
+        is_resumed = reboots.has_begun(self._facts, group[0])
+        if is_resumed:
+            rebooted = {name: reboots.reboot_requests(self._facts)[name] for name in group}
         else:
-            down = self._start_reboot(group)
-        self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, down))
+            rebooted = self._start_reboot(group)
+        self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted))
         if arguments.after:
-            self._play(arguments.after, group)
-            self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, down))
+            self._run_hook(arguments.after, group)
+            self._wait(
+                f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted)
+            )
         self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, group)))
-        if down and not is_resumed:
+        if rebooted and not is_resumed:
             last = LastReboot(seconds=round(self._timeout.clock() - began))
-            self._write({StoredRequests.last_reboot.key: last.document}, _LAST_REBOOT_EXPIRY_DAYS)
-        self._store({}, group)
-        self._print(f"{names}: {'back and serving' if down else 'needs no reboot'}")
+            self._write_to_mon_store(
+                {StoredRequests.last_reboot.key: last.document}, _LAST_REBOOT_EXPIRY_DAYS
+            )
+        self._update_requests({}, group)
+        self._print(f"{names}: {'back and serving' if rebooted else 'needs no reboot'}")
 
     def _start_reboot(self, group: Group) -> dict[HostName, RebootRequest]:
         """Put the hosts into maintenance and reboot them.
 
         Return the requests of the rebooted hosts.
         """
-        arguments, why = self._arguments, f"{', '.join(group)} may not stop"
-        self._wait(why, lambda: self._try_maintenance(group))
-        served = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
+        arguments, failure_text = self._arguments, f"{', '.join(group)} may not stop"
+        self._wait(failure_text, lambda: self._try_maintenance(group))
+        serving_daemons = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._print(f"{', '.join(active)}: handing over to standbys on other hosts")
             self._require_ok(self._apply_changes(reboots.hand_over(self._facts, group)))
         if arguments.before:
-            self._wait(why, lambda: reboots.unsettled_reasons(self._facts))
-            self._play(arguments.before, group)
+            self._wait(failure_text, lambda: reboots.unsettled_reasons(self._facts))
+            self._run_hook(arguments.before, group)
         if active or arguments.before:
-            self._wait(why, lambda: self._try_maintenance(group))
+            self._wait(failure_text, lambda: self._try_maintenance(group))
         hosts = (self._facts.hosts[name] for name in group)
-        down = {
+        to_reboot = {
             host.name: replace(
-                arguments.request, boot=reboots.boot_marker(host), daemons=tuple(served[host.name])
+                arguments.request,
+                boot=reboots.boot_marker(host),
+                daemons=tuple(serving_daemons[host.name]),
             )
             for host in hosts
             if host.wants_reboot or not arguments.if_needed
         }
-        if down:
-            self._store(down)
-            self._print(f"{', '.join(down)}: rebooting")
-            self._run("reboot.yml", tuple(down))
-        return down
+        if to_reboot:
+            self._update_requests(to_reboot)
+            self._print(f"{', '.join(to_reboot)}: rebooting")
+            self._run_playbook("reboot.yml", tuple(to_reboot))
+        return to_reboot
 
     def _try_maintenance(self, group: Group) -> Iterator[str]:
         """Yield the reasons why these hosts may not stop yet.
@@ -184,6 +196,7 @@ class Reboot:
             yield "; ".join(failure.message for failure in outcome.failures) or "no answer"
 
     def _restart_blockers(self, group: Group) -> Iterator[str]:
+        """Yield for each daemon of the group why it may not stop now, or "". --force skips this."""
         facts = self._facts
         if not self._arguments.force:
             gate = Gate(spec=self._workstation.cluster.spec, view=View.of(facts), own_hosts=group)
@@ -203,45 +216,52 @@ class Reboot:
             if clock() >= until:
                 raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
             if why != last_reason:
-                self._print(f"  waiting: {(last_reason := why)}")
+                self._print(f"  waiting: {why}")
+                last_reason = why
             self._timeout.sleep(_PAUSE_SECONDS)
             self._workstation.world.cache.facts.clear()
 
-    def _apply_changes(self, works: Iterable[DecommissionChange]) -> Outcome | None:
+    def _apply_changes(self, changes: Iterable[DecommissionChange]) -> Outcome | None:
+        """Apply changes such as the start of a maintenance. Return None if there are none."""
         plan = self._workstation.plan()[0]
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
-        step = next(work.steps(plan.layout, works), None)
+        step = next(work.steps(plan.layout, changes), None)
         return self._workstation.request(step) if step else None
 
-    def _store(self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()) -> None:
+    def _update_requests(
+        self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()
+    ) -> None:
+        """Store the `new` reboot requests, and remove those of the hosts in `done`."""
         key = StoredRequests.reboots.key
         stored = {key(name): request.document for name, request in new.items()}
-        self._write(stored, _REQUEST_EXPIRY_DAYS, [key(name) for name in done])
+        self._write_to_mon_store(stored, _REQUEST_EXPIRY_DAYS, [key(name) for name in done])
 
-    def _write(
+    def _write_to_mon_store(
         self, stored: Mapping[str, object], days: int, removed: Collection[str] = ()
     ) -> None:
-        given = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
+        extra = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
         why = f"the mons have no quorum; {GO_ON}"
-        mon_playbooks.gather_and_run(self._workstation, "request.yml", given, without_quorum=why)
+        mon_playbooks.gather_and_run(self._workstation, "request.yml", extra, without_quorum=why)
 
-    def _play(self, playbook: Path, group: Group) -> None:
+    def _run_hook(self, playbook: Path, group: Group) -> None:
         self._print(f"{', '.join(group)}: running {playbook}")
-        self._run(str(playbook.resolve()), group)
+        self._run_playbook(str(playbook.resolve()), group)
 
-    def _run(self, playbook: str, group: Group) -> None:
+    def _run_playbook(self, playbook: str, group: Group) -> None:
         variables = Variables(
             playbook=playbook, targets=group, hosts={name: {} for name in group}, extra={}
         )
         with self._workstation.interruption.catch_signals():
             outcome = self._workstation.world.ansible.apply(variables)
-        for failure in (
+        # A failure without a task means that the playbook has not addressed this host at all.
+        skipped = [
             failure for failure in outcome.failures if failure.host in group and not failure.task
-        ):
+        ]
+        for failure in skipped:
             text = f"{playbook} has no task for {failure.host}; write `hosts: all`"
-            unplayed = replace(failure, message=text)
-            mon_playbooks.require_ok(self._workstation, replace(outcome, failures=(unplayed,)))
+            explained = replace(failure, message=text)
+            mon_playbooks.require_ok(self._workstation, replace(outcome, failures=(explained,)))
         self._require_ok(outcome)
 
     def _require_ok(self, outcome: Outcome | None) -> None:

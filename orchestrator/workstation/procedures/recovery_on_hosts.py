@@ -1,4 +1,9 @@
-"""Carries out `orchestrator recover` on hosts. `planning.recovery` makes its decisions."""
+"""Carries out `orchestrator recover` on hosts. `planning.recovery` makes its decisions.
+
+A recovery restores the mons after they have lost their quorum or their stores. It leaves a marker
+on the first mon's host until it has finished, so that it can be resumed. `scan.begun` reports that
+marker.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -58,6 +63,7 @@ class Recover:
             passphrases=backup.passphrases if backup else {},
         )
         with workstation.interruption.catch_signals():
+            # With a quorum, the mon stores need not be read; only the marker matters.
             scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
         self._scans = scans
         self._require_ok(outcome)
@@ -71,6 +77,7 @@ class Recover:
         return on_hosts.plan(workstation.cluster.spec, facts, scans, recovery_inputs)
 
     def carry_out(self, plan: Recovery, owner: Owner) -> None:
+        """Run the plan's steps under the cluster lock, and release the lock afterwards."""
         with self.workstation.interruption.catch_signals():
             try:
                 for number, step in enumerate(plan.steps, 1):
@@ -91,10 +98,12 @@ class Recover:
         notices = tuple(
             notice for notice in run.plan.notices if notice.code != "RecoveryUnfinished"
         )
-        first = plan.first and plan.first.host
-        begun = [host for host, scan in self._scans.items() if scan.begun or host == first]
+        first_mon_host = plan.first.host if plan.first else None
+        marked_hosts = [
+            host for host, scan in self._scans.items() if scan.begun or host == first_mon_host
+        ]
         self._require_ok(
-            self._runner.run(plan, RecoveryStep(StepKind.END, {host: {} for host in begun}))
+            self._runner.run(plan, RecoveryStep(StepKind.END, {host: {} for host in marked_hosts}))
         )
         return replace(run, plan=replace(run.plan, blocked=blocked, notices=notices))
 
@@ -116,6 +125,7 @@ class Recover:
         return mon_playbooks.gather_facts(self.workstation)
 
     def _require_ok(self, outcome: Outcome) -> None:
+        """Print the hosts' new notes. Raise an error if the step failed or the lock was taken."""
         for host, answer in outcome.recovery.items():
             for note in answer.get("notes", ()):
                 if (host, note) not in self._printed_notes:

@@ -1,4 +1,10 @@
-"""Carries out `orchestrator recover` in Kubernetes. `planning.recovery` makes its decisions."""
+"""Carries out `orchestrator recover` in Kubernetes. `planning.recovery` makes its decisions.
+
+There are two kinds of plan. A `Recovery` restores the cluster from mon stores that still exist on
+the nodes (`kept`), and drops the other mons (`others`). A `Rebuild` first creates a new mon store
+from the OSDs. `runner.known` has what the namespace still knows of the cluster; its "fsid" is empty
+if the Secret rook-ceph-mon is lost.
+"""
 
 import json
 import time
@@ -62,28 +68,29 @@ class Recover:
         The user may take long to confirm. So the nodes are scanned again afterwards, and if the
         plan has changed, the user is asked again.
         """
-        confirmed = ""
+        confirmed_plan = ""
         while True:
             runner = connect()
             if blocker := next(_blockers(runner, self.backup), None):
                 raise RefusedError(blocker)
-            first = "for the stores of its mons on the nodes"
-            aim = "whether that still holds" if confirmed else first
+            aim = "for the stores of its mons on the nodes"
+            if confirmed_plan:
+                aim = "whether that still holds"
             self.say(f"{key_of(runner.cluster)}: looking {aim}")
             with runner.scanning_nodes():
-                text, carry_out = self._plan(runner)
-                if text != confirmed:
-                    self.say("\n".join((text, *self._warnings(runner))))
+                plan_text, carry_out = self._plan(runner)
+                if plan_text != confirmed_plan:
+                    self.say("\n".join((plan_text, *self._warnings(runner))))
                 if check:
                     return runner.cluster
-                if ask is None or text == confirmed:
+                if ask is None or plan_text == confirmed_plan:
                     carry_out()
                     return runner.cluster
             ask(key_of(runner.cluster).name)
-            confirmed = text
+            confirmed_plan = plan_text
 
     def _warnings(self, runner: NodeRecoveryRunner) -> Iterator[str]:
-        if _label(runner.cluster) == PAUSED_WITH_BACKUP and not runner.backup:
+        if _pause_label(runner.cluster) == PAUSED_WITH_BACKUP and not runner.backup:
             yield "warning: an unfinished recovery began with a backup; give it again with --from"
         elif _is_unfinished(runner):
             yield "note: this goes on with an unfinished recovery"
@@ -97,9 +104,8 @@ class Recover:
         """Return the plan's text, and the function that carries it out."""
         fsid = self.backup.fsid if self.backup else _fsid(runner)
         fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
-        if len(fsids) == 1 and not any(
-            store.answers and not store.is_blank for store in runner.stores
-        ):
+        has_usable_store = any(store.answers and not store.is_blank for store in runner.stores)
+        if len(fsids) == 1 and not has_usable_store:
             runner.scan_osds(fsids.pop())
         self.say(escaping.lines(sorted(_scan_result_lines(runner))))
         inputs = RecoveryInputs(
@@ -116,7 +122,7 @@ class Recover:
     def _rebuild(
         self, runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs
     ) -> None:
-        _set_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
+        _set_pause_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
         self.say("stopping the daemons, and making the store; that takes some minutes")
         store, notes = runner.rebuild(plan, fsid, inputs, self.copy)
         for note in notes:
@@ -124,14 +130,16 @@ class Recover:
         self._restore(runner, Recovery(kept=(store,), others=(), forced=False), "")
 
     def _restore(self, runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> None:
+        """Pause the operator, restore the mons' Kubernetes objects, and resume the operator."""
         keys = runner.keys(recovery.kept[0], self.warn)
         runner.reserve_addresses(recovery)
-        _set_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
+        _set_pause_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
         runner.carry_out(recovery, keys, copy)
-        _set_label(runner, None)
+        _set_pause_label(runner, None)
 
 
 def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str]:
+    """Yield the reasons why this command cannot recover the cluster."""
     spec, api = runner.cluster["spec"], runner.api
     if value_at(spec, "external", "enable"):
         yield "the cluster is external; recover it where its mons are"
@@ -241,14 +249,15 @@ def _names(mons: Collection[str]) -> str:
 
 
 def _is_unfinished(runner: NodeRecoveryRunner) -> bool:
-    return _label(runner.cluster) in {PAUSED, PAUSED_WITH_BACKUP}
+    return _pause_label(runner.cluster) in {PAUSED, PAUSED_WITH_BACKUP}
 
 
-def _label(cluster: Raw) -> object:
+def _pause_label(cluster: Raw) -> object:
     return value_at(cluster, "metadata", "labels", DO_NOT_RECONCILE)
 
 
-def _set_label(runner: NodeRecoveryRunner, value: str | None) -> None:
+def _set_pause_label(runner: NodeRecoveryRunner, value: str | None) -> None:
+    """Pause the operator, or resume it with None. Do nothing if the CephCluster is not applied."""
     if uid_of(runner.cluster):
         key, body = key_of(runner.cluster), {"metadata": {"labels": {DO_NOT_RECONCILE: value}}}
         runner.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)

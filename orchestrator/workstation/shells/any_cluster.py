@@ -26,21 +26,28 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
     `login` has Ansible's connection variables, and `more` has further arguments for ssh.
     """
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
+    # find_ceph.sh looks for a working `ceph` command, and runs ask_ceph.sh (its $1) with it.
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
-    options = [*more, *(["-l", user] if user else []), *(["-p", str(port)] if port else [])]
-    is_here = host == "localhost" and not (user or port)
+    options = list(more)
+    if user:
+        options += ["-l", user]
+    if port:
+        options += ["-p", str(port)]
+    is_local = host == "localhost" and not (user or port)
     if passwords != NONE:
         variables = {**login, "ansible_ssh_common_args": shlex.join(more)}
-        variables["ansible_connection"] = "local" if is_here else "ssh"
-        done = _with_passwords(host, variables, passwords, script)
+        variables["ansible_connection"] = "local" if is_local else "ssh"
+        process = _with_passwords(host, variables, passwords, script)
+    elif is_local:
+        process = _run(["sh", "-s"], script)
     else:
-        done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
-    if done.returncode == _SSH_FAILED:
-        unreachable = f"{host} is no file, and SSH does not reach it: {_stderr_tail(done)}"
-        raise UnreachableError(str(failures.explained(done.stderr) or unreachable))
-    if done.returncode:
-        raise UnreachableError(f"on {host}, {_why_no_answer(done)}")
-    return done.stdout
+        process = _over_ssh(host, options, script)
+    if process.returncode == _SSH_FAILED:
+        unreachable = f"{host} is no file, and SSH does not reach it: {_stderr_tail(process)}"
+        raise UnreachableError(str(failures.explained(process.stderr) or unreachable))
+    if process.returncode:
+        raise UnreachableError(f"on {host}, {_why_no_answer(process)}")
+    return process.stdout
 
 
 def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.CompletedProcess[str]:
@@ -91,9 +98,11 @@ def _why_no_answer(done: subprocess.CompletedProcess[str]) -> str:
         return "no admin's key is accepted; name a host that has one, such as cephadm's `_admin`"
     if "timed out" in done.stderr:
         return "the mons do not answer, so they may have no quorum; bring back those that are down"
+    stderr = _stderr_tail(done)
+    quoted_stderr = f". It said: {stderr}" if stderr else ""
     return (
         "no `ceph` with an admin's key gets an answer from the mons; name a host where `ceph -s` "
-        f"or `cephadm shell` works{_stderr_tail(done) and '. It said: '}{_stderr_tail(done)}"
+        f"or `cephadm shell` works{quoted_stderr}"
     )
 
 
@@ -123,14 +132,14 @@ def _script(name: str) -> str:
 
 
 def _run(
-    command: Sequence[str], given: str, environment: Mapping[str, str] = os.environ
+    command: Sequence[str], stdin: str, environment: Mapping[str, str] = os.environ
 ) -> subprocess.CompletedProcess[str]:
     if not shutil.which(command[0], path=environment.get("PATH")):
         raise UnreachableError(f"this needs the program {command[0]}; install it")
     try:
         return subprocess.run(
             command,
-            input=given,
+            input=stdin,
             env=environment,
             capture_output=True,
             errors="replace",

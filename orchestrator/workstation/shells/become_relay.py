@@ -57,7 +57,11 @@ def remote_script(template: str, words: Sequence[str]) -> str:
 
 
 def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dict[int, bytes]:
-    """Answer the password prompt. Return the program's output so far, by file descriptor."""
+    """Answer the password prompt. Return the program's output so far, by file descriptor.
+
+    `sink` is the child's input, and `sources[0]` its standard output. First wait for the success
+    message of sudo or su. Then send _GO, and wait until the remote script answers _READY.
+    """
     received = dict.fromkeys(sources, b"")
     password, success = become["password"].encode(), become["success"].encode()
     is_answered = False
@@ -77,13 +81,17 @@ def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dic
 
 
 def _is_prompt(text: bytes, prompt: str) -> bool:
+    """Return whether the text asks for a password. Without a known prompt, a colon counts."""
     if prompt:
         return prompt.encode() in text
     return text.removesuffix(b" ").endswith(_COLONS)
 
 
 def _receive(received: dict[int, bytes], become: Mapping[str, str]) -> int:
-    """Add the next chunk to `received`, and return its source."""
+    """Add the next chunk to `received`, and return its source.
+
+    Raise RefusedError with the output so far if all sources have ended or stay silent.
+    """
     open_sources = list(received)
     while open_sources and (ready := select.select(open_sources, (), (), _SILENT_SECONDS)[0]):
         if chunk := _read(ready[0]):
@@ -107,6 +115,7 @@ def _read(source: int) -> bytes:
 
 
 def _copy(source: int, sink: int, first: bytes = b"", *, closes: Sequence[int] = ()) -> None:
+    """Write `first` to `sink`, then copy from `source` until it ends. Then close `closes`."""
     with suppress(OSError):
         chunk = first
         while chunk := chunk or _read(source):
@@ -126,23 +135,23 @@ def _copy_in_thread(
 
 
 def _with_pipes(command: Sequence[str], become: Mapping[str, str]) -> int:
-    (child_stdin, sink), (output, child_stdout), (errors, child_stderr) = (
-        os.pipe(),
-        os.pipe(),
-        os.pipe(),
-    )
+    """Run the command with pipes, log in, relay the streams, and return its exit code."""
+    child_stdin, sink = os.pipe()
+    output, child_stdout = os.pipe()
+    errors, child_stderr = os.pipe()
     child = subprocess.Popen(command, stdin=child_stdin, stdout=child_stdout, stderr=child_stderr)
     for descriptor in (child_stdin, child_stdout, child_stderr):
         os.close(descriptor)
-    early = _log_in(become, sink, (output, errors))
+    first_output = _log_in(become, sink, (output, errors))
     _copy_in_thread(0, sink, closes=[sink])
-    error_copy = _copy_in_thread(errors, 2, early[errors], closes=[errors])
-    _copy(output, 1, early[output], closes=[output])
+    error_copy = _copy_in_thread(errors, 2, first_output[errors], closes=[errors])
+    _copy(output, 1, first_output[output], closes=[output])
     error_copy.join()
     return child.wait()
 
 
 def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
+    """Run the command in a pty, log in, relay the user's terminal, and return its exit code."""
     mode, size = termios.tcgetattr(0), termios.tcgetwinsize(0)
     pid, terminal = pty.fork()
     if not pid:
@@ -151,11 +160,11 @@ def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
     signal.signal(
         signal.SIGWINCH, lambda *_: termios.tcsetwinsize(terminal, termios.tcgetwinsize(0))
     )
-    early = _log_in(become, terminal, (terminal,))
+    first_output = _log_in(become, terminal, (terminal,))
     tty.setraw(0, termios.TCSADRAIN)
     try:
         _copy_in_thread(0, terminal)
-        _copy(terminal, 1, early[terminal])
+        _copy(terminal, 1, first_output[terminal])
     finally:
         termios.tcsetattr(0, termios.TCSADRAIN, mode)
     return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
@@ -169,7 +178,8 @@ def main() -> NoReturn:
         login_server.sendall(f"{json.dumps({'name': name})}\n".encode())
         become = json.loads(login_server.makefile().readline())["become"]
     try:
-        code = (_with_terminal if streams == "terminal" else _with_pipes)(command, become)
+        run = _with_terminal if streams == "terminal" else _with_pipes
+        code = run(command, become)
     except (RefusedError, OSError) as error:
         os.write(2, f"Error: {error}\n".encode())
         code = 1

@@ -35,6 +35,7 @@ class PodShell:
         """Do nothing, because each call of kubectl opens its own connection."""
 
     def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
+        """Return a command that runs `words` in an OSD's pod on that node, which sees its disks."""
         for pod in filter(is_running, self._daemon_pods):
             if (
                 pod["spec"]["nodeName"] in self._node_names(host)
@@ -48,6 +49,7 @@ class PodShell:
         )
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+        """Return a command that runs a Ceph program as client.admin, in the operator's pod."""
         command = ["sh", "-c", _WITH_CONF, self.namespace, *words]
         if not self.kubeconfig:  # this is the operator's pod
             return command
@@ -77,21 +79,28 @@ class PodShell:
         )
 
     def completed(self, rows: Sequence[Row]) -> list[Row]:
-        return [whole for row in rows for whole in list(self._rows_of_pods(row)) or [row]]
+        """Replace each daemon's row with one row for each of its pods, if it has any."""
+        completed_rows: list[Row] = []
+        for row in rows:
+            pod_rows = list(self._rows_of_pods(row))
+            completed_rows += pod_rows or [row]
+        return completed_rows
 
     def _rows_of_pods(self, row: Row) -> Iterator[Row]:
         """Yield a row for each pod of the daemon. The gateways of a store share one name."""
-        for pod in (pods := self._pods_of(row)):
+        pods = self._pods_of(row)
+        for pod in pods:
             ready = jmespath.search("status.conditions[?type=='Ready' && status=='True']", pod)
-            began = parse_time(
-                _main_status(pod).get("state", {}).get("running", {}).get("startedAt")
-            )
+            status = _main_status(pod)
+            began = parse_time(status.get("state", {}).get("running", {}).get("startedAt"))
+            if began and row.host:  # without a host the node is down, and the pod's state is stale
+                state = "running"
+            else:
+                state = text_at(status, "state", "waiting", "reason") or row.state
             yield replace(
                 row,
                 host=pod["spec"].get("nodeName"),
-                state="running"
-                if began and row.host  # the state of a pod is stale if its node is down
-                else text_at(_main_status(pod), "state", "waiting", "reason") or row.state,
+                state=state,
                 serves=bool(ready) if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,

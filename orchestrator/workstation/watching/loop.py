@@ -79,6 +79,9 @@ class Watch:
     """The loop of `run --watch`: it makes one cluster match its manifest and inventory.
 
     The loop runs until a signal ends it.
+
+    `ways` has the callbacks of the command. `signals.ended` is the number of the signal that ends
+    the loop, and `signals.again` is set by SIGHUP.
     """
 
     manifest: str
@@ -205,11 +208,12 @@ class Watch:
     def _poll_files(self) -> None:
         """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
         self.notifier.alive()
-        now = self._file_fingerprints()
-        settled, self._last_fingerprints = now == self._last_fingerprints, now
-        if settled and now != self._accepted_fingerprints:
-            self._cancel_outdated_run(inventory=now[1] != self._accepted_fingerprints[1])
-            self._accepted_fingerprints = now
+        fingerprints = self._file_fingerprints()
+        is_stable = fingerprints == self._last_fingerprints
+        self._last_fingerprints = fingerprints
+        if is_stable and fingerprints != self._accepted_fingerprints:
+            self._cancel_outdated_run(inventory=fingerprints[1] != self._accepted_fingerprints[1])
+            self._accepted_fingerprints = fingerprints
             self._changed = True
         if self._current_run and self.signals.ended:
             self._current_run.workstation.interruption.event.set()
@@ -232,6 +236,7 @@ class Watch:
             current_run.workstation.interruption.event.set()
 
     def _file_fingerprints(self) -> tuple[str, str]:
+        """Return two hashes: that of the manifest's files, and that of the inventories."""
         return of_files(self.ways.files()), fingerprint(self.inventories)
 
     def _report_status(self, text: str) -> None:

@@ -26,6 +26,7 @@ def _lines(*command: str) -> Iterator[bytes]:
 
 
 def _file_of(unit: str, entity: str) -> Path:
+    """Return the log file of a daemon, from its systemd unit and its Ceph name, such as osd.1."""
     if not entity:  # a program that is not a Ceph daemon logs only to the journal
         return Path(os.devnull)
     fsid = unit.partition("@")[0].partition("-")[2]
@@ -38,6 +39,7 @@ def _file_of(unit: str, entity: str) -> Path:
 
 
 def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
+    """Yield the last `tail` lines, or all lines of the rotated files changed since `start`."""
     last = list(_lines("tail", f"--lines={tail}", str(file))) if tail >= 0 else []
     if len(last) == tail:  # enough lines; avoid reading gigabytes of logs
         yield from last
@@ -61,13 +63,17 @@ def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
 
 
 def main(unit: str, entity: str, since: int, tail: int, follow: int) -> None:
-    start, file = int(time.time()) - since if since else 0, _file_of(unit, entity)
+    """Print the log. `since` is in seconds (0: no limit), and `tail` in lines (-1: no limit)."""
+    start = int(time.time()) - since if since else 0
+    file = _file_of(unit, entity)
     journal = ("journalctl", "--quiet", "--no-hostname", "--output=short-iso-precise", "-u", unit)
-    of_unit = _lines(*journal, f"--lines={tail}" if tail >= 0 else f"--since=@{max(start, 0)}")
-    first = time.strftime("%Y-%m-%dT%H:%M:%S", time.localtime(start)).encode()
-    both = map(_stamped, (of_unit, _file_lines(file, start, tail)))
-    merged = heapq.merge(*both, key=lambda pair: pair[0])
-    lines = (line for stamp, line in merged if stamp >= first)
+    journal_lines = _lines(
+        *journal, f"--lines={tail}" if tail >= 0 else f"--since=@{max(start, 0)}"
+    )
+    start_stamp = time.strftime("%Y-%m-%dT%H:%M:%S", time.localtime(start)).encode()
+    stamped_logs = map(_stamped, (journal_lines, _file_lines(file, start, tail)))
+    merged = heapq.merge(*stamped_logs, key=lambda pair: pair[0])
+    lines = (line for stamp, line in merged if stamp >= start_stamp)
     sys.stdout.buffer.writelines(deque(lines, tail) if tail >= 0 else lines)
     sys.stdout.flush()
     if follow:
