@@ -54,11 +54,15 @@ def prometheus_hosts(annotations: Annotations) -> list[str]:
 
 
 def hosts_in(annotations: Annotations, name: str) -> list[str]:
+    """Return the host names in an annotation, which commas or spaces separate."""
     return list(dict.fromkeys(annotations.get(name, "").replace(",", " ").split()))
 
 
 def has_host_metrics(annotations: Annotations) -> bool:
-    return annotations.get(HOST_METRICS, "true" if prometheus_hosts(annotations) else "") == "true"
+    """Return whether hosts export metrics. By default they do if Prometheus is requested."""
+    if HOST_METRICS in annotations:
+        return annotations[HOST_METRICS] == "true"
+    return bool(prometheus_hosts(annotations))
 
 
 def mistakes(annotations: Annotations) -> Iterator[tuple[str, str, str]]:

@@ -50,6 +50,10 @@ def descriptions(variables: object) -> dict[str, Mapping[str, str]]:
     """Search a playbook's variables for config hashes, and return the settings of each hash."""
     if isinstance(variables, Description):
         return {str(variables): variables.settings}
-    items = list(variables.values()) if isinstance(variables, Mapping) else variables
-    nested = map(descriptions, items) if isinstance(items, list | tuple) else ()
-    return {config_hash: settings for inner in nested for config_hash, settings in inner.items()}
+    if isinstance(variables, Mapping):
+        return descriptions(list(variables.values()))
+    settings_by_hash: dict[str, Mapping[str, str]] = {}
+    if isinstance(variables, list | tuple):
+        for item in variables:
+            settings_by_hash |= descriptions(item)
+    return settings_by_hash

@@ -80,11 +80,11 @@ class OperatorSettings:
         if not self.on_host_network:
             return dict(raw)
         spec = raw.get("spec") or {}
-        bare = spec
+        cleaned_spec = spec
         for path in OWN_NETWORKS:
-            bare = _without_path(bare, path)
-        network = {**(bare.get("network") or {}), "provider": "host"}
-        return {**raw, "spec": {**bare, "network": network}}
+            cleaned_spec = _without_path(cleaned_spec, path)
+        network = {**(cleaned_spec.get("network") or {}), "provider": "host"}
+        return {**raw, "spec": {**cleaned_spec, "network": network}}
 
     @property
     def told(self) -> dict[str, Any]:
@@ -132,8 +132,10 @@ def _without_path(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
     """Return a copy of a nested mapping without the value at the given path."""
     name, rest = path[0], path[1:]
     inner = section.get(name)
-    if not rest or not isinstance(inner, Mapping):
-        return {key: value for key, value in section.items() if rest or key != name}
+    if not rest:
+        return {key: value for key, value in section.items() if key != name}
+    if not isinstance(inner, Mapping):
+        return dict(section)
     return {**section, name: _without_path(inner, rest)}
 
 

@@ -111,7 +111,7 @@ class Change:
 
     @property
     def warning(self) -> str:
-        return self.risk and f"with the new {self.subject}, {self.risk}"
+        return f"with the new {self.subject}, {self.risk}" if self.risk else ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -668,9 +668,9 @@ class DecommissionStep(ObjectStep):
     def without(self, dropped: Collection[Change]) -> "DecommissionStep":
         """Return the step without these changes. It needs one role task per change, in order."""
         pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
-        kept = {change: task for change, task in pairs if change not in dropped}
-        roles = {"retirement": {"retirement_orders": list(kept.values())}}
-        return replace(self, changes=tuple(kept), roles=roles)
+        remaining = {change: task for change, task in pairs if change not in dropped}
+        roles = {"retirement": {"retirement_orders": list(remaining.values())}}
+        return replace(self, changes=tuple(remaining), roles=roles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,6 +19,7 @@ def _by_name(facts: Facts) -> Mapping[str, UnreadableSecret]:
 
 
 def find(name: str, facts: Facts) -> UnreadableSecret | None:
+    """Return why a Secret is unreadable, or None. The entry `ALL` applies to every Secret."""
     return (_by_name(facts).get(name) or _by_name(facts).get(ALL)) if name else None
 
 
@@ -29,6 +30,7 @@ def refusal(name: str, user: str, facts: Facts) -> Reason | None:
 
 
 def reason(name: str, user: str, unreadable: UnreadableSecret) -> Reason:
+    """Build the message about an unreadable Secret. `user` names the blocked service, or is ""."""
     subject = Subject(Noun.SECRET, name)
     remedy = "give the plain value" if unreadable.encrypted else "correct it in ceph_secrets"
     text = f"the {subject} cannot be used" if name else "no Secret can be used"

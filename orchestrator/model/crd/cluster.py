@@ -12,7 +12,6 @@ CEPH_CLUSTER = Kind(
     spec=CephClusterSpec,
     status=Status,
     # Show Rook's columns in Rook's order, because scripts parse the output of `kubectl get`.
-    # them.
     columns=(
         Column("DataDirHostPath", ".spec.dataDirHostPath", "Directory used on the nodes"),
         Column("MonCount", ".spec.mon.count", "Number of mons"),
@@ -23,6 +22,7 @@ CEPH_CLUSTER = Kind(
         Column("External", ".spec.external.enable", type="boolean"),
         Column("FSID", ".status.ceph.fsid", "Ceph's id of the cluster"),
     ),
+    # The paths at which the API server keeps unknown fields.
     opened=frozenset(
         {
             "annotations",

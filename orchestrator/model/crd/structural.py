@@ -9,7 +9,7 @@ from typing import Any
 from pydantic import BaseModel
 
 _FORMATS = {(-(2**31), 2**31 - 1): "int32", (-(2**63), 2**63 - 1): "int64"}
-_KEPT = (
+_COPIED_KEYWORDS = (
     "description",
     "type",
     "format",
@@ -61,7 +61,7 @@ class _Writer:
         `path` is the field's path. In it, `[]` stands for any list item, and `*` for any map key.
         """
         raw = self._resolve_ref(raw)
-        written = _use_integer_format({key: raw[key] for key in _KEPT if key in raw})
+        written = _use_integer_format({key: raw[key] for key in _COPIED_KEYWORDS if key in raw})
         if "properties" in raw:
             written |= self._convert_properties(raw, path)
         if "items" in raw:
@@ -88,9 +88,11 @@ class _Writer:
         if "$ref" in raw:
             name = raw["$ref"].rpartition("/")[2]
             # The docstring of a class is for developers, so it is left out.
-            described = {key: raw[key] for key in ("description",) if key in raw}
-            whole = {key: v for key, v in self._definitions[name].items() if key != "description"}
-            return self._resolve_ref({**whole, **described})
+            own_description = {key: raw[key] for key in ("description",) if key in raw}
+            definition = {
+                key: v for key, v in self._definitions[name].items() if key != "description"
+            }
+            return self._resolve_ref({**definition, **own_description})
         return raw
 
 

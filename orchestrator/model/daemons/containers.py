@@ -30,9 +30,9 @@ class Image:
     version: str
 
     def is_called(self, name: str) -> bool:
-        return name == self.name or (
-            "@" in name and name.partition("@")[2] == self.digest.partition("@")[2]
-        )
+        """Return whether `name` refers to this image: by the requested name, or by its digest."""
+        has_same_digest = "@" in name and name.partition("@")[2] == self.digest.partition("@")[2]
+        return name == self.name or has_same_digest
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

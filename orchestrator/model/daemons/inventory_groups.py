@@ -36,9 +36,12 @@ def similar_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
     """
     if GROUPS[kind] in groups:
         return ()
-    chosen = {alias(other, group): other for group in groups for other in DaemonType}
-    plain = (name for name in groups if name not in chosen and _is_group_for(kind, name, groups))
-    return tuple(sorted([*plain, *(name for name in groups if chosen.get(name) is kind)]))
+    type_by_alias = {alias(other, group): other for group in groups for other in DaemonType}
+    by_name = [
+        name for name in groups if name not in type_by_alias and _is_group_for(kind, name, groups)
+    ]
+    by_alias = [name for name in groups if type_by_alias.get(name) is kind]
+    return tuple(sorted([*by_name, *by_alias]))
 
 
 def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
@@ -50,6 +53,7 @@ def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
 
 
 def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
+    """Return whether the words of a group's name say that it is meant for this daemon type."""
     words = frozenset(_WORD.findall(group.lower()))
     if words & _EXCLUDING_WORDS:
         return False

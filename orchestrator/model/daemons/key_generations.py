@@ -70,9 +70,14 @@ def group_status(facts: Facts, group: str) -> KeyRecord:
     The groups `mds` and `rgw` have no entry in that status, so the `mgr` entry is copied for them.
     In Rook, these three groups have the same generation number.
     """
-    listed = group if group in STATUS_FIELDS else "mgr"
-    inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
-    return record(facts, group) or KeyRecord.parse(inherited or {"keyGeneration": FIRST})
+    stored = record(facts, group)
+    if stored:
+        return stored
+    status_group = group if group in STATUS_FIELDS else "mgr"
+    inherited = None
+    if not record(facts, status_group):  # otherwise the entry shows our rotation, and not Rook's
+        inherited = facts.cephx_status.get(STATUS_FIELDS[status_group])
+    return KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 
 
 def peer_status(facts: Facts) -> KeyRecord:
@@ -109,19 +114,17 @@ def cluster_status(facts: Facts) -> dict[str, Any]:
 
 
 def _csi_status(facts: Facts, key_types: Mapping[str, str]) -> dict[str, Any]:
+    """Return the entry `csi` of `status.cephx`, derived from the names of the CSI users."""
     users = csi_users(key_types, CSI_USER)
     if not users:
         return {}
-    newest, before = max(FIRST, *users), facts.cephx_status.get("csi") or {}
+    newest = max(FIRST, *users)
+    previous = facts.cephx_status.get("csi") or {}
+    entry = dict(previous) if KeyRecord.parse(previous).generation == newest else {}
     key_type = key_types[users[max(users)]]
-    return {
-        "csi": {
-            **(before if KeyRecord.parse(before).generation == newest else {}),
-            **({"keyType": key_type} if key_type else {}),
-            "keyGeneration": newest,
-            "priorKeyCount": len(users) - 1,
-        }
-    }
+    if key_type:
+        entry["keyType"] = key_type
+    return {"csi": {**entry, "keyGeneration": newest, "priorKeyCount": len(users) - 1}}
 
 
 def daemon_status(facts: Facts, group: str) -> dict[str, Any]:

@@ -34,9 +34,9 @@ def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[s
     """Update `status.mgr` after a failover. Omit the host, which only a full reconcile can find."""
     before, mgr = status.get("mgr") or {}, cluster.mgr
     current = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
-    if not (before and mgr.available) or all(
-        before.get(key, {}) == current[key] for key in current
-    ):
+    if not (before and mgr.available):
+        return status
+    if all(before.get(key, {}) == value for key, value in current.items()):
         return status
     fresh = {**current, "available": True, "standbys": sorted(mgr.standbys)}
     return {**status, "mgr": {name: value for name, value in fresh.items() if value}}

@@ -22,6 +22,7 @@ Status = Mapping[str, Any]
 ServingById = dict[str, bool]
 """The ids of the daemons of one type, and whether each serves."""
 
+# For each daemon type of a resource: the resource's kind, and how many daemons its spec asks for.
 SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
     DaemonType.MDS: ("CephFilesystem", lambda spec: spec.metadata_server.daemons),
     DaemonType.RGW: (
@@ -62,16 +63,18 @@ def serving(facts: Facts) -> dict[DaemonType, ServingById]:
 def wanted_by_cluster(
     spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]
 ) -> dict[DaemonType, int]:
+    """Return how many mons, mgrs and OSDs the CephCluster asks for. Selected blank disks count."""
     wanted = {DaemonType.MON: spec.mon.count, DaemonType.MGR: spec.mgr.count}
     if facts.cluster and (osds := in_maps(facts.cluster).get(DaemonType.OSD)) is not None:
-        blank = (device.wanted for device in devices if device.state is State.SELECTED)
-        on_claims = sum(group.count for group in spec.storage.storage_class_device_sets)
-        new = sum(device.osds_per_device for device in blank if device)
-        wanted[DaemonType.OSD] = max(len(osds), on_claims if facts.claims else 0) + new
+        blank_devices = (device.wanted for device in devices if device.state is State.SELECTED)
+        pvc_osds = sum(group.count for group in spec.storage.storage_class_device_sets)
+        new_osds = sum(device.osds_per_device for device in blank_devices if device)
+        wanted[DaemonType.OSD] = max(len(osds), pvc_osds if facts.claims else 0) + new_osds
     return wanted
 
 
 def wanted_by_resources(objects: Objects) -> dict[DaemonType, int]:
+    """Return how many daemons of each type the filesystems and other resources ask for."""
     return {
         kind: sum(count(child.spec) for child in objects.of(name))
         for kind, (name, count) in SETS.items()
@@ -106,7 +109,10 @@ def with_counts(
     stamp: str,
     dashboard: str = certificates.DASHBOARD,
 ) -> dict[str, Any]:
-    """Recount the daemons. For a type that is not in `wanted`, keep the previous wanted count."""
+    """Recount the daemons. For a type that is not in `wanted`, keep the previous wanted count.
+
+    This also updates the expiry times of the certificates.
+    """
     counts = {kind: _count(serving_by_id, stamp) for kind, serving_by_id in serving(facts).items()}
     if facts.cluster and facts.platform.places_daemons:
         # These replicas share one Deployment in the facts, so take their number from Ceph.
@@ -117,34 +123,33 @@ def with_counts(
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:
-        rest = {name: value for name, value in status[FIELD].items() if name != "certificates"}
-        expiries = [
-            {"secret": name, "expires": end}
-            for name, end in certificates.expiries(facts, dashboard).items()
-        ]
-        status = {**status, FIELD: rest | ({"certificates": expiries} if expiries else {})}
-    return _merged(status, counts)
+        overview = {name: value for name, value in status[FIELD].items() if name != "certificates"}
+        expiries = certificates.expiries(facts, dashboard)
+        if expiries:
+            overview["certificates"] = [
+                {"secret": name, "expires": end} for name, end in expiries.items()
+            ]
+        status = {**status, FIELD: overview}
+    return _with_daemon_rows(status, counts)
 
 
 def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
-    if FIELD in status and (backup := cluster.requests.last_backup) and backup.made:
-        status = {**status, FIELD: {**status[FIELD], "lastBackup": backup.made}}
+    """Update what the mons alone can tell: the last backup, the backfill, mons, mgrs and OSDs."""
     if FIELD in status:
-        status = {
-            **status,
-            FIELD: _with_backfill_progress(
-                status[FIELD], cluster, pace.average_recovery_rate(cluster, status)
-            ),
-        }
-    return _merged(
-        status,
-        {kind: _count(serving_by_id, stamp) for kind, serving_by_id in in_maps(cluster).items()},
-    )
+        overview = dict(status[FIELD])
+        backup = cluster.requests.last_backup
+        if backup and backup.made:
+            overview["lastBackup"] = backup.made
+        rate = pace.average_recovery_rate(cluster, status)
+        status = {**status, FIELD: _with_backfill_progress(overview, cluster, rate)}
+    counts = {kind: _count(by_id, stamp) for kind, by_id in in_maps(cluster).items()}
+    return _with_daemon_rows(status, counts)
 
 
 def _with_backfill_progress(overview: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
+    """Set the progress text of a throttled backfill and the recovery rate. Omit empty values."""
     fresh = {
-        "move": cluster.move and pace.progress_text(cluster.move, cluster, rate),
+        "move": pace.progress_text(cluster.move, cluster, rate) if cluster.move else None,
         pace.STATUS_FIELD: rate,
     }
     return {
@@ -168,11 +173,14 @@ def _count(serving_by_id: ServingById, stamp: str) -> dict[str, Any]:
     }
 
 
-def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, Any]:
+def _with_daemon_rows(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, Any]:
+    """Merge new counts into `daemons`. A type with no wanted or running daemon gets no row."""
     if FIELD not in status:  # no facts were gathered yet, or the cluster is external
         return dict(status)
     before = {row["type"]: row for row in status[FIELD].get("daemons", ())}
-    rows = ({"type": str(k), **before.get(k, {}), **counts.get(k, {})} for k in DaemonType)
+    rows = (
+        {"type": str(kind), **before.get(kind, {}), **counts.get(kind, {})} for kind in DaemonType
+    )
     daemons = [row for row in rows if row.get("wanted") or row.get("running")]
     return {**status, FIELD: {**status[FIELD], "daemons": daemons}}
 

@@ -97,11 +97,11 @@ def rows(facts: Facts) -> list[Row]:
         replace(row, zone=zones[row.service]) if row.service in zones else row for row in on_hosts
     ]
     names = {row.name for row in on_hosts}
-    unseen = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
+    only_in_ceph = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
     adopted_by = facts.adopted_by if isinstance(facts, View) else {}
     all_rows = (
         replace(row, adopted_by=adopted_by[row.name]) if row.name in adopted_by else row
-        for row in (*on_hosts, *unseen.values())
+        for row in (*on_hosts, *only_in_ceph.values())
     )
     order = list(DaemonType)
     return sorted(
@@ -155,7 +155,9 @@ def auxiliary_processes(facts: Facts) -> list[Process]:
 
 
 def _state(unit: Supervised) -> str:
-    return "running" if unit.running else "stopped" if unit.stopped else unit.active
+    if unit.running:
+        return "running"
+    return "stopped" if unit.stopped else unit.active
 
 
 def _container(host: Host, other: OtherContainer) -> Process:
@@ -193,19 +195,22 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
 def _row(
     host: Host, daemon: Daemon, serving_by_id: overview.ServingById | None, facts: Facts
 ) -> Row:
+    """Build the row of a daemon on a host. `serving_by_id` is None if Ceph did not answer."""
     runs = daemon.running and not supervisor.awaits_process(host, daemon)
     age = max(daemon.uptime, daemon.running_seconds)
+    if runs:
+        state = "running"
+        serves = None if serving_by_id is None else serving_by_id.get(daemon.id, False)
+    else:
+        state = "stopped" if daemon.stopped else supervisor.state_of(host, daemon)
+        serves = False
     ports = {port.port for port in host.held_ports if port.daemon == daemon.name and port.listens}
     return Row(
         type=daemon.type,
         id=daemon.id,
         host=host.name,
-        state="running"
-        if runs
-        else "stopped"
-        if daemon.stopped
-        else supervisor.state_of(host, daemon),
-        serves=runs and (None if serving_by_id is None else serving_by_id.get(daemon.id, False)),
+        state=state,
+        serves=serves,
         detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
         version=daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),

@@ -62,13 +62,11 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
         if host.labels.get(label)
     }
     mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
-    mon_location = (
-        pair_text.split("=")
-        for mon in cluster.mons
-        if mon.name in mons
-        for pair_text in mon.location.split(",")
-    )
-    of_mon = {pair[0]: pair[1] for pair in mon_location if pair[1:]}
+    of_mon = {}
+    for mon in cluster.mons:
+        if mon.name in mons:
+            pairs = [text.split("=") for text in mon.location.split(",")]
+            of_mon |= {pair[0]: pair[1] for pair in pairs if len(pair) > 1}
     return {**labelled, **of_mon, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
 
 
@@ -106,8 +104,10 @@ class Rules:
         ]
         states = _pg_states(cluster.status)
         is_degraded = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
+        # The replicas that each group has today. In a degraded cluster, assume that one is missing.
+        missing_copies = 1 if is_degraded else 0
         self._copies = [
-            min(group.copies_on(self._osds), group.pools[0].size - is_degraded)
+            min(group.copies_on(self._osds), group.pools[0].size - missing_copies)
             for group in self.alike
         ]
         self._doubt = next((_DOUBTS[state] for state in _DOUBTS if state in states), "")
@@ -116,14 +116,16 @@ class Rules:
         self._has_remapped_pgs = "remapped" in states
 
     def damage(self, lost: Collection[OsdId]) -> Damage:
+        """Return the pools that may stop serving, or lose data, if these OSDs are lost."""
         unavailable = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
         may_stop, may_lose = list[str](), list[str]()
         for group, copies in zip(self.alike, self._copies, strict=True):
-            left, pool = copies - group.copies_on(unavailable), group.pools[0]
+            copies_left, pool = copies - group.copies_on(unavailable), group.pools[0]
             needed = redundancy.of_pool(pool, self._cluster).needed
-            if left < needed:
+            if copies_left < needed:
                 may_lose += (pool.name for pool in group.pools)
-            if left < max(needed, 1 if self._has_one_site(group, unavailable) else pool.min_size):
+            min_size = 1 if self._has_one_site(group, unavailable) else pool.min_size
+            if copies_left < max(needed, min_size):
                 may_stop += (pool.name for pool in group.pools)
         is_moving = self._has_remapped_pgs and not self._is_harmless_anywhere(lost)
         doubt = self._doubt or ("data is being moved" if is_moving else "")

@@ -70,11 +70,10 @@ def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...
 
 
 def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
-    if (
-        parent is None
-        or volume.disk.type not in VOLUMES
-        or (volume.asked_by and not parent.asked_by)
-    ):
+    """Return whether the parent device's entry already says everything about this volume."""
+    if parent is None or volume.disk.type not in VOLUMES:
+        return False
+    if volume.asked_by and not parent.asked_by:  # the manifest names the volume itself
         return False
     if volume.osds:
         return set(volume.osds) <= set(parent.osds)
@@ -112,14 +111,14 @@ def status_fields(decisions: Sequence[Decision]) -> dict[str, Any]:
 def _devices_to_list(decisions: Sequence[Decision]) -> list[Decision]:
     """Select the most important devices for the status. They keep their original order."""
     ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
-    taken: dict[str, int] = {}
-    kept = []
+    count_by_host: dict[str, int] = {}
+    listed_indexes = []
     for index in ranked:
         host = decisions[index].host
-        taken[host] = taken.get(host, 0) + 1
-        if taken[host] <= MOST_OF_A_HOST:
-            kept.append(index)
-    return [decisions[index] for index in sorted(kept[:MOST])]
+        count_by_host[host] = count_by_host.get(host, 0) + 1
+        if count_by_host[host] <= MOST_OF_A_HOST:
+            listed_indexes.append(index)
+    return [decisions[index] for index in sorted(listed_indexes[:MOST])]
 
 
 def _rank(decision: Decision) -> int:

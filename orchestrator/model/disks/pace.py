@@ -38,16 +38,19 @@ class Pace:
 
     @property
     def part_of_day(self) -> float:
+        """The share of a day, above 0 and at most 1, in which backfill may start."""
         if not (span := _SPAN.fullmatch(self.hours)):
             return 1.0
         minutes = (int(span[3]) - int(span[1])) * 60 + int(span[4]) - int(span[2])
         return minutes % _DAY / _DAY or 1.0
 
     def __str__(self) -> str:
-        return f"{self.share * 100:g}% of the objects at a time{self.hours and ', '}{self.hours}"
+        text = f"{self.share * 100:g}% of the objects at a time"
+        return f"{text}, {self.hours}" if self.hours else text
 
 
 def wanted(annotations: Mapping[str, str]) -> Pace | None:
+    """Return the pace that the annotations ask for, or None if they do not throttle backfill."""
     if not annotations.keys() & {SHARE, HOURS}:
         return None
     hours = annotations.get(HOURS, "").removesuffix(" UTC")
@@ -83,16 +86,18 @@ def record(cluster: Cluster) -> StoredMove:
 
 
 def stored(cluster: Cluster) -> Pace:
+    """Return the pace of the backfill that is under way, as the mons store it."""
     return Pace(record(cluster).share, record(cluster).hours)
 
 
 def requested_state(cluster: Cluster) -> str:
+    """Return "pause" or "undo" if the admin has requested that, or else ""."""
     return request.state if (request := cluster.requests.move_request) else ""
 
 
 def average_recovery_rate(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     """Return the moving average of the recovery rate in bytes per second, or 0 if unknown."""
-    now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
+    now = value_at(cluster.status if cluster else None, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)
     rates = [
         rate
@@ -109,10 +114,12 @@ def blocking_flags(cluster: Cluster) -> tuple[str, ...]:
 
 
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
+    """Describe the progress of a throttled backfill in one line. `rate` is in bytes per second."""
     if move.error:
         return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"
     names = join_limited([f"osd.{osd}" for osd in move.osds])
-    if not (left := move.waiting_pgs + move.moving_pgs):
+    left = move.waiting_pgs + move.moving_pgs
+    if not left:
         if requested_state(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
         new_osds = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
@@ -120,15 +127,18 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
     subject = f"for {names}" if names else "PGs return to the OSDs that CRUSH chooses"
-    parts = (
+    parts = [
         f"{subject}: {'going back' if requested_state(cluster) == 'undo' else done}",
         f"{pluralize(left, 'PG')} with {format_bytes(move.bytes_left)} left",
         f"{move.moving_pgs} under way",
-        f"{move.stuck_pgs} wait for an OSD that is down" if move.stuck_pgs else "",
-        "paused until `orchestrator move resume`"
-        if requested_state(cluster) == "pause"
-        else f"time left {time}",
-        "" if move.is_time else f"resting until {stored(cluster).hours}",
-        *(f"resting for the maintenance of {host}" for host in move.maintenances),
-    )
-    return ", ".join(filter(None, parts))
+    ]
+    if move.stuck_pgs:
+        parts.append(f"{move.stuck_pgs} wait for an OSD that is down")
+    if requested_state(cluster) == "pause":
+        parts.append("paused until `orchestrator move resume`")
+    else:
+        parts.append(f"time left {time}")
+    if not move.is_time:  # outside the allowed hours
+        parts.append(f"resting until {stored(cluster).hours}")
+    parts += [f"resting for the maintenance of {host}" for host in move.maintenances]
+    return ", ".join(parts)

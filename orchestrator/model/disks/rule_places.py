@@ -59,9 +59,10 @@ class Take:
         return _places(list(filter(None, map(self._location, osds))), self.levels)
 
     def _location(self, osd: Leaf) -> Mapping[str, str] | None:
-        locations = (
-            (osd.location, *osd.links) if self.device_class in {"", osd.device_class} else ()
-        )
+        """Return the OSD's location below this root, or None if the block cannot choose the OSD."""
+        if self.device_class not in {"", osd.device_class}:
+            return None
+        locations = (osd.location, *osd.links)
         return next((location for location in locations if self.root in location.values()), None)
 
 
@@ -69,6 +70,7 @@ def takes(rule: CrushRule, size: int) -> Iterator[Take]:
     """Split a rule into its `take` blocks, for a pool of this `size`. A hybrid rule has two."""
     left = size
     for root, device_class, chosen in _parts(rule):
+        # In CRUSH, a count of 0 or less is relative to the pool's size.
         levels = tuple((count if count > 0 else size + count, kind) for count, kind in chosen)
         copies = min(left, prod(count for count, _ in levels)) if levels else 0
         if copies > 0:
@@ -77,6 +79,7 @@ def takes(rule: CrushRule, size: int) -> Iterator[Take]:
 
 
 def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
+    """Yield the root, the device class and the `choose` steps of each `take` block."""
     if not rule.steps and rule.failure_domain:
         yield rule.root, rule.device_class, ((0, rule.failure_domain),)
     root, device_class = "", ""
@@ -92,6 +95,7 @@ def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
 
 
 def _places(osds: Sequence[Mapping[str, str]], levels: Levels) -> int:
+    """Return how many replicas fit on OSDs with these locations, using the best buckets."""
     if not levels:
         return 1
     count, kind = levels[0]

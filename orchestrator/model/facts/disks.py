@@ -64,9 +64,12 @@ class Device:
         Some servers mark the SATA and SAS disks in their hot-plug bays as removable too. These do
         not count.
         """
-        names = [link.rpartition("/")[2] for link in self.links if self.removable]
+        if not self.removable:
+            return False
+        names = [link.rpartition("/")[2] for link in self.links]
         is_in_bay = any(name.startswith(("ata-", "scsi-")) for name in names)
-        return self.removable and (not is_in_bay or any("usb-" in name for name in names))
+        is_usb = any("usb-" in name for name in names)
+        return is_usb or not is_in_bay
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -101,8 +101,8 @@ def from_api_object(
     The resource has no line numbers, so messages contain its name instead.
     """
     cleaned = nodes.without_nulls(raw)
-    named = mapping_at(cleaned, "metadata")
-    source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
+    object_metadata = mapping_at(cleaned, "metadata")
+    source = f"{kind.name} {object_metadata.get('namespace')}/{object_metadata.get('name')}"
     cephx = mapping_at(cleaned, "status").get("cephx", {})
     context = _context(kind, cleaned, surroundings or Surroundings())
     return Object(
@@ -114,7 +114,7 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     """Parse and validate the CephBlockPools and other child resources of a cluster."""
     children: dict[names.ObjectKey, Child[Section]] = {}
     places: dict[names.ObjectKey, Place] = {}
-    refused: list[Problem] = []
+    all_errors: list[Problem] = []
     all_warnings: list[Problem] = []
     for resource in objects:
         child, errors, warnings = _parse_resource(resource, cluster)
@@ -123,10 +123,10 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
             errors = (*errors, _duplicate_name_error(child.key, first))
         if not errors:
             children[child.key], places[child.key] = child, resource.place
-        refused.extend(resource.place.problems(errors))
+        all_errors.extend(resource.place.problems(errors))
         all_warnings.extend(_all_warnings(resource, child, warnings))
     return Reading(
-        children=tuple(children.values()), refused=tuple(refused), told=tuple(all_warnings)
+        children=tuple(children.values()), refused=tuple(all_errors), told=tuple(all_warnings)
     )
 
 
@@ -153,7 +153,9 @@ def _all_warnings(
     unsupported = resource.kind.effects.unsupported(child.spec, resource.platform)
     warned_paths = [warning.path[1:] for warning in warnings if warning.path[1:]]
     paths = tuple(
-        path for path in unsupported if not any(path[: len(at)] == at for at in warned_paths)
+        path
+        for path in unsupported
+        if not any(path[: len(warned)] == warned for warned in warned_paths)
     )
     if paths:
         line, column = min(resource.place.locate(("spec", *path)) for path in paths)
@@ -178,13 +180,13 @@ def wrong_namespace_warnings(
             yield from document.place.problems([finding])
 
 
-def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
+def _wrong_namespace(document: Document, expected: str, selected: str) -> Finding:
     ignored = f"this {document.kind} is ignored"
     if expected == document.key.namespace:
         message = f"is not the namespace of a CephCluster: {ignored}"
-        return Finding(("metadata", "namespace"), message, f"write namespace: {right}", expected)
+        return Finding(("metadata", "namespace"), message, f"write namespace: {selected}", expected)
     message = f"leads to the namespace {expected}, which has no CephCluster: {ignored}"
-    return Finding(("spec",), message, f"name the namespace {right} in place of {expected}")
+    return Finding(("spec",), message, f"name the namespace {selected} in place of {expected}")
 
 
 def _parse_resource(
@@ -202,15 +204,15 @@ def _parse_resource(
     if resource.errors or oversized:
         return child, (*resource.errors, *oversized), ()
     unknown = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
+    with_spec = raw if kind.needs_spec else {"spec": {}, **raw}
+    is_well_formed = not (spec.refused or meta.refused)
     errors = texts.merge_findings(
         (
-            *frame.check_required_fields(
-                raw if kind.needs_spec else {"spec": {}, **raw}, kind.api_version, kind.name
-            ),
+            *frame.check_required_fields(with_spec, kind.api_version, kind.name),
             *_metadata_errors(meta, resource.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
-            *(() if spec.refused or meta.refused else kind.check_context(child, cluster.spec)),
+            *(kind.check_context(child, cluster.spec) if is_well_formed else ()),
         ),
         texts.check_strings(raw, unknown),
     )

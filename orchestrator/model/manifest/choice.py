@@ -15,17 +15,19 @@ def apply_overrides(
 
     Return the remaining documents, and a warning for each dropped document.
     """
-    last = {(document.group, document.kind, document.key): document for document in documents}
-    kept, warnings = [], []
+    last_definitions = {
+        (document.group, document.kind, document.key): document for document in documents
+    }
+    remaining, warnings = [], []
     for document in documents:
-        later = last[document.group, document.kind, document.key]
+        later = last_definitions[document.group, document.kind, document.key]
         if document.key.name and later.source != document.source and later.source in overriding:
             place = later.place.seen_from(document.source)
             text = f"{document.kind} {document.key} is ignored: the one at {place} replaces it"
             warnings.append(document.problem(text))
         else:
-            kept.append(document)
-    return kept, warnings
+            remaining.append(document)
+    return remaining, warnings
 
 
 def select_cluster(documents: Sequence[Document], *, source: str, name: str) -> Document:
@@ -33,11 +35,12 @@ def select_cluster(documents: Sequence[Document], *, source: str, name: str) -> 
 
     `source` is what messages call the manifest as a whole.
     """
-    match [
+    matching = [
         document
         for document in documents
         if document.is_cluster and (not name or document.answers_to(name))
-    ]:
+    ]
+    match matching:
         case [cluster]:
             return cluster
         case []:
@@ -64,11 +67,11 @@ def _no_cluster_error(documents: Sequence[Document], *, source: str, name: str) 
 
 def _several_clusters_error(clusters: Sequence[Document]) -> Problem:
     second = clusters[1]
-    differ = len({cluster.key for cluster in clusters}) == len(clusters)
-    holds = "holds" if all(cluster.source == second.source for cluster in clusters) else "is one of"
+    have_distinct_names = len({cluster.key for cluster in clusters}) == len(clusters)
+    verb = "holds" if all(cluster.source == second.source for cluster in clusters) else "is one of"
     return second.problem(
-        f"{holds} {len(clusters)} CephClusters: {_listed(clusters, second.source)}",
-        "choose one with --name" if differ else "keep one of them",
+        f"{verb} {len(clusters)} CephClusters: {_listed(clusters, second.source)}",
+        "choose one with --name" if have_distinct_names else "keep one of them",
     )
 
 

@@ -62,6 +62,7 @@ class Document:
         return {**self.raw, "metadata": {**values, "namespace": self.key.namespace}}
 
     def answers_to(self, name: str) -> bool:
+        """Return whether `name` is this object's name, or its namespace/name."""
         return name in {self.key.name, str(self.key)}
 
     def problem(self, message: str, remedy: str = "", at: Path = ()) -> Problem:
@@ -123,12 +124,13 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
     if isinstance(raw, Mapping):
         document = Document(node, raw, source)
         items = node.values.get("items") if isinstance(node, nodes.Fields) else None
-        # Like kubectl, accept a list of any kind.
-        nameless = document.kind and not document.key.name
+        # Like kubectl, accept a list of any kind: an object that has `items`, and no name.
+        is_nameless = bool(document.kind) and not document.key.name
+        is_list = is_nameless or document.kind.endswith("List")
         # The encrypted kind might be one that we read.
         if encrypted := ciphertext.problem(document.kind):
             yield document.problem(encrypted, ciphertext.REMEDY, ("kind",))
-        elif (nameless or document.kind.endswith("List")) and isinstance(items, nodes.Items):
+        elif is_list and isinstance(items, nodes.Items):
             for item, value in zip(items.items, raw["items"], strict=True):
                 yield from _objects(item, _with_kind_of_list(value, document), source)
         else:

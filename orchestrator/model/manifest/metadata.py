@@ -52,23 +52,22 @@ def keeps_ceph_name(metadata: Metadata) -> bool:
 
 
 def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
-    """Check the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
+    """Check our annotations: for the upgrade pause, add-ons, backfill pace and other fsids."""
+    annotations = metadata.annotations
+    findings = list(_check_pause(metadata))
+    mistakes = (*addon_requests.mistakes(annotations), *pace.mistakes(annotations))
+    for name, message, advice in mistakes:
+        findings.append(
+            Finding(("metadata", "annotations", name), message, advice, annotations[name])
+        )
     path = ("metadata", "annotations", confirmations.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
-    of_addons = tuple(
-        Finding(("metadata", "annotations", name), message, advice, metadata.annotations[name])
-        for name, message, advice in (
-            *addon_requests.mistakes(metadata.annotations),
-            *pace.mistakes(metadata.annotations),
-        )
-    )
     return (
-        _check_pause(metadata)
-        + of_addons
-        + tuple(
+        *findings,
+        *(
             Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
-            for word in confirmations.invalid_fsids(metadata.annotations)
-        )
+            for word in confirmations.invalid_fsids(annotations)
+        ),
     )
 
 

@@ -85,18 +85,20 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     - `kinds`: the kinds of child resources to read
     - `settings`: those of the operator that will read the objects
     """
-    written, broken = documents.read(files)
-    effective, replaced = choice.apply_overrides(written, overriding)
-    earlier_errors = (*broken, *unread.errors(effective, kinds))
+    all_documents, syntax_errors = documents.read(files)
+    effective, replacement_warnings = choice.apply_overrides(all_documents, overriding)
+    earlier_errors = (*syntax_errors, *unread.errors(effective, kinds))
     try:
-        chosen = choice.select_cluster(effective, source=source, name=name)
+        cluster_document = choice.select_cluster(effective, source=source, name=name)
     except SpecError as error:
         raise SpecError(earlier_errors or error.problems) from None
-    reader = _Reader(place=chosen.place, platform=platform)
-    manifest = reader.read(chosen.raw, earlier_errors)
-    index, namespace = documents.Index(effective), chosen.key.namespace
+    reader = _Reader(place=cluster_document.place, platform=platform)
+    manifest = reader.read(cluster_document.raw, earlier_errors)
+
+    # Parse the resources, such as pools, that belong to the selected cluster.
+    index, namespace = documents.Index(effective), cluster_document.key.namespace
     surroundings = Surroundings(get=index.get, platform=platform, settings=settings)
-    known = [
+    resource_documents = [
         (document, kind, children.cluster_namespace(document, kind, surroundings) or namespace)
         for document in effective
         if (kind := children.kind_of(document, kinds))
@@ -104,32 +106,41 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     resources = children.read(
         (
             children.from_document(document, kind, surroundings)
-            for document, kind, at in known
-            if at == namespace
+            for document, kind, cluster_namespace in resource_documents
+            if cluster_namespace == namespace
         ),
         manifest.cluster,
     )
     if resources.refused:
         raise SpecError(resources.refused)
-    options = [
-        document for document in effective if override.is_override_config_map(document, chosen)
+
+    # Warn about the documents that have no effect.
+    override_config_maps = [
+        document
+        for document in effective
+        if override.is_override_config_map(document, cluster_document)
     ]
-    objects = [(document, at) for document, _, at in known]
-    understood = {
-        id(document) for document in (*options, *index.used, *(resource for resource, _ in objects))
+    objects = [
+        (document, cluster_namespace) for document, _, cluster_namespace in resource_documents
+    ]
+    used_ids = {
+        id(document)
+        for document in (*override_config_maps, *index.used, *(resource for resource, _ in objects))
     }
     clusters = [document for document in effective if document.is_cluster]
-    namespace_warnings = children.wrong_namespace_warnings(objects, clusters, chosen)
-    others = unread.warnings(document for document in effective if id(document) not in understood)
+    namespace_warnings = children.wrong_namespace_warnings(objects, clusters, cluster_document)
+    unread_warnings = unread.warnings(
+        document for document in effective if id(document) not in used_ids
+    )
     override_warnings = (
         ()
         if platform is Platform.KUBERNETES
-        else _override_warnings(options, manifest.cluster.spec)
+        else _override_warnings(override_config_maps, manifest.cluster.spec)
     )
     warnings = sort_by_position(
         (
-            *replaced,
-            *others,
+            *replacement_warnings,
+            *unread_warnings,
             *namespace_warnings,
             *override_warnings,
             *resources.told,
@@ -163,7 +174,12 @@ class _Reader:
     platform: Platform
 
     def read(self, raw: Mapping[str, object], earlier: Iterable[Problem]) -> Manifest:
-        if oversized := limits.cut(raw, limits.VALUES_OF_CLUSTER)[1]:
+        """Return the CephCluster, or raise SpecError with its errors and the `earlier` ones.
+
+        An error in a field that has no effect on this platform is only a warning.
+        """
+        _, oversized = limits.cut(raw, limits.VALUES_OF_CLUSTER)
+        if oversized:
             raise SpecError((*earlier, *self.place.problems(oversized)))
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
@@ -174,20 +190,20 @@ class _Reader:
             *_spec_errors(spec, unknown, self.platform),
         )
         relevant = [error for error in errors if effects.matters(error, self.platform)]
-        refused = (
+        problems = (
             *earlier,
             *self.place.problems(texts.merge_findings(relevant, texts.check_strings(raw, unknown))),
         )
-        if refused:
-            raise SpecError(refused)
+        if problems:
+            raise SpecError(problems)
         harmless = [error for error in errors if not effects.matters(error, self.platform)]
-        warned = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, unknown))
-        ignored = tuple(warning.path for warning in warned if warning.ignored)
+        warnings = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, unknown))
+        ignored_paths = tuple(warning.path for warning in warnings if warning.ignored)
         return Manifest(
             cluster=_cluster(meta.model, spec.model),
             warnings=(
-                *self.place.problems(warned),
-                *self._no_effect_warnings(spec.model, ignored),
+                *self.place.problems(warnings),
+                *self._no_effect_warnings(spec.model, ignored_paths),
             ),
         )
 
@@ -199,15 +215,15 @@ class _Reader:
         The fields in `already_warned` are left out, together with their subfields.
         """
         unsupported = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
-        below = [
+        not_yet_warned = [
             path
             for path in unsupported
             if not any(path[: len(warned)] == warned for warned in already_warned)
         ]
-        if not below:
+        if not not_yet_warned:
             return ()
-        paths = tuple(path[1:] for path in below)
-        line, column = min(self.place.locate(path) for path in below)
+        paths = tuple(path[1:] for path in not_yet_warned)
+        line, column = min(self.place.locate(path) for path in not_yet_warned)
         message = support.no_effect_message(paths)
         return (Problem(source=self.place.source, line=line, column=column, message=message),)
 

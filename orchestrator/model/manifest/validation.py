@@ -46,24 +46,24 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             # A manifest must use Rook's names. The names of attributes are only for code.
             valid = model.model_validate(raw, by_alias=True, by_name=False)
         except ValidationError as error:
-            round_ = error.errors(include_url=False)
-            extra_fields = [details for details in round_ if details["type"] == "extra_forbidden"]
-            known = [details for details in round_ if details["type"] != "extra_forbidden"]
+            errors = error.errors(include_url=False)
+            extra_fields = [details for details in errors if details["type"] == "extra_forbidden"]
+            value_errors = [details for details in errors if details["type"] != "extra_forbidden"]
             findings = [
                 _unknown_field_finding(model, details, raw, root, kind) for details in extra_fields
             ]
             unknown |= {finding.path: finding for finding in findings}
             refused.extend(
                 _drop_repeated_errors(
-                    (wording.from_pydantic_error(details, root) for details in known), refused
+                    (wording.from_pydantic_error(details, root) for details in value_errors),
+                    refused,
                 )
             )
-            if any(details["type"] == "missing" and len(details["loc"]) == 1 for details in round_):
-                model = _with_optional_fields(
-                    model
-                )  # there is no enclosing section that could be removed
+            if any(details["type"] == "missing" and len(details["loc"]) == 1 for details in errors):
+                # A top-level field is missing, so no enclosing section can be removed.
+                model = _with_optional_fields(model)
             else:
-                raw = _remove_invalid_values(raw, round_)
+                raw = _remove_invalid_values(raw, errors)
         else:
             return Checked(valid, tuple(refused), tuple(unknown.values()))
 
@@ -97,10 +97,10 @@ def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding
     an error.
     """
     new = tuple(findings)
-    before = {finding.path for finding in earlier}
-    below = {finding.path[:depth] for finding in new for depth in range(len(finding.path))}
-    above = {path[:depth] for path in before for depth in range(len(path) + 1)}
-    repeated = above | below
+    earlier_paths = {finding.path for finding in earlier}
+    parents_of_new = {finding.path[:depth] for finding in new for depth in range(len(finding.path))}
+    earlier_and_parents = {path[:depth] for path in earlier_paths for depth in range(len(path) + 1)}
+    repeated = earlier_and_parents | parents_of_new
     return [finding for finding in new if finding.path not in repeated]
 
 
@@ -143,16 +143,19 @@ def _path_to_remove(details: ErrorDetails) -> Path:
 
 
 def _without_paths(raw: object, paths: Sequence[Path]) -> object:
+    """Return a copy of nested values without the keys at these paths."""
     if () in paths:
         return {}
-    inside: dict[str | int, list[Path]] = defaultdict(list)
+    subpaths_by_key: dict[str | int, list[Path]] = defaultdict(list)
     for path in paths:
-        inside[path[0]].append(path[1:])
+        subpaths_by_key[path[0]].append(path[1:])
     if paths and isinstance(raw, Mapping):
-        below = {key: inside[_as_in_errors(key)] for key in raw}
-        return {key: _without_paths(raw[key], below[key]) for key in raw if () not in below[key]}
+        subpaths = {key: subpaths_by_key[_as_in_errors(key)] for key in raw}
+        return {
+            key: _without_paths(raw[key], subpaths[key]) for key in raw if () not in subpaths[key]
+        }
     if paths and isinstance(raw, tuple):
-        return tuple(_without_paths(item, inside[index]) for index, item in enumerate(raw))
+        return tuple(_without_paths(item, subpaths_by_key[index]) for index, item in enumerate(raw))
     return raw
 
 

@@ -1,5 +1,6 @@
 """Reads the zones for mons from `spec.mon.zones` or `spec.mon.stretchCluster`."""
 
+import math
 from collections.abc import Mapping
 from dataclasses import dataclass
 
@@ -48,6 +49,7 @@ class Zones:
 
 
 def from_spec(spec: CephClusterSpec) -> Zones | None:
+    """Return the zones for the mons, or None if the manifest names no zones."""
     mon, stretch = spec.mon, spec.mon.stretch_cluster
     if stretch and stretch.zones:
         arbiter = next(zone.name for zone in stretch.zones if zone.arbiter)
@@ -58,7 +60,8 @@ def from_spec(spec: CephClusterSpec) -> Zones | None:
         return Zones(label=label, seats=seats, arbiter=arbiter)
     if not mon.zones:
         return None
-    seats = {zone.name: -(-mon.count // len(mon.zones)) for zone in mon.zones}
+    mons_per_zone = math.ceil(mon.count / len(mon.zones))
+    seats = {zone.name: mons_per_zone for zone in mon.zones}
     return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, seats=seats)
 
 

@@ -23,7 +23,8 @@ class RebootRequest:
     - `names`, `hooks`: the hosts and the options `before` and `after` that the command was given
     - `boot`, `daemons`: a marker of the host's current boot, and its serving daemons; both are
       stored just before the reboot
-    - `marks_maintenance`: false in a request of release 0.2, which did not set `for_reboot`
+    - `marks_maintenance`: whether the host's maintenance request says that this reboot began it
+      (`HostRequest.for_reboot`). False in a request of release 0.2, which did not record that.
     """
 
     names: tuple[str, ...] = ()
@@ -34,22 +35,22 @@ class RebootRequest:
 
     @classmethod
     def parse(cls, document: Raw) -> Self:
+        # Release 0.2 stored `boot` without `marks`.
+        is_legacy_format = "boot" in document and "marks" not in document
         return cls(
             names=items_at(document, "names", str),
             hooks=items_at(document, "hooks", str),
             boot=text_at(document, "boot"),
             daemons=items_at(document, "daemons", str),
-            marks_maintenance="marks" in document or "boot" not in document,
+            marks_maintenance=not is_legacy_format,
         )
 
     @property
     def document(self) -> dict[str, Any]:
-        begun = {"marks": True, "boot": self.boot, "daemons": list(self.daemons)}
-        return {
-            "names": list(self.names),
-            "hooks": list(self.hooks),
-            **(begun if self.boot else {}),
-        }
+        document: dict[str, Any] = {"names": list(self.names), "hooks": list(self.hooks)}
+        if self.boot:  # the reboot has begun
+            document |= {"marks": True, "boot": self.boot, "daemons": list(self.daemons)}
+        return document
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

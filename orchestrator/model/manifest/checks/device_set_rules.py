@@ -30,7 +30,8 @@ def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
     names: set[str] = set()
     for index, device_set in enumerate(spec.storage.storage_class_device_sets):
         path: Path = ("storage", "storageClassDeviceSets", index)
-        if (name := device_set.name.replace(".", "-")) in names:
+        name = device_set.name.replace(".", "-")
+        if name in names:
             yield Finding(
                 (*path, "name"), "is the name of another set", "rename it", device_set.name
             )
@@ -43,6 +44,7 @@ def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
+    """Check that the names of the set and of its templates combine to valid PVC names."""
     templates = [template.metadata.name or DATA for template in device_set.volume_claim_templates]
     suffixes = [name.replace(" ", "-") for name in templates]
     problem = "gives no valid name for a PVC"
@@ -97,14 +99,16 @@ def _check_template(path: Path, template: VolumeClaimTemplate) -> Iterator[Findi
 
 def check_mon_templates(spec: CephClusterSpec) -> Iterator[Finding]:
     mon = spec.mon
-    stretched = mon.stretch_cluster.zones if mon.stretch_cluster else ()
+    stretch_zones = mon.stretch_cluster.zones if mon.stretch_cluster else ()
     templates: list[tuple[Path, VolumeClaimTemplate | None]] = [((), mon.volume_claim_template)]
-    for path, zones in ((("zones",), mon.zones), (("stretchCluster", "zones"), stretched)):
-        templates += [((*path, at), zone.volume_claim_template) for at, zone in enumerate(zones)]
-    for place, template in templates:
+    for index, zone in enumerate(mon.zones):
+        templates.append((("zones", index), zone.volume_claim_template))
+    for index, zone in enumerate(stretch_zones):
+        templates.append((("stretchCluster", "zones", index), zone.volume_claim_template))
+    for path, template in templates:
         if template and template.spec.volume_mode not in {None, "Filesystem"}:
             yield Finding(
-                ("mon", *place, "volumeClaimTemplate", "spec", "volumeMode"),
+                ("mon", *path, "volumeClaimTemplate", "spec", "volumeMode"),
                 "must be Filesystem for a mon",
                 "remove it",
                 template.spec.volume_mode,

@@ -92,6 +92,7 @@ def check_details(provider: str, details: Mapping[str, str], path: Path) -> Iter
 
 
 def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield each option that this KMS needs, with the remedy for when it is missing."""
     yield from ((name, f"write {_FORMS[name][1]}") for name in _REQUIRED[provider])
     if details.get("VAULT_AUTH_METHOD") == "kubernetes":
         yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
@@ -120,8 +121,9 @@ def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
     if key_stores.is_needed(spec):
         yield from _unknown_options(spec)
         return
-    used = {"kms": key_stores.details(spec), "keyRotation": spec.security.key_rotation.enabled}
-    for name in (name for name, value in used.items() if value):
+    settings = {"kms": key_stores.details(spec), "keyRotation": spec.security.key_rotation.enabled}
+    set_names = [name for name, value in settings.items() if value]
+    for name in set_names:
         yield Finding(
             ("security", name),
             "is only for device sets with encrypted: true, and the manifest has none",

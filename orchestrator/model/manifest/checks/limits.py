@@ -29,19 +29,21 @@ def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, objec
 
     The other fields are returned, because they determine what deleting the object removes.
     """
-    kept, errors = dict(raw), []
+    trimmed, errors = dict(raw), []
     for section in ("metadata", "spec"):
-        if not isinstance(fields := raw.get(section), Mapping):
+        fields = raw.get(section)
+        if not isinstance(fields, Mapping):
             continue
-        excesses = {
-            name: excess
-            for name, value in fields.items()
-            if name != "managedFields"
-            and (excess := _find_exceeded_limit(value, (section, name), most_values))
-        }
-        kept[section] = {name: value for name, value in fields.items() if name not in excesses}
-        errors += list(excesses.values())
-    return kept, errors
+        remaining = dict(fields)
+        for name, value in fields.items():
+            if name == "managedFields":
+                continue
+            excess = _find_exceeded_limit(value, (section, name), most_values)
+            if excess:
+                errors.append(excess)
+                del remaining[name]
+        trimmed[section] = remaining
+    return trimmed, errors
 
 
 def cut_resource(
@@ -51,12 +53,14 @@ def cut_resource(
 
     If a tenant object is too large in total, its largest fields are also removed.
     """
-    kept, errors = cut(raw, VALUES_OF_TENANT if of_tenant else VALUES_OF_CHILD)
-    sections = {
-        section: fields
-        for section in ("metadata", "spec")
-        if of_tenant and isinstance(fields := kept.get(section), dict)
-    }
+    trimmed, errors = cut(raw, VALUES_OF_TENANT if of_tenant else VALUES_OF_CHILD)
+    if not of_tenant:
+        return trimmed, errors
+    sections = {}
+    for section in ("metadata", "spec"):
+        fields = trimmed.get(section)
+        if isinstance(fields, dict):
+            sections[section] = fields
     sizes = sorted(
         (_bytes(name) + _bytes(value), section, name)
         for section, fields in sections.items()
@@ -71,7 +75,7 @@ def cut_resource(
         size, section, name = sizes.pop()
         del sections[section][name]
         total -= size
-    return kept, errors
+    return trimmed, errors
 
 
 def _bytes(value: object) -> int:
@@ -84,6 +88,7 @@ def _bytes(value: object) -> int:
 
 
 def _find_exceeded_limit(field: object, root: Path, most_values: int) -> Finding | None:
+    """Return an error if a field is nested too deep, has too many values or too long a text."""
     stack, count = [(root, field)], 0
     while stack:
         path, value = stack.pop()
@@ -96,7 +101,8 @@ def _find_exceeded_limit(field: object, root: Path, most_values: int) -> Finding
             if len(value) > limit:
                 return _too_long(path, "", len(value), limit)
         elif isinstance(value, Mapping | tuple | list):
-            if (count := count + len(value)) > most_values:
+            count += len(value)
+            if count > most_values:
                 return Finding(root, f"has more than {most_values:,} values", "write fewer")
             entries = value.items() if isinstance(value, Mapping) else enumerate(value)
             stack += [((*path, key), inner) for key, inner in entries]

@@ -38,9 +38,12 @@ def check_network_provider(spec: CephClusterSpec) -> Iterator[Finding]:
 def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check that `addressRanges` covers each IP version that `ipFamily` or `dualStack` needs."""
     network = spec.network
-    wanted = {4, 6} if network.dual_stack else {4 if network.ip_family == "IPv4" else 6}
-    if not network.dual_stack and network.ip_family is None:
+    if network.dual_stack:
+        wanted = {4, 6}
+    elif network.ip_family is None:
         return
+    else:
+        wanted = {4} if network.ip_family == "IPv4" else {6}
     for name in ("public", "cluster"):
         ranges: tuple[str, ...] = getattr(network.address_ranges, name)
         ip_versions = {ipaddress.ip_network(text, strict=False).version for text in ranges}

@@ -25,12 +25,10 @@ _DIGITS = re.compile(r"[0-9]{1,18}")
 def check_values(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
-            # As in Rook, an empty value means that the key is not set.
-            if (
-                value
-                and key in _checks_by_key(path)
-                and (message := _checks_by_key(path)[key](value))
-            ):
+            check = _checks_by_key(path).get(key)
+            if not (value and check):  # as in Rook, an empty value means that the key is not set
+                continue
+            if message := check(value):
                 remedy = f'write it as in {key}: "{_EXAMPLES[key]}", or remove it'
                 yield Finding((*path, key), message, remedy, value)
 

@@ -22,17 +22,17 @@ MIB = 1024**2
 
 
 def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
-    for kind, given in spec.resources.items():
+    for kind, resources in spec.resources.items():
         path = ("resources", kind)
         yield from _check_minimum_memory(
-            path, daemon_types.find_by_resources_key(kind), given.limits
+            path, daemon_types.find_by_resources_key(kind), resources.limits
         )
-        yield from _check_limits_vs_requests(path, given, Resources())
+        yield from _check_limits_vs_requests(path, resources, Resources())
     common = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
-        place: Path = ("storage", "nodes", index, "resources")
-        yield from _check_minimum_memory(place, DaemonType.OSD.about, node.resources.limits)
-        yield from _check_limits_vs_requests(place, node.resources, common)
+        node_path: Path = ("storage", "nodes", index, "resources")
+        yield from _check_minimum_memory(node_path, DaemonType.OSD.about, node.resources.limits)
+        yield from _check_limits_vs_requests(node_path, node.resources, common)
 
 
 def check_daemon_resources(
@@ -53,7 +53,7 @@ def _check_minimum_memory(
 ) -> Iterator[Finding]:
     limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
-        unit = ", because m means a thousandth of a byte" * str(limit).endswith("m")
+        unit = ", because m means a thousandth of a byte" if str(limit).endswith("m") else ""
         yield Finding(
             (*path, "limits", "memory"),
             f"is less than {daemon.singular} needs{unit}",

@@ -38,6 +38,7 @@ def apply(rules: Iterable[Rule[Spec]], spec: Spec, refused: Iterable[Finding]) -
 
 
 def in_spec(findings: Iterable[Finding]) -> list[Finding]:
+    """Return the findings with `spec` in front of their paths."""
     return [replace(finding, path=("spec", *finding.path)) for finding in findings]
 
 
@@ -48,7 +49,9 @@ def _affects_field(pattern: str, path: Path) -> bool:
     pattern `mon.**` is affected by `mon` and by every path inside `mon`.
     """
     parts = pattern.split(".")
-    below = parts[-1] == "**"
-    parts = parts[:-1] if below else parts
-    met = all(part in {"*", str(at)} for part, at in zip(parts, path, strict=False))
-    return met and (below or len(path) <= len(parts))
+    includes_nested = parts[-1] == "**"
+    parts = parts[:-1] if includes_nested else parts
+    has_common_start = all(
+        part in {"*", str(path_part)} for part, path_part in zip(parts, path, strict=False)
+    )
+    return has_common_start and (includes_nested or len(path) <= len(parts))

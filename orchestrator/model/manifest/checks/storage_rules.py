@@ -21,9 +21,9 @@ def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
 
     With any other order, Ceph reports an error and does not use the ratios as written.
     """
-    named = {name: getattr(spec.storage, name) for name in FULL_RATIOS.values()}
-    given = [(name, value) for name, value in named.items() if value is not None]
-    for (lower, value), (higher, limit) in combinations(given, 2):
+    ratios = {name: getattr(spec.storage, name) for name in FULL_RATIOS.values()}
+    set_ratios = [(name, value) for name, value in ratios.items() if value is not None]
+    for (lower, value), (higher, limit) in combinations(set_ratios, 2):
         if value > limit:
             name, other = (str(Storage.model_fields[ratio].alias) for ratio in (lower, higher))
             yield Finding(
@@ -41,16 +41,16 @@ def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
     For example, `deviceFilter` is ignored if `devices` is also set.
     """
     for path, selection in selections(spec):
-        given = [
+        set_fields = [
             choice
             for choice in _CHOICES
             if getattr(selection, choice) or getattr(spec.storage, choice)
         ]
-        for name in given[1:]:
+        for name in set_fields[1:]:
             if value := getattr(selection, name):
                 winner, field = (
-                    str(Storage.model_fields[choice].alias) for choice in (given[0], name)
+                    str(Storage.model_fields[choice].alias) for choice in (set_fields[0], name)
                 )
-                place = "" if getattr(selection, given[0]) else "spec.storage."
-                message = f"is ignored: {place}{winner} wins"
+                prefix = "" if getattr(selection, set_fields[0]) else "spec.storage."
+                message = f"is ignored: {prefix}{winner} wins"
                 yield Finding((*path, field), message, "keep one of them", value)

@@ -57,8 +57,11 @@ def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Contai
 
 
 def _suggest_pool_parameter(model: type[BaseModel], loc: Path, value: object) -> str:
+    """Return the advice to write a field such as `minSize` under a pool's `parameters`, or ""."""
     parameter = _POOL_PARAMETERS.get(str(loc[-1]).lower().replace("_", ""))
-    for pool in (loc[:-1], loc[:-2]) if parameter else ():
+    if not parameter:
+        return ""
+    for pool in (loc[:-1], loc[:-2]):
         if "parameters" in fields.names_at(model, pool):
             setting = f"parameters: {{{parameter}: {value_text(str(value))}}}"
             return f"write {setting} under {path_text(('spec', *pool))}"
@@ -96,11 +99,18 @@ def _suggest_inner_section(
 def _sections_with_field(
     model: type[BaseModel], parent_path: Path, name: str, value: object
 ) -> Iterator[Path]:
+    """Yield the neighbouring sections in which the field `name` with this value would be valid.
+
+    A section may be a map with free keys, such as `placement`. It counts if the value has fields
+    that an entry of this map has.
+    """
     for section in fields.names_at(model, parent_path):
-        inside = fields.names_at(model, (*parent_path, section))
-        keyed = fields.names_at(model, (*parent_path, section, name)) if not inside else ()
+        section_fields = fields.names_at(model, (*parent_path, section))
+        entry_fields = (
+            fields.names_at(model, (*parent_path, section, name)) if not section_fields else ()
+        )
         fits = fields.accepts(model, (*parent_path, section), name, value)
-        if fits or (isinstance(value, Mapping) and set(value) & set(keyed)):
+        if fits or (isinstance(value, Mapping) and set(value) & set(entry_fields)):
             yield (*parent_path, section)
 
 
@@ -123,9 +133,8 @@ def seems_to_limit_osds(finding: Finding) -> bool:
         return False
     name = str(path[0])
     known = (*fields.names_at(CephClusterSpec, ()), *_DISK_SELECTION_FIELDS)
-    return fields.closest_match(name, known) in _DISK_SELECTION_FIELDS or _sets_osd_node_affinity(
-        name, finding.value
-    )
+    resembles_disk_selection = fields.closest_match(name, known) in _DISK_SELECTION_FIELDS
+    return resembles_disk_selection or _sets_osd_node_affinity(name, finding.value)
 
 
 def _is_node_affinity_path(path: Path) -> bool:

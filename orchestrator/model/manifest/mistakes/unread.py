@@ -31,7 +31,9 @@ def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[P
     """Yield an error for each document that must not be ignored beside a CephCluster."""
     namespaces = {document.key.namespace for document in documents if document.is_cluster}
     known = {related.name: related for kind in kinds for related in (kind, *kind.companions)}
-    for document in documents if namespaces else ():
+    if not namespaces:
+        return
+    for document in documents:
         if other_tools.cephadm_service(document) == "osd":
             yield from filter(None, [other_tools.cephadm_spec(document)])
         elif other_tools.is_kustomization(document):
@@ -43,6 +45,7 @@ def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[P
 
 
 def _lost_edits(kustomization: Document, namespaces: Collection[str]) -> Iterator[Problem]:
+    """Reject a kustomization that would change the objects, because we do not apply it."""
     edits = [name for name in _EDITS if kustomization.raw.get(name)]
     if str(kustomization.raw.get("namespace", "")) not in {"", *namespaces}:
         edits.append("namespace")
@@ -103,12 +106,13 @@ def _listed(documents: Sequence[Document]) -> str:
     If there are many, list only the first of each kind.
     """
     groups: dict[str | int, list[Document]] = defaultdict(list)
+    has_many = len(documents) > _MOST_NAMED
     for number, document in enumerate(documents):
-        groups[document.kind if len(documents) > _MOST_NAMED else number].append(document)
-    named = [
-        f"{first.kind or 'an object without kind'} ({first.place.seen_from(documents[0].source)}"
-        + (f", and {len(others)} more)" if others else ")")
-        for first, *others in groups.values()
-    ]
+        groups[document.kind if has_many else number].append(document)
+    named = []
+    for first, *others in groups.values():
+        location = first.place.seen_from(documents[0].source)
+        more = f", and {len(others)} more" if others else ""
+        named.append(f"{first.kind or 'an object without kind'} ({location}{more})")
     unnamed = len(named[_MOST_NAMED:])
     return ", ".join(named[:_MOST_NAMED]) + (f", and {unnamed} more kinds" if unnamed else "")

@@ -22,10 +22,13 @@ def as_yaml(text: str) -> str:
             end = len(text)  # let the YAML parser report the error
             if not parts:
                 return text
-        breaks = "\n" * max(gap.group().count("\n"), bool(parts))
+        # Keep the line breaks between objects. Each `---` but the first needs at least one.
+        least_breaks = 1 if parts else 0
+        breaks = "\n" * max(gap.group().count("\n"), least_breaks)
         parts.append(f"{breaks}--- {_ESCAPE.sub(_unescaped, text[gap.end() : end])}")
     return "".join((*parts, text[end:]))
 
 
 def _unescaped(escape: re.Match[str]) -> str:
+    """Decode an escaped surrogate pair. An escaped backslash stays as it is."""
     return str(json.loads(f'"{escape[1].lower()}"')) if escape[1] else escape[0]

@@ -32,7 +32,9 @@ def _parse_boolean(text: str) -> bool | None:
     if text not in {text.lower(), text.upper(), text.capitalize()}:
         return None
     word = text.lower()
-    return True if word in _TRUE else False if word in _FALSE else None
+    if word in _TRUE:
+        return True
+    return False if word in _FALSE else None
 
 
 def _parse_number(text: str) -> Value:

@@ -75,13 +75,15 @@ def _check_nested_strings(
         return
     match value:
         case str():
-            unfitness = None if _is_below(path, unknown) else unfit.find_in_value(value, path)
-            yield from _check_string(value, path, unfitness)
+            character_problem = (
+                None if _is_below(path, unknown) else unfit.find_in_value(value, path)
+            )
+            yield from _check_string(value, path, character_problem)
         case Mapping():
             for key, inner in value.items():
-                below = (*path, str(key))
-                yield from _check_string(str(key), below, unfit.find_in_key(str(key)))
-                yield from _check_nested_strings(inner, below, unknown)
+                key_path = (*path, str(key))
+                yield from _check_string(str(key), key_path, unfit.find_in_key(str(key)))
+                yield from _check_nested_strings(inner, key_path, unknown)
         case tuple():
             for index, inner in enumerate(value):
                 yield from _check_nested_strings(inner, (*path, index), unknown)
@@ -91,11 +93,18 @@ def _is_foreign_annotation(path: Path) -> bool:
     return path[:-1] == _ANNOTATIONS and not str(path[-1]).startswith(_OUR_PREFIX)
 
 
-def _check_string(text: str, path: Path, unfitness: unfilled.Words | None) -> Iterator[Finding]:
+def _check_string(
+    text: str, path: Path, character_problem: unfilled.Words | None
+) -> Iterator[Finding]:
+    """Yield a string's first problem: ciphertext, then `character_problem`, then any other."""
     if encrypted := ciphertext.problem(text):
         yield Finding(path, encrypted, ciphertext.REMEDY)
-    elif wrong := unfitness or _find_mistake(text, path):
-        yield Finding(path, *wrong, ABSENT if _is_below(path, _OPTIONS) else text)
+        return
+    problem = character_problem or _find_mistake(text, path)
+    if problem:
+        message, remedy = problem
+        shown_value = ABSENT if _is_below(path, _OPTIONS) else text  # an option may be a password
+        yield Finding(path, message, remedy, shown_value)
 
 
 def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
@@ -103,7 +112,9 @@ def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
         return None
     if _is_below(path, _OPTIONS):
         return unfilled.find_option_placeholder(text)
-    return (unfilled.find_placeholder if path in _PROSE else _problem_and_remedy)(text)
+    if path in _PROSE:
+        return unfilled.find_placeholder(text)
+    return _problem_and_remedy(text)
 
 
 def _is_below(path: Path, sections: Collection[Path]) -> bool:
