@@ -27,7 +27,8 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     host, service = next(_reported_budgets(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
         return NOTHING
-    wanted, recheck_seconds = WantedService(name=BUDGETS, present=False), None
+    wanted = WantedService(name=BUDGETS, present=False)
+    recheck_seconds = None
     if spec.disruption_management.manage_pod_budgets:
         rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
         if rules is None:
@@ -37,6 +38,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
             service = replace(service, drifted=(f"noout of {rules.draining} was unset",))
         recheck_seconds = drains.recheck_seconds(spec) if rules.is_temporary else None
     elif service.notes.get("noout") == "true":
+        # The budgets were turned off during a drain: unset the `noout` that we have set.
         wanted = replace(wanted, settings={"released": [service.notes["draining"]]})
     if (change := change_of(host, service, wanted)) is None:
         return Proposal(again=recheck_seconds)
@@ -61,7 +63,8 @@ def are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
 
 
 def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
-    was_set = (service.notes.get("draining"), service.notes.get("noout")) == (domain, "true")
+    """Return whether we set `noout` on the drained failure domain, and Ceph no longer has it."""
+    was_set = service.notes.get("draining") == domain and service.notes.get("noout") == "true"
     is_known = "osd_flags" not in cluster.unanswered
     return was_set and is_known and "noout" not in cluster.osd_flags.get(domain, ())
 
@@ -94,6 +97,7 @@ def _service(rules: drains.EvictionRules) -> WantedService:
 
 
 def drained_node_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Yield a message for each node whose evicted daemons wait for `kubectl uncordon`."""
     for host in facts.hosts.values():
         if waiting := [
             daemon.name for daemon in host.daemons if drained_nodes.awaits_uncordon(host, daemon)

@@ -90,13 +90,14 @@ class Gate:
 
         A removal waits if it would make clients depend on a daemon with a planned outage.
         """
-        serving = (name for name in names if name in self._serving)
-        for name in (name for name in serving if name not in self._planned_outages):
-            is_osd = name.startswith("osd.")
-            blockers = (
-                self._osd_outage_blockers if is_osd else self._last_of_service_blockers(name, names)
-            )
-            if why := next(iter(blockers), None):
+        for name in names:
+            if name not in self._serving or name in self._planned_outages:
+                continue
+            if name.startswith("osd."):
+                blockers = iter(self._osd_outage_blockers)
+            else:
+                blockers = self._last_of_service_blockers(name, names)
+            if why := next(blockers, None):
                 return why
         return None
 
@@ -105,23 +106,27 @@ class Gate:
 
         An OSD that is up needs the check while other OSDs are down or PGs lack replicas.
         """
-        cluster, (kind, _, number) = self.view.cluster, name.partition(".")
+        cluster = self.view.cluster
+        kind, _, number = name.partition(".")
         if kind != DaemonType.OSD or cluster is None:
             return None
-        osd, down = OsdId(int(number)), {other.id for other in cluster.osds if not other.up}
+        osd = OsdId(int(number))
+        down = {other.id for other in cluster.osds if not other.up}
         checks_ok_to_stop = ok_to_stop.restart_policy(self.spec, len(cluster.osds)).asked
         lacks_replicas = down or not ok_to_stop.is_whole(cluster)
         return osd if checks_ok_to_stop and osd not in down and lacks_replicas else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
-        answers = self.view.cluster and self.view.cluster.ok_to_stop
+        """Return Ceph's ok-to-stop answer for this OSD, or None if Ceph was not asked."""
+        answers = self.view.cluster.ok_to_stop if self.view.cluster else None
         return next((answer for answer in answers or () if answer.osd == osd), None)
 
     def _restart_blockers(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
         is_stuck = name in self._stuck_if_stopped
-        if blocker := self._planned_outages[name] if is_stuck else start_blocker(self.view, name):
-            yield blocker
+        cannot_start = self._planned_outages[name] if is_stuck else start_blocker(self.view, name)
+        if cannot_start:
+            yield cannot_start
         if name not in self._serving:
             return
         if kind in _HOST_BOUND_TYPES and decommissioning.are_requests_unknown(self.view):
@@ -212,9 +217,15 @@ class Gate:
         return next(outages, None) if was_safe and not is_safe else None
 
     def _has_majority(self, quorum: Collection[str], members: int) -> bool:
+        """Return whether the mons of `quorum` without a planned outage are most of `members`."""
         return 2 * sum(f"mon.{name}" not in self._planned_outages for name in quorum) > members
 
     def _last_of_service_blockers(self, name: str, stopping: Collection[str]) -> Iterator[Reason]:
+        """Yield the planned outages of a daemon's serving peers, if every such peer has one.
+
+        Peers are the daemons that can stand in for it, such as the gateways of one object store.
+        Those in `stopping` do not count.
+        """
         rows = self._daemon_rows if self._planned_outages else ()
         own_sets = {row.set_name for row in rows if row.name == name}
         peers = [
@@ -266,6 +277,7 @@ class Gate:
 
     @cached_property
     def _evicted(self) -> dict[str, Reason]:
+        """The daemons whose pods were evicted from a cordoned node, each with that cordon."""
         names = (
             daemon.name
             for host, daemon in self._cordoned
@@ -275,6 +287,7 @@ class Gate:
 
     @cached_property
     def _cordoned(self) -> list[tuple[Host, Daemon]]:
+        """The mons and OSDs on cordoned nodes that do not tolerate the cordon."""
         placed = (
             (host, daemon)
             for host in self.view.hosts.values()
@@ -302,7 +315,9 @@ class Gate:
         If Ceph did not list the daemons of a type, assume that all running ones serve.
         """
         by_type = overview.serving(self.view)
-        for kind in set(DaemonType) - by_type.keys() if by_type else ():
+        if not by_type:  # the mons have no quorum
+            return {}
+        for kind in set(DaemonType) - by_type.keys():
             by_type[kind] = {daemon.id: daemon.running for _, daemon in self.view.daemons(kind)}
         return {
             f"{kind}.{daemon_id}": None
@@ -329,17 +344,20 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     The preparatory steps (`Step.prepared_by`) are inserted only for the steps that may run.
     """
     gate = Gate(spec=inputs.spec, view=inputs.views.inventory)
-    added, removed = set[str](), set[str]()
+    added_mons, removed_mons = set[str](), set[str]()
     admitted: list[Step] = []
     delayed: list[Step] = []
-    waiting: dict[Reason, list[str]] = {}
+    daemons_by_blocker: dict[Reason, list[str]] = {}
     osd_to_check: OsdId | None = None
     is_an_osd_cleared = False
     for step in plan.steps:
         blockers = _blockers_of_step(step, gate)
         if mons := _mons_changed_by(step):
-            (removed if isinstance(step, AbsentStep) else added).update(mons)
-            if why := gate.blocker_of_monmap(added, removed):
+            if isinstance(step, AbsentStep):
+                removed_mons.update(mons)
+            else:
+                added_mons.update(mons)
+            if why := gate.blocker_of_monmap(added_mons, removed_mons):
                 blockers |= dict.fromkeys((f"mon.{name}" for name in mons), why)
         follows_delayed = any(_must_follow(step, earlier) for earlier in delayed)
         # Only one step runs before the facts are read again, so one OSD that may stop is enough.
@@ -347,17 +365,28 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
             unchecked_osd = _osd_needing_ok_to_stop(step, gate)
             blockers = _ok_to_stop_blockers(unchecked_osd, gate)
             is_an_osd_cleared = unchecked_osd is not None and not blockers
-            osd_to_check = unchecked_osd if osd_to_check is None else osd_to_check
+            if osd_to_check is None:
+                osd_to_check = unchecked_osd
         for name, why in blockers.items():
-            waiting.setdefault(_with_cancel_advice(why, step), []).append(name)
-        (delayed if blockers or follows_delayed else admitted).append(step)
-    rolling_restart_checks = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
-    if osd_to_check is not None and not rolling_restart_checks:
+            daemons_by_blocker.setdefault(_with_cancel_advice(why, step), []).append(name)
+        if blockers or follows_delayed:
+            delayed.append(step)
+        else:
+            admitted.append(step)
+
+    # Have the next fact gathering ask ok-to-stop for that OSD. A rolling restart that asks already,
+    # or that has steps to run, takes precedence.
+    is_rolling_restart_active = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
+    if osd_to_check is not None and not is_rolling_restart_active:
         plan = replace(
             plan, restarts=Restarts(waiting=(osd_to_check,)), asks=not gate.answer(osd_to_check)
         )
-    explained = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
-    reasons = (delay(names, why) for why, names in waiting.items() if why.code not in explained)
+    reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
+    reasons = (
+        delay(names, why)
+        for why, names in daemons_by_blocker.items()
+        if why.code not in reported_codes
+    )
     return replace(
         plan,
         steps=preparations.expand(admitted),
@@ -386,12 +415,14 @@ def _with_cancel_advice(why: Reason, step: Step) -> Reason:
 
 
 def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
+    """Return the blocker of each daemon that the step must not restart or remove now."""
     is_rescue = isinstance(step, MonStep) and step.restarts
     find_blocker = gate.blocker_of_rescue if is_rescue else gate.blocker
     blockers = {name: why for name in step.stops if (why := find_blocker(name))}
     removed_daemons = [change.ends for change in step.changes if change.ends]
-    why = gate.blocker_of_removal(removed_daemons)
-    return blockers | dict.fromkeys(removed_daemons, why) if why else blockers
+    if removal_blocker := gate.blocker_of_removal(removed_daemons):
+        blockers |= dict.fromkeys(removed_daemons, removal_blocker)
+    return blockers
 
 
 def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
@@ -404,7 +435,10 @@ def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
 
 
 def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
-    if osd is None or ((answer := gate.answer(osd)) and answer.ok):
+    if osd is None:
+        return {}
+    answer = gate.answer(osd)
+    if answer and answer.ok:
         return {}
     why = answer.reason if answer else "Ceph has not said yet whether it may stop"
     return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why)}

@@ -69,21 +69,25 @@ def _decommissioning(state: _State) -> Iterator[Operation]:
 
 
 def _hosts(state: _State) -> Iterator[Operation]:
+    """Yield the drains, maintenances and returns to service of hosts."""
     for request in decommissioning.host_requests(state.view):
-        host, is_drain = state.view.hosts.get(request.host), request.goal is HostGoal.DRAIN
+        host = state.view.hosts.get(request.host)
         if request.done and host is None:
             continue
-        progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
-        if request.goal is HostGoal.MAINTENANCE:
-            progress = (
-                _power_off_advice(host.name, state)
-                if host and host.reachable
-                else "it is unreachable"
-            )
+        if request.goal is HostGoal.MAINTENANCE and host and host.reachable:
+            progress = _power_off_advice(host.name, state)
+        elif request.goal is HostGoal.MAINTENANCE:
+            progress = "it is unreachable"
+        elif request.done:
+            progress = "it is empty"
+        elif request.goal is HostGoal.DRAIN:
+            progress = "its daemons leave"
+        else:
+            progress = "it returns to service"
         yield Operation(
             kind=request.goal,
             subject=request.host,
-            progress=progress or "it returns to service",
+            progress=progress,
             owner="host reboot" if request.for_reboot else f"host {request.goal}",
             resume="" if request.done or request.goal is HostGoal.MAINTENANCE else _RUN,
             cancel=f"orchestrator host return {request.host}",
@@ -99,19 +103,29 @@ def _power_off_advice(host: HostName, state: _State) -> str:
 
 
 def _osds(state: _State) -> Iterator[Operation]:
+    """Yield the unfinished requests to drain, remove, replace or keep an OSD.
+
+    `osd.old` is the requested OSD while it still exists, and `osd.successor` is its replacement.
+    """
     for osd in leaving_osd.find_all(state.view):
-        request, progress = osd.request, "it is destroyed"
+        request = osd.request
         if request.done:
             continue
         is_leaving = osd.old is not None and request.goal is not OsdGoal.KEEP
-        waits = is_leaving and osd.is_moving and request.id in _osds_of_paused_move(state.cluster)
-        if is_leaving:
+        is_paused = (
+            is_leaving and osd.is_moving and request.id in _osds_of_paused_move(state.cluster)
+        )
+        if is_paused:
+            progress = "its data waits for the backfill"
+        elif is_leaving:
             progress = "its data moves" if osd.is_moving else "it is empty"
-            progress = "its data waits for the backfill" if waits else progress
         elif osd.old or osd.successor:
             progress = "it comes in"
         elif osd.awaits_disk:
             progress = "it waits for a new disk"
+        else:
+            progress = "it is destroyed"
+        resume = _RESUME if is_paused else _RUN
         is_drained = request.goal is OsdGoal.DRAIN and not osd.is_moving
         verb = "cancel" if request.goal is OsdGoal.KEEP else request.goal
         yield Operation(
@@ -119,12 +133,13 @@ def _osds(state: _State) -> Iterator[Operation]:
             subject=f"{request.name} on {request.host}",
             progress=progress,
             owner=_OWNERS.get(request.source, f"osd {verb}"),
-            resume="" if is_drained else _RESUME if waits else _RUN,
+            resume="" if is_drained else resume,
             cancel=f"orchestrator osd cancel {request.id}" if is_leaving else "",
         )
 
 
 def _osds_of_paused_move(cluster: Cluster) -> tuple[int, ...]:
+    """Return the OSDs of a throttled backfill that the admin has paused or is undoing."""
     return (
         cluster.move.osds
         if cluster.move and pace.requested_state(cluster) in {"pause", "undo"}
@@ -164,24 +179,27 @@ def _upgrade(state: _State) -> Iterator[Operation]:
 
     Only a plan knows the target. Without a plan, daemons of two versions indicate an upgrade.
     """
-    planned, is_paused = state.view.upgrade, autoscaler.is_paused_by_us(state.cluster)
+    planned = state.view.upgrade
+    is_autoscaler_paused = autoscaler.is_paused_by_us(state.cluster)
     running = releases.count_daemons_by_version(state.cluster, "overall")
-    if planned or is_paused or len(running) > 1:
+    if planned or is_autoscaler_paused or len(running) > 1:
         counts = (
             f"{running[version]} of {releases.format_version(version)}"
             for version in sorted(running)
         )
+        autoscaler_note = "; it holds the autoscaler" if is_autoscaler_paused else ""
         yield Operation(
             kind="upgrade",
             subject=f"Ceph {planned.target}" if planned else "Ceph",
-            progress=f"daemons: {', '.join(counts)}{'; it holds the autoscaler' * is_paused}",
+            progress=f"daemons: {', '.join(counts)}{autoscaler_note}",
             owner=_MANIFEST,
             cancel="orchestrator upgrade pause",
-            blocks_release=is_paused or planned is not None,
+            blocks_release=is_autoscaler_paused or planned is not None,
         )
 
 
 def _key_rotation(state: _State) -> Iterator[Operation]:
+    """Yield the rotation of the cephx keys, until the last group has the wanted generation."""
     facts, stored = state.view, state.cluster.requests.cephx_keys
     wanted = key_generations.wanted_generation(state.spec.security.cephx.daemon)
 
@@ -210,6 +228,7 @@ def _key_rotation(state: _State) -> Iterator[Operation]:
 
 
 def _conversion(state: _State) -> Iterator[Operation]:
+    """Yield the switch of daemons between packages and containers, if any are left."""
     if waiting := conversions.waiting_daemons(state.view):
         yield Operation(
             kind="conversion",
