@@ -26,10 +26,10 @@ METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 @derived
 def by_secret(facts: Facts) -> Mapping[str, Certificate]:
     """Return the certificate of each Secret. If the hosts disagree, use the worst certificate."""
-    pairs = (pair for host in facts.hosts.values() for pair in host.certificates.items())
-    return dict(
-        sorted(pairs, key=lambda pair: (not pair[1].problem, pair[1].expires), reverse=True)
-    )
+    pairs = [pair for host in facts.hosts.values() for pair in host.certificates.items()]
+    # The last pair of a name wins, so invalid certificates and early expiries are sorted last.
+    pairs.sort(key=lambda pair: (not pair[1].problem, pair[1].expires), reverse=True)
+    return dict(pairs)
 
 
 def of_dashboard(spec: CephClusterSpec) -> str:
@@ -86,6 +86,7 @@ def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
 
 
 def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
+    """Yield a blocker if the Secret `name` cannot be read or holds an invalid certificate."""
     if unreadable := unreadable_secrets.refusal(name, user, facts):
         yield unreadable
     elif problem := by_secret(facts).get(name, Certificate()).problem:

@@ -185,6 +185,10 @@ def compute_plan(
     If OSDs must restart, we ask Ceph which of them may stop. By default we ask only when the
     restarts are the next step. With `all_steps=True` we always ask, so that the plan shows all
     steps.
+
+    Planning does no I/O, so a plan may name what it still needs to know: the available packages
+    (`package_queries`), an answer of ok-to-stop (`asks`), or a forecast of data movement. We fetch
+    each of these, and plan again.
     """
     plan = _plan(cluster, world, facts)
     if queries := plan.package_queries:
@@ -192,7 +196,7 @@ def compute_plan(
         facts = world.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
         plan = _plan(cluster, world, facts)
     if plan.asks and (all_steps or not plan.first):
-        facts, plan = _with_stop_answers(cluster, world, facts, plan)
+        facts, plan = _replan_after_ok_to_stop(cluster, world, facts, plan)
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
         cluster_with_forecast = ask(world, consequences.forecast_request(plan))
         facts = world.cache.facts[cluster.key] = with_forecast(
@@ -200,7 +204,7 @@ def compute_plan(
         )
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # the earlier steps are blocked, so restarts are next
-            fresh, _ = _with_stop_answers(cluster, world, facts, plan)
+            fresh, _ = _replan_after_ok_to_stop(cluster, world, facts, plan)
             asked_edits = plan.forecast.asked if plan.forecast else ()
             facts = with_forecast(fresh, asked_edits, cluster_with_forecast)
             plan = _plan(cluster, world, facts)
@@ -210,9 +214,10 @@ def compute_plan(
     )
 
 
-def _with_stop_answers(
+def _replan_after_ok_to_stop(
     cluster: CephCluster, world: World, facts: Facts, plan: Plan
 ) -> tuple[Facts, Plan]:
+    """Gather facts again, now with `ceph osd ok-to-stop` for the pending restarts, and plan."""
     _members, outcome = _gather_facts(world.ansible, _facts_query(cluster.key, world, cluster))
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
@@ -227,6 +232,7 @@ def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    """Run the planner, cache the pending OSD restarts, and let `world.review` revise the plan."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if plan.restarts is not None:
         world.cache.restarts[cluster.key] = plan.restarts
@@ -253,9 +259,10 @@ def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -
 
     The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
     """
-    world.cache.refused[key] = (
-        (world.cache.refused.get(key) or world.now()) if restarts.refused else None
-    )
+    if not restarts.refused:
+        world.cache.refused[key] = None
+    elif not world.cache.refused.get(key):
+        world.cache.refused[key] = world.now()
 
 
 def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
@@ -359,6 +366,7 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
 
 
 def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
+    """Run the plan's first step under the cluster lock, then plan again and write the status."""
     step = plan.steps[0]
     world.on_step(plan, step)
     condition = status.running_step_condition(step, deleting=cluster.deleting)
@@ -383,6 +391,7 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
 
 
 def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
+    """Return the first step's Ansible variables. For a new cluster, also store its fsid."""
     step = plan.steps[0]
     creates_cluster = isinstance(step, CreationStep) or (
         isinstance(step, MonStep) and step.new_cluster

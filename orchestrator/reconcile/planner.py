@@ -121,6 +121,7 @@ def _planners_and_passes(
 def _planners_of_task(
     mode: Adoption | ObjectDeletion | Release | Restarts | Validation, objects: Objects
 ) -> Sequence[Planner]:
+    """Return the planners for a command that does only one task, such as `delete` or `restart`."""
     match mode:
         case Adoption() if objects.children:
             return (all_resources.propose_resources_only,)
@@ -226,19 +227,25 @@ def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
 
 
 def _plan_without_failing_resources(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
+    """Find the resources that make a planner raise, and return a plan that lists them as blocked.
+
+    Returns None if no resource is the cause.
+    """
     deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
     resources = (*objects.children, *deleted)
-    of_tenants = {kind.name for kind in CHILDREN if kind.cluster_namespace}
+    tenant_kinds = {kind.name for kind in CHILDREN if kind.cluster_namespace}
 
     def plan_only(chosen: Sequence[Child[Any]]) -> Plan:
         keys = {child.key for child in chosen}
         chosen_children = tuple(child for child in objects.children if child.key in keys)
-        mode = memory.mode and Resources(tuple(child for child in deleted if child.key in keys))
+        mode = None
+        if memory.mode:
+            mode = Resources(tuple(child for child in deleted if child.key in keys))
         return _plan_all(
             replace(objects, children=chosen_children), facts, replace(memory, mode=mode)
         )
 
-    admins_first = sorted(resources, key=lambda child: child.key.kind in of_tenants)
+    admins_first = sorted(resources, key=lambda child: child.key.kind in tenant_kinds)
     reasons = {
         child.key: Reason(
             code="ObjectNotReady",

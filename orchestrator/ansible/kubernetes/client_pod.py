@@ -29,38 +29,38 @@ class ClientPod:
 
     def __init__(self, api: Api, canceled: Callable[[], bool]) -> None:
         self._api, self._canceled = api, canceled
-        weakref.finalize(self, _remove, api)
+        weakref.finalize(self, _delete_job, api)
 
     def name(self, cluster: Raw, image: str) -> str:
         """Return the name of the running pod. Start one if there is none, or if it has ended."""
-        if running := _running(self._api.pods(_SELECTOR)):
+        if running := _running_pod_name(self._api.pods(_SELECTOR)):
             return running
         watch = self._start(cluster, image)
         until, had_pod = time.monotonic() + START_SECONDS, False
         while time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
             pods = job_pods.by_owner(self._api.pods(_SELECTOR))[watch.uid]
-            if running := _running(pods):
+            if running := _running_pod_name(pods):
                 return running
             if why := watch.why_stuck(pods):
-                _remove(self._api)
+                _delete_job(self._api)
                 raise StoreError(f"Ceph cannot be asked, because {why}")
             has_pod = not all(map(is_being_deleted, pods))
             if had_pod and not has_pod:  # the pod's node was lost, and the Job does not retry
                 watch = self._start(cluster, image)
             had_pod = has_pod
-        _remove(self._api)
+        _delete_job(self._api)
         raise StoreError(
             f"no pod with the image {image} has started, to ask Ceph in; "
             f"`kubectl --namespace {self._api.namespace} get events` says why"
         )
 
     def _start(self, cluster: Raw, image: str) -> job_pods.JobWatch:
-        _remove(self._api)
+        _delete_job(self._api)
         return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), 0))
 
 
-def _running(pods: Iterable[Raw]) -> str:
+def _running_pod_name(pods: Iterable[Raw]) -> str:
     return next((str(pod["metadata"]["name"]) for pod in filter(is_running, pods)), "")
 
 
@@ -92,6 +92,6 @@ def job(cluster: Raw, image: str) -> Object:
     return body
 
 
-def _remove(api: Api) -> None:
+def _delete_job(api: Api) -> None:
     with suppress(StoreError):  # if this fails, the Job's deadline ends it
         api.delete_job(NAME)

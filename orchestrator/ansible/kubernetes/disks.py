@@ -62,7 +62,7 @@ class Disks:
         self._discovery = discovery or api
         self._settings = settings
         self._keeps_pods = False
-        self._kept_pods: dict[HostName, str] = {}
+        self._retained_pods: dict[HostName, str] = {}
         self.why_stuck: dict[HostName, str] = {}
 
     @contextmanager
@@ -73,7 +73,7 @@ class Disks:
             yield
         finally:
             self._keeps_pods = False
-            if self._kept_pods:
+            if self._retained_pods:
                 with suppress(OSError, StoreError):  # the next pass retries the cleanup
                     self.sweep()
 
@@ -83,8 +83,8 @@ class Disks:
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
-        Normally the pods are deleted afterwards. Inside `with staying():`, they keep running, so
-        that the next step can reuse them.
+        Normally the pods are deleted afterwards. Inside `with keeping_pods():`, they keep running,
+        so that the next step can reuse them.
         """
         pods = dict[HostName, str]()
         try:
@@ -92,7 +92,7 @@ class Disks:
             yield pods
         finally:
             if self._keeps_pods and pods:
-                self._kept_pods |= pods
+                self._retained_pods |= pods
             else:
                 self.sweep()
 
@@ -127,19 +127,14 @@ class Disks:
 
     def _reuse_or_start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
-        known = [name for name in names if name in self._kept_pods]
+        known = [name for name in names if name in self._retained_pods]
         reused = self._reusable_pods(known, purpose) if known else {}
         if not reused:
             return self._start_pods(names, purpose)
         remaining = [name for name in names if name not in reused]
-        return {
-            **reused,
-            **(
-                self._wait_for_pods(self._create_jobs(remaining, purpose), purpose)
-                if remaining
-                else {}
-            ),
-        }
+        if not remaining:
+            return reused
+        return reused | self._wait_for_pods(self._create_jobs(remaining, purpose), purpose)
 
     def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return the pods of the last disk scan, if they can be reused on all given nodes.
@@ -147,10 +142,12 @@ class Disks:
         Reuse has two conditions. The purpose must be to prepare OSDs (`jobs.PREPARE`), and every
         node must still have its running pod. Otherwise the result is empty.
         """
-        kept = {name: self._kept_pods[name] for name in names if name in self._kept_pods}
-        if purpose is not jobs.PREPARE or len(kept) < len(names):
+        retained = {
+            name: self._retained_pods[name] for name in names if name in self._retained_pods
+        }
+        if purpose is not jobs.PREPARE or len(retained) < len(names):
             return {}
-        return kept if self._wait_until_running(set(kept.values())) else {}
+        return retained if self._wait_until_running(set(retained.values())) else {}
 
     def _wait_until_running(self, pod_names: set[str]) -> bool:
         """Return whether all given pods are running. Wait a moment for pods that still start."""
@@ -172,7 +169,7 @@ class Disks:
             api.delete_job(job["metadata"]["name"])
         for pod in self._pods():
             api.delete_pod(pod["metadata"]["name"])
-        self._kept_pods = {}
+        self._retained_pods = {}
 
     def _pods(self) -> list[dict[str, Any]]:
         return list(filter(_accesses_node_disks, self._api().pods(self._selector)))
@@ -249,7 +246,7 @@ class Disks:
     def note(self, node: HostName, basis: NodeState, report: Raw) -> None:
         """Cache the result of a node's disk scan in a ConfigMap."""
         metadata = self._cluster()["metadata"]
-        kept = disk_fields(report)
+        scanned_fields = disk_fields(report)
         self._api().put_config_map(
             {
                 "apiVersion": "v1",
@@ -264,21 +261,21 @@ class Disks:
                     "node": node,
                     "signature": basis.signature,
                     "discovered": basis.discovered.text(),
-                    "report": json.dumps(kept),
+                    "report": json.dumps(scanned_fields),
                 },
             }
         )
 
-    def update_cached_states(self, now: Mapping[HostName, NodeState]) -> None:
+    def update_cached_states(self, current_states: Mapping[HostName, NodeState]) -> None:
         """Update the node state in the cached scans if a disk was removed or is no longer empty.
 
         These changes need no new scan. But without the update, we would not notice if the disk is
         later wiped or plugged in again.
         """
         for node, scan in self.notes().items():
-            basis = now.get(node, scan.basis)
-            if basis != scan.basis and not scan.basis.stale(basis):
-                self.note(node, basis, scan.report)
+            state = current_states.get(node, scan.basis)
+            if state != scan.basis and not scan.basis.stale(state):
+                self.note(node, state, scan.report)
 
     def forget(self, names: Iterable[HostName]) -> None:
         """Delete the cached disk scans of the given nodes, to force a new scan."""

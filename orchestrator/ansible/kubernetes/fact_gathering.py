@@ -52,6 +52,7 @@ class FactsServer:
         self._requests: socket.socket | None = None
 
     def fork(self, connection: Connection) -> None:
+        """Make the server fork a process that answers one query over `connection`."""
         with self._lock:
             with suppress(ConnectionError):
                 if self._requests:
@@ -61,18 +62,18 @@ class FactsServer:
             socket.send_fds(self._requests, [b"."], [connection.fileno()])
 
     def _start(self) -> socket.socket:
-        ours, theirs = socket.socketpair()
-        with theirs:
+        client_end, server_end = socket.socketpair()
+        with server_end:
             process = subprocess.Popen(
                 self._command,
-                stdin=theirs.fileno(),
+                stdin=server_end.fileno(),
                 stdout=subprocess.DEVNULL,
                 stderr=subprocess.DEVNULL,
                 start_new_session=True,
                 cwd=tempfile.gettempdir(),
             )
-        weakref.finalize(self, _stop, process, ours)
-        return ours
+        weakref.finalize(self, _stop, process, client_end)
+        return client_end
 
 
 def _stop(process: "subprocess.Popen[bytes]", requests: socket.socket) -> None:
@@ -98,14 +99,16 @@ class FactsReader:
         This may take long if the mons don't answer. It ends early if `canceled` returns true.
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
-        ours, theirs = Pipe()
-        with ours:
-            with theirs:
-                self._server.fork(theirs)
-            pid = _receive(ours, seconds, canceled)
+        parent_end, child_end = Pipe()
+        with parent_end:
+            with child_end:
+                self._server.fork(child_end)
+            pid = _receive_in_time(parent_end, seconds, canceled)
             try:
-                ours.send(({**os.environ, **self._environment}, json.dumps(parameters)))
-                answer: Mapping[str, Any] = json.loads(_receive(ours, seconds, canceled))
+                parent_end.send(({**os.environ, **self._environment}, json.dumps(parameters)))
+                answer: Mapping[str, Any] = json.loads(
+                    _receive_in_time(parent_end, seconds, canceled)
+                )
             except BaseException:
                 with suppress(ProcessLookupError):
                     os.killpg(pid, signal.SIGKILL)
@@ -121,7 +124,7 @@ def call(module: str, kubeconfig: Path | None, parameters: Mapping[str, Any]) ->
     return FactsReader(environment).look({**parameters, "module": module})
 
 
-def _receive(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401
+def _receive_in_time(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401
     until = time.monotonic() + seconds
     while not process.poll(PAUSE_SECONDS):
         if canceled():

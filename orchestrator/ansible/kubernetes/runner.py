@@ -118,7 +118,7 @@ class ClusterRunner:
         operator_namespace: str = "",
         visit: Visit | None = None,
     ) -> None:
-        self._visit, self._is_outside = visit, kubeconfig is not None
+        self._visit, self._is_on_workstation = visit, kubeconfig is not None
         self._cluster, self._settings = cluster, settings
         self._operator_namespace = operator_namespace
         self._alone = alone
@@ -188,9 +188,12 @@ class ClusterRunner:
         self._disks.sweep()
         early = not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         with ThreadPoolExecutor(max_workers=1) as pool:
-            search = pool.submit(self._search_mons_early).result if early else dict
-            if not (image_error := self._image_error()):
-                return self._read_full_state(query, search)
+            wait_for_search: Callable[[], MonData] = dict  # without a search, no mon data
+            if early:
+                wait_for_search = pool.submit(self._search_mons_early).result
+            image_error = self._image_error()
+            if not image_error:
+                return self._read_full_state(query, wait_for_search)
             self._search_abandoned.set()  # its pods would wait minutes for the same image
         self._search_abandoned.clear()
         return self._failed_outcome(FACTS_PLAYBOOK, image_error)
@@ -202,17 +205,17 @@ class ClusterRunner:
             self._nodes_to_scan_early if variables.playbook == MON_PLAYBOOK and not check else []
         )
         on_pvcs = any("osd_claimed" in host for host in variables.hosts.values())
-        needed = variables.targets if purpose and not on_pvcs else ()
+        disk_nodes = variables.targets if purpose and not on_pvcs else ()
         try:
-            with self._disks.reached(needed, purpose or jobs.PREPARE) as pods:
-                lost = [name for name in needed if name not in pods]
-                if lost:
-                    return self._missing_pod_outcome(variables.playbook, lost)
+            with self._disks.reached(disk_nodes, purpose or jobs.PREPARE) as pods:
+                nodes_without_pod = [name for name in disk_nodes if name not in pods]
+                if nodes_without_pod:
+                    return self._missing_pod_outcome(variables.playbook, nodes_without_pod)
                 states_before_scan = self._node_states(self._nodes()) if pods else {}
                 with self._scan_in_background(early_scans):
                     outcome = self._run_playbook(variables, pods, check=check)
             if not outcome.ok and not check:
-                self._disks.forget(needed)
+                self._disks.forget(disk_nodes)
             if outcome.canceled or check:
                 return outcome
             return self._refresh_reports(outcome, variables, states_before_scan)
@@ -279,9 +282,9 @@ class ClusterRunner:
         """Return why `image` cannot replace the current image, or "" if it can."""
         cluster = self._cluster_object()
         version = {**cluster["spec"]["cephVersion"], "image": image}
-        asked = {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
+        upgraded_cluster = {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
         try:
-            return self._images.trouble(asked, is_upgrade=True)
+            return self._images.trouble(upgraded_cluster, is_upgrade=True)
         except (OSError, StoreError) as error:  # such as a quota that allows no Job
             return f"the image {image} could not be checked: {error}"
 
@@ -371,7 +374,7 @@ class ClusterRunner:
         *,
         check: bool = False,
     ) -> Outcome:
-        is_request = self._is_without_lease and _is_request(variables)
+        is_request = self._is_without_lease and _only_sends_ceph_commands(variables)
         overlay = inventory.step_inventory(
             variables,
             read_affinity.remove_if_unsafe(self._cluster_object(), self._images.detected().version),
@@ -421,21 +424,21 @@ class ClusterRunner:
         """
         all_nodes = self._nodes()
         answer, began = self._query_cluster(all_nodes, query), time.monotonic()
-        searched = early_search()
+        mon_data = early_search()
         outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
         has_answered = answers.reported_cluster_state(outcome) is not None
         if not has_answered and self._alone():
-            outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, searched)
-        stale = (
+            outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, mon_data)
+        stale_nodes = (
             self._nodes_to_rescan(all_nodes, outcome, asked=has_answered) if self._alone() else []
         )
-        is_new_cluster = not has_answered and not stale and self._alone()
+        is_new_cluster = not has_answered and not stale_nodes and self._alone()
         self._nodes_to_scan_early = (
             self._nodes_to_rescan(all_nodes, outcome, asked=True) if is_new_cluster else []
         )
-        if not stale:
+        if not stale_nodes:
             return outcome
-        failures = self._scan_disks(stale)
+        failures = self._scan_disks(stale_nodes)
         if failures or time.monotonic() - began > SLOW_SCAN_SECONDS:
             all_nodes = self._nodes()
             answer = self._query_cluster(all_nodes, query)
@@ -498,7 +501,9 @@ class ClusterRunner:
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
-        if not (self._is_without_lease and self._is_outside and self._api.secret(MON_SECRET)):
+        if not (
+            self._is_without_lease and self._is_on_workstation and self._api.secret(MON_SECRET)
+        ):
             return ""
         raw = self._cluster()  # the spec of a preview may name an image that does not exist
         running = text_at(raw, "status", "version", "image")
@@ -508,7 +513,7 @@ class ClusterRunner:
         except StoreError:
             if not find_spec("rados"):
                 raise
-        self._is_outside = False
+        self._is_on_workstation = False
         return ""
 
     @cached_property
@@ -517,6 +522,7 @@ class ClusterRunner:
 
     @property
     def _is_without_lease(self) -> bool:
+        """Whether a user's command uses this runner without holding the operator's Lease."""
         return bool(self._visit and self._visit.lasts())
 
     def _nodes_to_rescan(
@@ -593,8 +599,10 @@ class ClusterRunner:
         """
         raw = self._settings.applied(self._cluster())
         operator_fields = self._settings.told
-        kept = ("name", "namespace", "uid", "deletionTimestamp")
-        metadata = {name: raw["metadata"][name] for name in kept if name in raw["metadata"]}
+        metadata_fields = ("name", "namespace", "uid", "deletionTimestamp")
+        metadata = {
+            name: raw["metadata"][name] for name in metadata_fields if name in raw["metadata"]
+        }
         return {
             "apiVersion": "ceph.rook.io/v1",
             "kind": "CephCluster",
@@ -608,8 +616,10 @@ def _needs_osd_sizes(cluster: Raw) -> bool:
     return bool((cluster["spec"].get("storage") or {}).get("allowOsdCrushWeightUpdate"))
 
 
-def _is_request(variables: Variables) -> bool:
+def _only_sends_ceph_commands(variables: Variables) -> bool:
     """Return whether a run only sends commands to Ceph, and so needs no API server."""
-    work = ("retirement_units", "retirement_deployments")
-    has_work = any(host.get(name) for host in variables.hosts.values() for name in work)
-    return variables.playbook in {"retirement.yml", "request.yml"} and not has_work
+    daemon_variables = ("retirement_units", "retirement_deployments")
+    touches_daemons = any(
+        host.get(name) for host in variables.hosts.values() for name in daemon_variables
+    )
+    return variables.playbook in {"retirement.yml", "request.yml"} and not touches_daemons

@@ -172,13 +172,15 @@ class Detector:
         image = str(version.get("image") or "")
         if not image:
             return NO_IMAGE
-        known = self._cached_result(image)
-        cached = str(known.get("stdout", "")) if "programs" in known else ""
-        output = cached or self._run_detection_job(cluster, is_upgrade=is_upgrade)
+        cache_entry = self._cached_result(image)
+        cached_output = str(cache_entry.get("stdout", "")) if "programs" in cache_entry else ""
+        output = cached_output or self._run_detection_job(cluster, is_upgrade=is_upgrade)
         error = image_error(output, image, allow_unsupported=bool(version.get("allowUnsupported")))
-        if is_upgrade and not (cached or error or cluster["spec"].get("skipUpgradeChecks")):
+        if cached_output or error:
+            return error
+        if is_upgrade and not cluster["spec"].get("skipUpgradeChecks"):
             error = self._try_on_nodes(cluster, image)
-        if not (cached or error):
+        if not error:
             self._cache_result(self._api(), image, output)
         return error
 
@@ -197,10 +199,8 @@ class Detector:
         If no detection result is cached, the version is taken from the image's tag, such as
         `v19.2.1`.
         """
-        detected, tag = (
-            self.detected(),
-            TAG.search(str(self._ceph_version_spec().get("image") or "")),
-        )
+        detected = self.detected()
+        tag = TAG.search(str(self._ceph_version_spec().get("image") or ""))
         return Image(version=tag[1]) if tag and not detected.version else detected
 
     def is_unchecked_but_plausible(self) -> bool:
@@ -257,7 +257,7 @@ class Detector:
         """
         api = self._api()
         ready = {node.object_name for node in nodes.read(api.nodes()) if not node.trouble}
-        specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._of_cluster}"))
+        specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._cluster_selector}"))
         daemons = {spec["nodeName"]: spec for spec in specs if spec.get("nodeName") in ready}
         self._delete_trials(api)
         try:
@@ -282,7 +282,7 @@ class Detector:
         until, waiting = time.monotonic() + SECONDS, dict(watches)
         while waiting and time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
-            owned = job_pods.by_owner(api.pods(f"app={TRIAL},{self._of_cluster}"))
+            owned = job_pods.by_owner(api.pods(f"app={TRIAL},{self._cluster_selector}"))
             for node, watch in list(waiting.items()):
                 pods = owned[watch.uid]
                 message, ended = _trial_message(pods[0]) if pods else ("", False)
@@ -294,9 +294,9 @@ class Detector:
         return outputs
 
     def _delete_trials(self, api: Api) -> None:
-        for job in api.jobs(f"app={TRIAL},{self._of_cluster}"):
+        for job in api.jobs(f"app={TRIAL},{self._cluster_selector}"):
             api.delete_job(job["metadata"]["name"])
-        for pod in api.pods(f"app={TRIAL},{self._of_cluster}"):
+        for pod in api.pods(f"app={TRIAL},{self._cluster_selector}"):
             api.delete_pod(pod["metadata"]["name"])
 
     def _delete_job_and_pods(self, api: Api) -> None:
@@ -306,10 +306,10 @@ class Detector:
 
     @property
     def _selector(self) -> str:
-        return f"app={DETECT_VERSION},{self._of_cluster}"
+        return f"app={DETECT_VERSION},{self._cluster_selector}"
 
     @property
-    def _of_cluster(self) -> str:
+    def _cluster_selector(self) -> str:
         return f"rook_cluster={self._cluster()['metadata']['namespace']}"
 
     def _cache_result(self, api: Api, image: str, output: str) -> None:

@@ -43,6 +43,7 @@ def checked_restart_order(
 
 
 def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
+    """Ask `ceph osd ok-to-stop` by gathering facts again. Raise RefusedError if Ceph refuses."""
     cache, key = workstation.world.cache, workstation.cluster.key
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
@@ -51,7 +52,9 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
         f"; {request.host} is in maintenance" for request in decommissioning.maintenances(facts)
     )
     del cache.restarts[key]
-    for answer in (facts.cluster and facts.cluster.ok_to_stop) or ():
+    if facts.cluster is None:
+        return
+    for answer in facts.cluster.ok_to_stop or ():
         if not answer.ok:
             raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{maintenance_note}")
 
@@ -92,6 +95,7 @@ def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit)
 
 
 def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
+    """Return the daemons whose restart request still exists, or that do not serve yet."""
     is_known = facts.requests.are_known
     done = {row.name for row in roster.rows(facts) if row.serves and is_known}
     return sorted(set(names) - (done - facts.requests.restarts.keys()))
