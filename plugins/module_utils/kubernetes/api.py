@@ -31,8 +31,8 @@ FIELD_MANAGER = "ceph-orchestrator"
 """The name of the writer that `kubectl get --show-managed-fields` shows."""
 
 _LIMITS = (5.0, 20.0)  # seconds to wait for a connection, and for an answer
-_PAUSE = 0.5
-_REFUSED, _GONE, _CONFLICT = 403, 404, 409
+_POLL_SECONDS = 0.5
+_FORBIDDEN, _NOT_FOUND, _CONFLICT = 403, 404, 409
 _TRIES = 5
 _LOG_BYTES = 20_000
 _VERSIONS = {
@@ -80,7 +80,7 @@ class Api:
         try:
             live = self._resource(kind).get(name=name, namespace=self._namespace)
         except Exception as error:
-            if kube_requests.http_status(error) == _GONE:
+            if kube_requests.http_status(error) == _NOT_FOUND:
                 return None
             raise _api_error(f"get {kind} {name}", error) from error
         return _as_dict(live)
@@ -91,8 +91,8 @@ class Api:
         `selector` is an optional label selector, and `fields` is an optional field selector. The
         API server supports only certain fields for each kind.
         """
-        asked = {"label_selector": selector, "field_selector": fields}
-        given = {name: value for name, value in asked.items() if value}
+        selectors = {"label_selector": selector, "field_selector": fields}
+        given = {name: value for name, value in selectors.items() if value}
         try:
             return _fetch_all_pages(self._resource(kind).get, namespace=self._namespace, **given)
         except Exception as error:
@@ -101,15 +101,16 @@ class Api:
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
         """List the custom resources of one kind.
 
+        A client whose namespace is "" lists them in all namespaces.
         Return None if the API server does not know this kind or denies access.
         """
-        scope = self._namespace and f"/namespaces/{self._namespace}"
+        scope = f"/namespaces/{self._namespace}" if self._namespace else ""
         path = f"/apis/{version}{scope}/{plural}"
         query = [("labelSelector", selector)]
         try:
             answer = self._client.request("get", path, query_params=query, serialize=False)
         except Exception as error:
-            if kube_requests.http_status(error) in (_REFUSED, _GONE):
+            if kube_requests.http_status(error) in (_FORBIDDEN, _NOT_FOUND):
                 return None
             raise _api_error(f"list {plural}", error) from error
         return list(json.loads(answer.data).get("items") or ())
@@ -195,14 +196,13 @@ class Api:
         """
         options: Object = {"propagationPolicy": "Background"}
         if uid:
-            options["preconditions"] = {
-                "uid": uid,
-                **({"resourceVersion": version} if version else {}),
-            }
+            options["preconditions"] = {"uid": uid}
+            if version:
+                options["preconditions"]["resourceVersion"] = version
         try:
             self._resource(kind).delete(name=name, namespace=self._namespace, body=options)
         except Exception as error:
-            if kube_requests.http_status(error) == _GONE:
+            if kube_requests.http_status(error) == _NOT_FOUND:
                 return False
             raise _api_error(f"delete {kind} {name}", error) from error
         return True
@@ -213,11 +213,11 @@ class Api:
         Return "created", "changed", or "" for no change. The parameter `keep` lists spec fields
         that must not be updated, such as immutable fields. In check mode, nothing is written.
         """
-        marked = kubernetes_drift.with_last_applied(wanted)
+        annotated = kubernetes_drift.with_last_applied(wanted)
         for attempt in range(_TRIES):
             live = self.get(wanted["kind"], wanted["metadata"]["name"])
             try:
-                return self._create_or_replace(live, marked, keep, check=check)
+                return self._create_or_replace(live, annotated, keep, check=check)
             except KubernetesError as error:
                 conflict = kube_requests.http_status(error.__cause__) == _CONFLICT
                 if not conflict or attempt == _TRIES - 1:
@@ -262,8 +262,8 @@ class Api:
     def _resource(self, kind: str) -> Any:  # noqa: ANN401 - kubernetes.dynamic's
         version = self.newest(kind) if kind in _GROUPS else _VERSIONS.get(kind, "v1")
         # Without the prefix, the client would query every API group.
-        place = {} if "/" in version else {"prefix": "api"}
-        return self._client.resources.get(api_version=version, kind=kind, **place)
+        prefix = {} if "/" in version else {"prefix": "api"}
+        return self._client.resources.get(api_version=version, kind=kind, **prefix)
 
 
 def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
@@ -290,7 +290,7 @@ def run_and_exit(module: AnsibleModule, reconcile: Callable[..., dict[str, Any]]
 
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
     """Poll until the condition is true. Return False if the timeout expires first."""
-    return polling.wait_until(condition, seconds, _PAUSE)
+    return polling.wait_until(condition, seconds, _POLL_SECONDS)
 
 
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's

@@ -30,24 +30,25 @@ _DRAINING, _SINCE, _NOOUT = (
     "draining-failure-domain-duration",
     "set-no-out",
 )
-_MADE, _AWAY = "budgets", "mons-in-maintenance"
+_BUDGET_NAMES, _MONS_IN_MAINTENANCE = "budgets", "mons-in-maintenance"
 OF_MONS = "rook-ceph-mon-pdb"
-_LONGEST = 253
+_MAX_NAME_LENGTH = 253
 
 
-def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Object]:
+def budgets(cluster: Cluster, version: str, drain_settings: Mapping[str, Any]) -> list[Object]:
     """Return the PodDisruptionBudgets for the OSDs.
 
     Normally one budget covers all OSDs. During a drain, there is one budget per failure domain
     instead, and these budgets forbid evictions. Only the domain that is being drained has none.
     """
-    if not asked.get("draining"):
-        most = int(asked.get("most") or 0)
-        return [kubernetes_mon.disruption_budget(cluster, version, "osd", most)]
-    level = str(asked["level"])
+    # `level` is a CRUSH type such as `host`. `domains` lists the failure domains to protect.
+    if not drain_settings.get("draining"):
+        max_unavailable = int(drain_settings.get("most") or 0)
+        return [kubernetes_mon.disruption_budget(cluster, version, "osd", max_unavailable)]
+    level = str(drain_settings["level"])
     return [
         _blocking_budget(cluster, version, level, str(domain))
-        for domain in asked.get("domains") or ()
+        for domain in drain_settings.get("domains") or ()
     ]
 
 
@@ -85,8 +86,8 @@ def _name(level: str, domain: str) -> str:
 
     If the domain's name is not valid in a Kubernetes name, its hash is used instead.
     """
-    low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
-    return kube_names.object_name(template, low, _LONGEST)
+    template = f"{DEFAULT}-{level}-{{}}"
+    return kube_names.object_name(template, domain.lower(), _MAX_NAME_LENGTH)
 
 
 def is_osd_budget(name: str) -> bool:
@@ -103,14 +104,15 @@ def drain_config_map(
     """Return the ConfigMap that says which failure domain is being drained, and since when.
 
     If the existing ConfigMap names the same domain, its start time is reused. Otherwise the start
-    time is the current time.
+    time is the current time. The ConfigMap also lists the OSDs' budgets and the mons in
+    maintenance. `record` is the hash of the applied settings, for the annotation of that name.
     """
     draining = str(drain_settings.get("draining") or "")
-    before = (live or {}).get("data") or {}
-    same = before.get(_DRAINING) == draining
-    since = (before.get(_SINCE) or now) if same else now
-    away = drain_settings.get("mons_away")
-    made = [budget["metadata"]["name"] for budget in budgets(cluster, "", drain_settings)]
+    live_data = (live or {}).get("data") or {}
+    is_same_domain = live_data.get(_DRAINING) == draining
+    since = (live_data.get(_SINCE) or now) if is_same_domain else now
+    mons_in_maintenance = drain_settings.get("mons_away")
+    budget_names = [budget["metadata"]["name"] for budget in budgets(cluster, "", drain_settings)]
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -119,18 +121,24 @@ def drain_config_map(
             _DRAINING: draining,
             _SINCE: since if draining else "",
             _NOOUT: "true" if drain_settings.get("noout") else "",
-            _MADE: ",".join(made),
-            **({_AWAY: ",".join(away)} if away else {}),
+            _BUDGET_NAMES: ",".join(budget_names),
+            **(
+                {_MONS_IN_MAINTENANCE: ",".join(mons_in_maintenance)} if mons_in_maintenance else {}
+            ),
         },
     }
 
 
 def mons_away(live: Mapping[str, Any] | None) -> list[str]:
     """Return the mons that the drain state ConfigMap lists as in maintenance."""
-    return [name for name in ((live or {}).get("data") or {}).get(_AWAY, "").split(",") if name]
+    return [
+        name
+        for name in ((live or {}).get("data") or {}).get(_MONS_IN_MAINTENANCE, "").split(",")
+        if name
+    ]
 
 
-def _uncovered_mons(budget: Mapping[str, Any]) -> list[str]:
+def _mons_excluded_by(budget: Mapping[str, Any]) -> list[str]:
     expressions = (budget["spec"].get("selector") or {}).get("matchExpressions") or ()
     return [name for expression in expressions for name in expression.get("values") or ()]
 
@@ -145,22 +153,23 @@ def report_state(
     """Report the state of the OSDs' PodDisruptionBudgets.
 
     `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
-    `of_mons` says whether the mons are to have one.
+    If `of_mons` is true, also check that the mons' budget excludes the mons in maintenance.
     """
     state = (live or {}).get("data") or {}
-    names = [name for name in str(state.get(_MADE) or "").split(",") if name]
+    names = [name for name in str(state.get(_BUDGET_NAMES) or "").split(",") if name]
     complaints = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, budgets
     )
-    if of_mons and OF_MONS in budgets and _uncovered_mons(budgets[OF_MONS]) != mons_away(live):
+    if of_mons and OF_MONS in budgets and _mons_excluded_by(budgets[OF_MONS]) != mons_away(live):
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
-    drifted = complaints if kubernetes_cluster.record(live) else []
-    notes = {
+    is_written_by_us = bool(kubernetes_cluster.record(live))
+    drifted = complaints if is_written_by_us else []
+    drain_facts = {
         "draining": str(state.get(_DRAINING) or ""),
         "seconds": str(_age(state.get(_SINCE), now)),
         "noout": str(state.get(_NOOUT) or ""),
     }
-    return {**kubernetes_report.service_facts(NAME, live, drifted), "notes": notes}
+    return {**kubernetes_report.service_facts(NAME, live, drifted), "notes": drain_facts}
 
 
 def _age(text: object, now: float) -> int:

@@ -18,9 +18,12 @@ if TYPE_CHECKING:
 
 GROUP = "orchestrator.ceph.io"
 RECORD = f"{GROUP}/record"
+"""This annotation has a hash of the settings last applied to a daemon or service."""
 DESCRIBED = f"{GROUP}/described"
+"""This annotation has the settings behind the hashes as JSON, so that a plan can show changes."""
 APPLIED = f"{GROUP}/last-applied"
 SETTINGS = f"{GROUP}/settings"
+"""This annotation has a hash of the manifest's pod settings, such as image and placement."""
 HOST = f"{GROUP}/host"
 RESTART_ON = f"{GROUP}/restart-on"
 BESIDE = f"{GROUP}/beside"
@@ -55,7 +58,7 @@ OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
 """The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
 
 _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
-_TIME = "%Y-%m-%dT%H:%M:%S%z"
+_TIME_FORMAT = "%Y-%m-%dT%H:%M:%S%z"
 _MANAGER = "rook-ceph-operator"
 
 
@@ -160,10 +163,10 @@ class Cluster:
 
     @property
     def msgr2_only(self) -> bool:
-        asked = self.section("network", "connections")
-        abilities = (asked.get("encryption") or {}, asked.get("compression") or {})
-        return bool(asked.get("requireMsgr2")) or any(
-            feature.get("enabled") for feature in abilities
+        connections = self.section("network", "connections")
+        msgr2_features = (connections.get("encryption") or {}, connections.get("compression") or {})
+        return bool(connections.get("requireMsgr2")) or any(
+            feature.get("enabled") for feature in msgr2_features
         )
 
     def count(self, kind: str, default: int) -> int:
@@ -228,13 +231,18 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
 
 
 def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings: object) -> None:
-    """Store the settings behind a Deployment's config hashes in an annotation, if they change."""
-    notes = wanted["metadata"]["annotations"]
-    live_notes = (live["metadata"].get("annotations") or {}) if live else {}
-    if all(live_notes.get(name) == notes.get(name) for name in (RECORD, SETTINGS)):
-        notes.update({name: live_notes[name] for name in live_notes.keys() & {DESCRIBED}})
+    """Add the annotation DESCRIBED, with `settings` as JSON, to the Deployment `wanted`.
+
+    If the hashes in RECORD and SETTINGS are unchanged, copy the annotation from `live` instead.
+    Otherwise add it only if `settings["own"]`, the daemon's own settings, is not empty.
+    """
+    annotations = wanted["metadata"]["annotations"]
+    live_annotations = (live["metadata"].get("annotations") or {}) if live else {}
+    if all(live_annotations.get(name) == annotations.get(name) for name in (RECORD, SETTINGS)):
+        if DESCRIBED in live_annotations:
+            annotations[DESCRIBED] = live_annotations[DESCRIBED]
     elif settings["own"]:
-        notes[DESCRIBED] = json.dumps(settings, sort_keys=True, default=str)
+        annotations[DESCRIBED] = json.dumps(settings, sort_keys=True, default=str)
 
 
 def described(live: Mapping[str, Any], part: str) -> dict[str, Any]:
@@ -258,14 +266,17 @@ def record(live: Mapping[str, Any] | None) -> str:
 def has_do_not_reconcile(live: Mapping[str, Any] | None) -> bool:
     """Return whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
-    marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
-    return DO_NOT_RECONCILE in marks
+    labels_and_annotations = {
+        **(metadata.get("labels") or {}),
+        **(metadata.get("annotations") or {}),
+    }
+    return DO_NOT_RECONCILE in labels_and_annotations
 
 
 def parse_timestamp(text: object) -> float:
     """Convert a Kubernetes timestamp to Unix time. Return 0 if `text` is not a timestamp."""
     try:
-        return datetime.strptime(str(text), _TIME).timestamp()  # noqa: DTZ007 - _TIME has a zone
+        return datetime.strptime(str(text), _TIME_FORMAT).timestamp()  # noqa: DTZ007 - the format has a zone
     except ValueError:
         return 0.0
 
@@ -293,13 +304,16 @@ def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     daemon_id = id_to_label(kind, daemon_id)
     if kind == "osd":
         return {**common, "ceph-osd-id": daemon_id}
-    more = {"mon": {"mon_cluster": cluster.namespace}, "mgr": {"instance": daemon_id}}
-    more["nfs"] = {"instance": daemon_id.rpartition("-")[2]}
+    extra_labels = {
+        "mon": {"mon_cluster": cluster.namespace},
+        "mgr": {"instance": daemon_id},
+        "nfs": {"instance": daemon_id.rpartition("-")[2]},
+    }
     return {
         **common,
         kind: daemon_id,
         "ceph_daemon_id": daemon_id,
-        **more.get(kind, {}),
+        **extra_labels.get(kind, {}),
         **owner_label(cluster),
     }
 

@@ -31,7 +31,10 @@ if TYPE_CHECKING:
 class Daemons:
     """Builds the Kubernetes objects for the daemons of one node.
 
-    `override` is the name of the ConfigMap that has the ceph.conf for the node's OSDs.
+    - `mons`: the address of each mon, by its id
+    - `conf`: the options of ceph.conf, by section
+    - `programs`: the source code of the scripts that run in pods, by name or path
+    - `override`: the name of the ConfigMap that has the ceph.conf for the node's OSDs
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -46,15 +49,21 @@ class Daemons:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
             built = self._deployment_of_resource(self.cluster.for_daemon(daemon), daemon)
-            beside = [f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)]
-            built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
+            supporting_objects = [
+                f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)
+            ]
+            built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(
+                supporting_objects
+            )
             return built
         if daemon["type"] == "mon":
             address = self.mons.get(str(daemon["id"]), "")
             return kubernetes_mon.deployment(self.cluster, daemon, self.fsid, address, self.node)
         if daemon["type"] == "mgr":
-            watch = self.programs.get(WATCHER, "")
-            return kubernetes_mgr.deployment(self.cluster, daemon, self.fsid, self.node, watch)
+            sidecar_source = self.programs.get(WATCHER, "")
+            return kubernetes_mgr.deployment(
+                self.cluster, daemon, self.fsid, self.node, sidecar_source
+            )
         if daemon["type"] == "osd":
             osd, programs = self._osd_description(daemon), self.programs
             if daemon.get("claim"):
@@ -82,9 +91,9 @@ class Daemons:
         raise _unknown_type_error(daemon)
 
     def beside(self, daemon: Mapping[str, Any], api_version: str = "") -> list[Object]:
-        """Return the Kubernetes objects that an MDS or RGW daemon needs besides its Deployment.
+        """Return the objects that an MDS, RGW or NFS daemon needs besides its Deployment.
 
-        Both types may need a PodDisruptionBudget. RGW also needs a Service and a ConfigMap.
+        MDS and RGW may need a PodDisruptionBudget. RGW and NFS need a Service and a ConfigMap.
         """
         cluster = self.cluster.for_daemon(daemon)
         if daemon["type"] == "nfs":
@@ -92,8 +101,9 @@ class Daemons:
         objects = (
             kubernetes_rgw.supporting_objects(cluster, daemon) if daemon["type"] == "rgw" else []
         )
-        wanted = self.cluster.section("disruptionManagement").get("managePodBudgets")
-        if wanted and (daemon.get("object") or {}).get("staying"):
+        manages_budgets = self.cluster.section("disruptionManagement").get("managePodBudgets")
+        min_available_pods = (daemon.get("object") or {}).get("staying")
+        if manages_budgets and min_available_pods:
             objects.append(kubernetes_budgets.mds_or_rgw_budget(cluster, api_version, daemon))
         return objects
 
@@ -109,9 +119,12 @@ class Daemons:
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
 
     def _osd_description(self, daemon: Mapping[str, Any]) -> Object:
-        about = daemon.get("about") or {}
-        known = {"osd_uuid": about.get("uuid") or "", "crush_location": self._location()}
-        return {**daemon, **about, **known, "conf_map": self.override}
+        disk_details = daemon.get("about") or {}
+        uuid_and_location = {
+            "osd_uuid": disk_details.get("uuid") or "",
+            "crush_location": self._location(),
+        }
+        return {**daemon, **disk_details, **uuid_and_location, "conf_map": self.override}
 
     def _location(self) -> str:
         return str((self.conf.get("osd") or {}).get("crush_location") or "")
@@ -186,13 +199,14 @@ def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
 
     This exit code means that the daemon must not start, and that a retry would fail again.
     """
-    return [
-        f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()
-        for pod in pods
-        for status in (pod.get("status") or {}).get("initContainerStatuses") or []
-        for ended in [_terminated_state(status)]
-        if ended.get("exitCode") == kubernetes_mon.REFUSED
-    ]
+    errors = []
+    for pod in pods:
+        for status in (pod.get("status") or {}).get("initContainerStatuses") or []:
+            terminated = _terminated_state(status)
+            if terminated.get("exitCode") == kubernetes_mon.REFUSED:
+                message = terminated.get("message") or "refused"
+                errors.append(f"{pod['metadata']['name']}: {message}".strip())
+    return errors
 
 
 def _terminated_state(status: Mapping[str, Any]) -> Mapping[str, Any]:

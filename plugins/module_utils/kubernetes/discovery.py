@@ -30,6 +30,7 @@ PUBLISH = "publish"
 NODE, NAMESPACE = "NODE_NAME", "POD_NAMESPACE"
 
 LOOK_SECONDS = 5.0
+"""The time between two polls for disk events."""
 SETTLE_SECONDS = 2.0
 """The time to wait before a disk scan, because a new disk causes several events in a row."""
 
@@ -40,7 +41,7 @@ This is Rook's ROOK_DISCOVER_DEVICES_INTERVAL.
 """
 
 _IGNORED = ("rom", "dm")
-_CONTENT = ("ID_FS_TYPE", "ID_PART_TABLE_TYPE")
+_CONTENT_PROPERTIES = ("ID_FS_TYPE", "ID_PART_TABLE_TYPE")
 
 
 def fingerprint() -> tuple[Any, ...]:
@@ -49,14 +50,14 @@ def fingerprint() -> tuple[Any, ...]:
     The value consists of the device names and the modification times of udev's database files.
     """
     try:
-        notes = [
+        udev_files = [
             (entry.name, entry.stat().st_mtime_ns)
             for entry in os.scandir(udev.DATABASE)
             if entry.name.startswith("b")
         ]
     except OSError:
-        notes = []
-    return tuple(sorted(_names())), tuple(sorted(notes))
+        udev_files = []
+    return tuple(sorted(_names())), tuple(sorted(udev_files))
 
 
 def _names() -> list[str]:
@@ -79,27 +80,27 @@ def _walk_devices(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[O
 
 
 def _device_entry(node: Mapping[str, Any], parent: str) -> Object:
-    known = udev.read_record(node["maj:min"])
-    said = known.properties
-    content = next((said[name] for name in _CONTENT if said.get(name)), "")
+    udev_record = udev.read_record(node["maj:min"])
+    properties = udev_record.properties
+    content = next((properties[name] for name in _CONTENT_PROPERTIES if properties.get(name)), "")
     return {
         "name": node["kname"],
         "parent": parent,
         "hasChildren": bool(node["children"]),
-        "devLinks": " ".join(sorted(known.links)),
+        "devLinks": " ".join(sorted(udev_record.links)),
         "size": node["size"],
-        "uuid": said.get("ID_FS_UUID") or said.get("ID_PART_TABLE_UUID") or "",
-        "serial": said.get("ID_SERIAL_SHORT") or node["serial"],
+        "uuid": properties.get("ID_FS_UUID") or properties.get("ID_PART_TABLE_UUID") or "",
+        "serial": properties.get("ID_SERIAL_SHORT") or node["serial"],
         "type": node["type"],
         "rotational": node["rota"] == "1",
         "readOnly": node["ro"] == "1",
         "Partitions": None,
-        "filesystem": said.get("ID_FS_TYPE", ""),
+        "filesystem": properties.get("ID_FS_TYPE", ""),
         "mountpoint": "",
-        "vendor": said.get("ID_VENDOR") or node["vendor"],
-        "model": said.get("ID_MODEL") or node["model"],
-        "wwn": said.get("ID_WWN") or node["wwn"],
-        "wwnVendorExtension": said.get("ID_WWN_VENDOR_EXTENSION", ""),
+        "vendor": properties.get("ID_VENDOR") or node["vendor"],
+        "model": properties.get("ID_MODEL") or node["model"],
+        "wwn": properties.get("ID_WWN") or node["wwn"],
+        "wwnVendorExtension": properties.get("ID_WWN_VENDOR_EXTENSION", ""),
         "empty": not content and not node["children"],
         "real-path": node["path"],
         "kernel-name": node["kname"],
@@ -152,38 +153,39 @@ class Discovery:
 
     def __init__(self, node: str, namespace: str, full_scan_seconds: float = WHOLE_SECONDS) -> None:
         self._node, self._namespace = node, namespace
-        self._whole_looks = max(1, round(full_scan_seconds / LOOK_SECONDS))
-        self._seen: tuple[Any, ...] | None = None
-        self._left = 0
-        self._written: list[Object] | None = None
+        self._polls_per_full_scan = max(1, round(full_scan_seconds / LOOK_SECONDS))
+        self._last_fingerprint: tuple[Any, ...] | None = None
+        self._polls_until_scan = 0
+        self._published_disks: list[Object] | None = None
 
     def is_scan_due(self) -> bool:
         """Check for disk events, and return whether a full disk scan is due.
 
         A scan is due after an event, or if the last scan was long ago.
         """
-        now, self._left = fingerprint(), self._left - 1
-        needs_scan = now != self._seen or self._left <= 0
-        self._seen = now
+        current_fingerprint = fingerprint()
+        self._polls_until_scan -= 1
+        needs_scan = current_fingerprint != self._last_fingerprint or self._polls_until_scan <= 0
+        self._last_fingerprint = current_fingerprint
         return needs_scan
 
     def scan_and_publish(self) -> str:
         """Scan the disks, and publish the list if it has changed. Return the error text or ""."""
         disks = devices()
-        self._left = self._whole_looks
-        if disks == self._written:
+        self._polls_until_scan = self._polls_per_full_scan
+        if disks == self._published_disks:
             return ""
         problem = publish_in_subprocess(self._node, self._namespace, disks)
         if problem:
-            self._left = 1  # try again with the next check
+            self._polls_until_scan = 1  # try again with the next check
         else:
-            self._written = disks
+            self._published_disks = disks
         return problem
 
     def run(self, stopped: threading.Event) -> None:
         while not stopped.is_set():
             if self.is_scan_due():
-                stopped.wait(SETTLE_SECONDS if self._written is not None else 0.0)
+                stopped.wait(SETTLE_SECONDS if self._published_disks is not None else 0.0)
                 problem = self.scan_and_publish()
                 if problem:
                     sys.stderr.write(f"the list of disks could not be written: {problem}\n")
@@ -202,8 +204,8 @@ def main(arguments: Sequence[str]) -> None:
         return
     stopped = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stopped.set())
-    whole = float(arguments[0]) if arguments else WHOLE_SECONDS
-    Discovery(os.environ[NODE], os.environ[NAMESPACE], whole).run(stopped)
+    full_scan_seconds = float(arguments[0]) if arguments else WHOLE_SECONDS
+    Discovery(os.environ[NODE], os.environ[NAMESPACE], full_scan_seconds).run(stopped)
 
 
 if __name__ == "__main__":

@@ -59,9 +59,9 @@ class Mon:
         If `port` is 3300, the vector has only the v2 address.
         """
         host = bracket_ipv6(self.address)
-        new = f"v2:{host}:{kubernetes_mon.MSGR2}"
-        only = self.port == kubernetes_mon.MSGR2
-        return f"[{new}]" if only else f"[{new},v1:{host}:{self.port}]"
+        v2_address = f"v2:{host}:{kubernetes_mon.MSGR2}"
+        is_msgr2_only = self.port == kubernetes_mon.MSGR2
+        return f"[{v2_address}]" if is_msgr2_only else f"[{v2_address},v1:{host}:{self.port}]"
 
 
 @dataclass(frozen=True)
@@ -69,7 +69,8 @@ class MonMap:
     """The content of the ConfigMap that lists the mons.
 
     `highest` is Rook's maxMonId. It is the highest id of any mon that was ever in quorum. The
-    id is stored as a number: 0 for mon a, 1 for mon b, and so on.
+    id is stored as a number: 0 for mon a, 1 for mon b, and so on (`letters.place` converts it).
+    `out` names the mons that are out of quorum.
     """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
@@ -96,14 +97,14 @@ def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
         name, _sign, endpoint = entry.strip().partition("=")
         host, _colon, port = endpoint.rpartition(":")
         if name and host and port.isdigit():
-            where = nodes.get(name) or {}
+            node_entry = nodes.get(name) or {}
             mons[name] = Mon(
                 name=name,
                 address=host.strip("[]"),
                 port=int(port),
-                node=str(where.get("Hostname") or where.get("Name") or ""),
-                node_address=str(where.get("Address") or ""),
-                zone=str(where.get("zone") or ""),
+                node=str(node_entry.get("Hostname") or node_entry.get("Name") or ""),
+                node_address=str(node_entry.get("Address") or ""),
+                zone=str(node_entry.get("zone") or ""),
             )
     return MonMap(
         mons=mons,
@@ -163,20 +164,20 @@ def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
     The lists in it are sorted, so that the same mons always give the same text.
     """
     mons = _sorted_mons(mon_map)
-    listed = mon_endpoints(mon_map)
-    places = {mon.name: _node_entry(mon) for mon in mons}
+    endpoints = mon_endpoints(mon_map)
+    node_entries = {mon.name: _node_entry(mon) for mon in mons}
     metadata = cluster.metadata(MON_ENDPOINTS)
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": {**metadata, "finalizers": [DISASTER_PROTECTION]},
         "data": {
-            "data": ",".join(f"{mon.name}={endpoint}" for mon, endpoint in zip(mons, listed)),
-            "mapping": json.dumps({"node": places}, separators=(",", ":")),
+            "data": ",".join(f"{mon.name}={endpoint}" for mon, endpoint in zip(mons, endpoints)),
+            "mapping": json.dumps({"node": node_entries}, separators=(",", ":")),
             "maxMonId": str(mon_map.highest),
             "outOfQuorum": ",".join(mon_map.out),
             "externalMons": ",".join(mon_map.external),
-            kubernetes_csi.KEY: kubernetes_csi.cluster_config_json(cluster, listed),
+            kubernetes_csi.KEY: kubernetes_csi.cluster_config_json(cluster, endpoints),
         },
     }
 
@@ -215,12 +216,15 @@ def has_same_mons(existing: Mapping[str, str], wanted: Mapping[str, str]) -> boo
     The order is ignored, because Rook writes these lists in any order.
     """
     return all(
-        sorted(str(existing.get(key, "")).replace("],[", "]\n[").split("\n"))
-        == sorted(str(value).replace("],[", "]\n[").split("\n"))
-        if key == "mon_host"
-        else sorted(str(existing.get(key, "")).split(",")) == sorted(str(value).split(","))
+        _sorted_entries(key, str(existing.get(key, ""))) == _sorted_entries(key, str(value))
         for key, value in wanted.items()
     )
+
+
+def _sorted_entries(key: str, text: str) -> list[str]:
+    if key == "mon_host":  # each entry is an address vector, which contains commas itself
+        return sorted(text.replace("],[", "]\n[").split("\n"))
+    return sorted(text.split(","))
 
 
 def override_config_map(cluster: Cluster) -> Object:
@@ -317,8 +321,11 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
     An old Secret has no field for the Ceph user. In that case, use `client.admin` and its key.
     """
     values = secret_values(mon_secret)
-    old = values.get("admin-secret", "")
-    key = values.get("ceph-secret") or ("" if old == "admin-secret" else old)
+    # For an external cluster, a field may hold its own name as a placeholder, and no key.
+    legacy_key = values.get("admin-secret", "")
+    if legacy_key == "admin-secret":
+        legacy_key = ""
+    key = values.get("ceph-secret") or legacy_key
     mon_key = values.get("mon-secret", "")
     return Identity(
         fsid=values.get("fsid", "").lower(),

@@ -28,20 +28,23 @@ PORTS = {MGR: "http-metrics", EXPORTER: kubernetes_services.PORT_NAME}
 
 
 def monitors(cluster: Cluster, record: str = "") -> list[Object]:
-    """Return one ServiceMonitor for the mgrs and one for the metrics exporters."""
+    """Return one ServiceMonitor for the mgrs and one for the metrics exporters.
+
+    `record` is the hash of the applied settings. Its annotation marks an object as ours.
+    """
     return [_monitor(cluster, name, port, record) for name, port in PORTS.items()]
 
 
 def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
-    theirs = cluster.section("labels").get("monitoring") or {}
+    user_labels = cluster.section("labels").get("monitoring") or {}
     interval = cluster.section("monitoring").get("interval")
-    endpoint = kube_objects.metrics_endpoint(cluster.namespace, port, interval, theirs)
+    endpoint = kube_objects.metrics_endpoint(cluster.namespace, port, interval, user_labels)
     labels = {"app": name, "rook_cluster": cluster.namespace}
     return {
         "apiVersion": VERSION,
         "kind": KIND,
         "metadata": cluster.metadata(
-            name, {"team": "rook", **theirs}, {kubernetes_cluster.RECORD: record}
+            name, {"team": "rook", **user_labels}, {kubernetes_cluster.RECORD: record}
         ),
         "spec": {
             "namespaceSelector": {"matchNames": [cluster.namespace]},
@@ -58,10 +61,10 @@ def report_state(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> 
     installed in Kubernetes.
     """
     existing = {monitor["metadata"]["name"]: monitor for monitor in live or ()}
-    made = existing.get(MGR)
-    record = kubernetes_cluster.record(made)
+    mgr_monitor = existing.get(MGR)
+    record = kubernetes_cluster.record(mgr_monitor)
     drifted = _drift_messages(cluster, existing, record) if record else []
-    return kubernetes_report.service_facts(NAME, made, drifted, installed=live is not None)
+    return kubernetes_report.service_facts(NAME, mgr_monitor, drifted, installed=live is not None)
 
 
 def _drift_messages(

@@ -34,17 +34,28 @@ def report(deployment: Mapping[str, Any]) -> dict[str, str]:
 
     Empty values are left out, so the result is usually {}.
     """
-    notes = deployment["metadata"].get("annotations") or {}
-    shown = (
-        stage for stage in ("ready-for-swap", "in-progress") if f"{REPLACE_OSD}-{stage}" in notes
+    annotations = deployment["metadata"].get("annotations") or {}
+    annotated_stages = (
+        stage
+        for stage in ("ready-for-swap", "in-progress")
+        if f"{REPLACE_OSD}-{stage}" in annotations
     )
-    fields = {"replace_request": notes.get(REPLACE_OSD, ""), "replace_stage": next(shown, "")}
+    fields = {
+        "replace_request": annotations.get(REPLACE_OSD, ""),
+        "replace_stage": next(annotated_stages, ""),
+    }
     return {name: value for name, value in fields.items() if value}
 
 
 def at_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:
-    marks, spec = STAGES[stage]
-    notes = deployment["metadata"].get("annotations") or {}
-    kept = {name: notes[name] for name in notes if name not in (IN_PROGRESS, READY_FOR_SWAP)}
-    metadata = {**deployment["metadata"], "annotations": {**kept, **dict.fromkeys(marks, "true")}}
+    """Return a copy of the Deployment with the annotations and replicas of the given stage."""
+    stage_annotations, spec = STAGES[stage]
+    annotations = deployment["metadata"].get("annotations") or {}
+    unrelated = {
+        name: annotations[name] for name in annotations if name not in (IN_PROGRESS, READY_FOR_SWAP)
+    }
+    metadata = {
+        **deployment["metadata"],
+        "annotations": {**unrelated, **dict.fromkeys(stage_annotations, "true")},
+    }
     return {**deployment, "metadata": metadata, "spec": {**deployment["spec"], **spec}}

@@ -14,9 +14,9 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_MONS = "app=rook-ceph-mon"
-_NAMES = (MON_SECRET, "rook-ceph-dashboard-password", "rook-ceph-osd-encryption-key-")
-_MAPS = (MON_ENDPOINTS, CONFIG_OVERRIDE, "rook-ceph-osd-env-override")
+_MON_SELECTOR = "app=rook-ceph-mon"
+_SECRET_PREFIXES = (MON_SECRET, "rook-ceph-dashboard-password", "rook-ceph-osd-encryption-key-")
+_CONFIG_MAP_PREFIXES = (MON_ENDPOINTS, CONFIG_OVERRIDE, "rook-ceph-osd-env-override")
 
 
 def read(api: Api) -> tuple[list[Object], list[str]]:
@@ -26,14 +26,18 @@ def read(api: Api) -> tuple[list[Object], list[str]]:
     claims = api.list(volume_claims.KIND, volume_claims.SET)
     by_kind = {
         "Secret": secrets,
-        "ConfigMap": [body for body in maps if _name(body).startswith(_MAPS)],
-        "Service": api.list("Service", _MONS),
-        volume_claims.KIND: [*api.list(volume_claims.KIND, _MONS), *claims],
+        "ConfigMap": [body for body in maps if _name(body).startswith(_CONFIG_MAP_PREFIXES)],
+        "Service": api.list("Service", _MON_SELECTOR),
+        volume_claims.KIND: [*api.list(volume_claims.KIND, _MON_SELECTOR), *claims],
     }
-    filled = {_name(secret) for secret in secrets if secret.get("data")}
+    non_empty_secrets = {_name(secret) for secret in secrets if secret.get("data")}
     return (
         [_portable(kind, body) for kind, bodies in by_kind.items() for body in bodies],
-        [_uuid(claim) for claim in claims if osd_encryption.secret_name(_name(claim)) in filled],
+        [
+            _uuid(claim)
+            for claim in claims
+            if osd_encryption.secret_name(_name(claim)) in non_empty_secrets
+        ],
     )
 
 
@@ -43,7 +47,7 @@ def _name(body: Object) -> str:
 
 def _is_of_ceph(secret: Object) -> bool:
     """Return whether a Secret belongs to Ceph. A Secret restored by hand may lack Rook's type."""
-    return secret.get("type") == cluster.SECRET_TYPE or _name(secret).startswith(_NAMES)
+    return secret.get("type") == cluster.SECRET_TYPE or _name(secret).startswith(_SECRET_PREFIXES)
 
 
 def _uuid(claim: Object) -> str:

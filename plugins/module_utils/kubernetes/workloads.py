@@ -60,10 +60,11 @@ def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> l
 
 
 def _drift(api: Api, deployment: Object) -> Iterator[str]:
+    """Yield a message for each manual edit, each missing object and an outdated admin key."""
     name, template = deployment["metadata"]["name"], deployment["spec"]["template"]
     yield from kubernetes_drift.describe_missing_or_edited("Deployment", [name], {name: deployment})
-    mark = (template["metadata"].get("annotations") or {}).get(kubernetes_nvmeof.KEY_MARK)
-    if mark is None:
+    key_digest = (template["metadata"].get("annotations") or {}).get(kubernetes_nvmeof.KEY_MARK)
+    if key_digest is None:  # only the NVMe-oF gateways that we have written carry the digest
         return
     for kind, needed in _supporting_objects(name, template["spec"]):
         live = api.get(kind, needed)
@@ -74,7 +75,7 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
         is_foreign = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
         if is_foreign and not source.get("optional") and not api.get("ConfigMap", source["name"]):
             yield f"its next pod needs ConfigMap {source['name']}, which is missing"
-    if mark != kubernetes_nvmeof.admin_key_digest(
+    if key_digest != kubernetes_nvmeof.admin_key_digest(
         api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
     ):
         yield "the admin's key has changed"
@@ -93,21 +94,21 @@ def _supporting_objects(name: str, pod: Object) -> Iterator[tuple[str, str]]:
 def _problem(deployment: Object, pods: Sequence[Object]) -> str:
     """Return why the newest pod of a Deployment is not ready, or "" if the pod is ready."""
     status = deployment.get("status") or {}
-    current = status.get("observedGeneration") == deployment["metadata"].get("generation")
+    is_observed = status.get("observedGeneration") == deployment["metadata"].get("generation")
     counts = {status.get(name) for name in ("replicas", "updatedReplicas", "readyReplicas")}
-    if current and counts == {1}:
+    if is_observed and counts == {1}:
         return ""
     selector = deployment["spec"]["selector"]["matchLabels"].items()
     its_pods = (pod for pod in pods if selector <= (pod["metadata"].get("labels") or {}).items())
     reasons = (reason for pod in its_pods for reason in _pod_problems(pod.get("status") or {}))
-    refused = (
+    replica_failures = (
         condition
         for condition in status.get("conditions") or ()
         if condition["type"] == "ReplicaFailure"
     )
-    return next(reasons, "") or next(
-        (str(condition["message"]) for condition in refused), "it starts"
-    )
+    if pod_problem := next(reasons, ""):
+        return pod_problem
+    return next((str(condition["message"]) for condition in replica_failures), "it starts")
 
 
 def _pod_problems(status: Object) -> Iterator[str]:

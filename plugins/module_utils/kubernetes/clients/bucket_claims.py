@@ -32,21 +32,21 @@ def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tup
     `only` names the claims to read.
     """
     if only is None:
-        every = api.elsewhere("").custom(VERSION, "objectbuckets", PROVISIONER_LABEL) or []
+        all_namespaces = api.elsewhere("")
+        object_buckets = all_namespaces.custom(VERSION, "objectbuckets", PROVISIONER_LABEL) or []
     else:
-        every = [api.get(OBJECT_BUCKET, object_bucket_name(claim)) or {} for claim in only]
-    specs = (bucket.get("spec") or {} for bucket in every)
-    parts = ((spec.get("additionalState") or {}, spec.get("endpoint") or {}) for spec in specs)
-    names = (
-        (
-            state.get("objectStoreName", ""),
-            endpoint.get("bucketName", ""),
-            state.get("cephUser", ""),
-        )
-        for state, endpoint in parts
-        if state.get("objectStoreNamespace") == namespace
-    )
-    return list(filter(all, names))
+        object_buckets = [api.get(OBJECT_BUCKET, object_bucket_name(claim)) or {} for claim in only]
+    claimed_buckets = []
+    for object_bucket in object_buckets:
+        spec = object_bucket.get("spec") or {}
+        state = spec.get("additionalState") or {}
+        if state.get("objectStoreNamespace") != namespace:
+            continue
+        store, user = state.get("objectStoreName", ""), state.get("cephUser", "")
+        bucket = (spec.get("endpoint") or {}).get("bucketName", "")
+        if store and bucket and user:
+            claimed_buckets.append((store, bucket, user))
+    return claimed_buckets
 
 
 def release(api: Api, claim: str) -> bool:
@@ -76,6 +76,11 @@ class ClaimObjectsWriter:
         self.written: list[str] = []
 
     def write(self, keys: Mapping[str, str], variables: Mapping[str, str]) -> None:
+        """Write the claim's objects, and then the bucket's name into the claim itself.
+
+        The Secret gets the S3 `keys`, and the ConfigMap gets `variables`, such as BUCKET_HOST.
+        These two are written only if `entry["outdated"]` lists their kind.
+        """
         claim = self._api.get(CLAIM, self._name)
         if claim is None or claim["metadata"]["uid"] != self._entry["uid"]:
             raise KubernetesError("the OBC is gone")
@@ -99,12 +104,15 @@ class ClaimObjectsWriter:
             "finalizers": [FINALIZER],
         }
 
-    def _write_owned(self, kind: str, data: Mapping[str, str], notes: Mapping[str, str]) -> None:
+    def _write_owned(
+        self, kind: str, data: Mapping[str, str], new_annotations: Mapping[str, str]
+    ) -> None:
+        """Create the claim's Secret or ConfigMap, or merge data and annotations into it."""
         live = self._owned(kind)
         owner = {**self._reference, "controller": True, "blockOwnerDeletion": True}
-        new = {**self._metadata(self._name), "ownerReferences": [owner]}
-        base = live or {"apiVersion": "v1", "kind": kind, "metadata": new}
-        annotations = {**(base["metadata"].get("annotations") or {}), **notes}
+        new_metadata = {**self._metadata(self._name), "ownerReferences": [owner]}
+        base = live or {"apiVersion": "v1", "kind": kind, "metadata": new_metadata}
+        annotations = {**(base["metadata"].get("annotations") or {}), **new_annotations}
         metadata = {**base["metadata"], **({"annotations": annotations} if annotations else {})}
         self._save(
             live, {**base, "metadata": metadata, "data": {**(base.get("data") or {}), **data}}
@@ -142,8 +150,8 @@ class ClaimObjectsWriter:
         live = self._api.get(OBJECT_BUCKET, name)
         base = live or self._new_object_bucket(name, variables)
         spec, reference = base["spec"], {**self._reference, "namespace": self._namespace}
-        theirs = spec.get("claimRef") or {}
-        if (theirs.get("namespace"), theirs.get("name")) != (self._namespace, self._name):
+        claim_ref = spec.get("claimRef") or {}
+        if (claim_ref.get("namespace"), claim_ref.get("name")) != (self._namespace, self._name):
             raise KubernetesError(f"ObjectBucket {name} belongs to another OBC")
         endpoint = {
             **spec["endpoint"],
@@ -151,7 +159,7 @@ class ClaimObjectsWriter:
             "bucketPort": int(variables["BUCKET_PORT"]),
             "additionalConfig": self._entry["config"],
         }
-        spec = {**spec, "claimRef": {**theirs, **reference}, "endpoint": endpoint}
+        spec = {**spec, "claimRef": {**claim_ref, **reference}, "endpoint": endpoint}
         metadata = base["metadata"]
         if not (metadata.get("finalizers") or metadata.get("deletionTimestamp")):
             metadata = {**metadata, "finalizers": [FINALIZER]}  # removed with an earlier claim
@@ -175,6 +183,7 @@ class ClaimObjectsWriter:
         return {"apiVersion": VERSION, "kind": OBJECT_BUCKET, "metadata": metadata, "spec": spec}
 
     def _complete_claim(self, bucket: str) -> None:
+        """Write the names of the bucket and of the ObjectBucket, and our label, into the claim."""
         live = self._api.get(CLAIM, self._name)
         if live is None or live["metadata"]["uid"] != self._entry["uid"]:
             return

@@ -111,18 +111,20 @@ def load_and_write_conf(
 
     Also write a ceph.conf and a keyring, so that local Ceph clients can connect.
     """
-    stored = api.get("Secret", MON_SECRET)
-    identity = kubernetes_identity.read_identity(stored)
-    if stored and not identity.user_key:
-        given = api.get("Secret", OPERATOR_CREDENTIALS)
-        identity = kubernetes_identity.with_credentials(identity, given)
+    mon_secret = api.get("Secret", MON_SECRET)
+    identity = kubernetes_identity.read_identity(mon_secret)
+    if mon_secret and not identity.user_key:
+        credentials = api.get("Secret", OPERATOR_CREDENTIALS)
+        identity = kubernetes_identity.with_credentials(identity, credentials)
     mons = read_mon_map(api)
-    namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
+    namespace = str(((mon_secret or {}).get("metadata") or {}).get("namespace") or "")
     # The ConfigMap may be stale, for example after a restore, and correcting it needs a connection
     # to Ceph. So also try the addresses from the mons' Deployments.
-    listed = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
-    others = (mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in listed)
-    hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *others)))
+    known_addresses = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
+    extra_addresses = (
+        mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in known_addresses
+    )
+    hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *extra_addresses)))
     write(identity.fsid, hosts, identity.user, identity.user_key, namespace)
     return identity, mons
 

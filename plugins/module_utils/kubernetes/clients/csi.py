@@ -76,12 +76,12 @@ def read_affinity(cluster: Cluster) -> Object:
 
     The settings list the node labels that the drivers use to find the nearest replica.
     """
-    asked = cluster.section("csi", "readAffinity")
-    labels = list(asked.get("crushLocationLabels") or _LABELS)
-    return {"crushLocationLabels": labels} if asked.get("enabled") else {}
+    settings = cluster.section("csi", "readAffinity")
+    labels = list(settings.get("crushLocationLabels") or _DEFAULT_CRUSH_LABELS)
+    return {"crushLocationLabels": labels} if settings.get("enabled") else {}
 
 
-_LABELS = (
+_DEFAULT_CRUSH_LABELS = (
     "kubernetes.io/hostname",
     "topology.kubernetes.io/region",
     "topology.kubernetes.io/zone",
@@ -102,14 +102,14 @@ def mount_options(cluster: Cluster) -> dict[str, str]:
     If the mons accept only msgr2, the default kernel options set `ms_mode`. Without `ms_mode`, the
     kernel client uses msgr1 and gets no answer.
     """
-    asked = cluster.section("csi", "cephfs")
-    kernel = str(asked.get("kernelMountOptions") or "")
+    settings = cluster.section("csi", "cephfs")
+    kernel = str(settings.get("kernelMountOptions") or "")
     if not kernel and cluster.msgr2_only:
         encrypted = cluster.section("network", "connections", "encryption").get("enabled")
         kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
     options = {
         "kernelMountOptions": kernel,
-        "fuseMountOptions": str(asked.get("fuseMountOptions") or ""),
+        "fuseMountOptions": str(settings.get("fuseMountOptions") or ""),
     }
     return {name: value for name, value in options.items() if value}
 
@@ -148,13 +148,14 @@ def config_map(
 ) -> Object:
     """Return the ConfigMap that tells the CSI drivers' pods how to reach the cluster.
 
-    `live` is the current ConfigMap.
+    `live` is the current ConfigMap. `record` is the hash of the applied settings. It is stored in
+    an annotation, which also shows that we manage this ConfigMap.
     """
-    notes = {kubernetes_cluster.RECORD: record}
+    annotations = {kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
-        "metadata": cluster.metadata(CONFIG, annotations=notes),
+        "metadata": cluster.metadata(CONFIG, annotations=annotations),
         "data": {KEY: _merged_config_json(cluster, mons, live)},
     }
 
@@ -178,5 +179,5 @@ def report_state(
         differing = kubernetes_drift.paths_to_update(live, config_map(cluster, mons, record, live))
         drifted = [f"ConfigMap {CONFIG} differs: {', '.join(differing)}"] if differing else []
         drifted += others
-    keyring = all(name in secrets for name in SECRETS)
-    return kubernetes_report.service_facts(NAME, live, drifted, keyring=keyring)
+    has_all_secrets = all(name in secrets for name in SECRETS)
+    return kubernetes_report.service_facts(NAME, live, drifted, keyring=has_all_secrets)

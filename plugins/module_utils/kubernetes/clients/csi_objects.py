@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
     Held = Mapping[str, "Sequence[Mapping[str, Any]] | None"]
+    """The existing resources by kind. None means that a kind cannot be read."""
 
 VERSION = "csi.ceph.io/v1"
 CONNECTION, PROFILE = "CephConnection", "ClientProfile"
@@ -38,13 +39,13 @@ def read_existing(api: Api, cluster: Cluster) -> Held:
     A kind is unreadable if its CRD is missing or access is denied. If CephConnection is
     unreadable, return {}. Any other unreadable kind has the value None in the result.
     """
-    place = api.elsewhere(cluster.operator_namespace)
-    connections = place.custom(VERSION, PLURALS[CONNECTION], "")
+    operator_api = api.elsewhere(cluster.operator_namespace)
+    connections = operator_api.custom(VERSION, PLURALS[CONNECTION], "")
     if connections is None:  # the Ceph CSI operator is not installed
         return {}
     return {
         CONNECTION: connections,
-        PROFILE: place.custom(VERSION, PLURALS[PROFILE], ""),
+        PROFILE: operator_api.custom(VERSION, PLURALS[PROFILE], ""),
         MIRROR: api.custom("ceph.rook.io/v1", "cephrbdmirrors", ""),
     }
 
@@ -56,17 +57,21 @@ def write(
 
     With `new=False`, only existing resources are updated, and none are created.
     """
-    place, done = api.elsewhere(cluster.operator_namespace), []
+    operator_api = api.elsewhere(cluster.operator_namespace)
+    actions = []
     for resource in resources_to_write(cluster, mons, read_existing(api, cluster)):
         is_new = "uid" not in resource["metadata"]
         if is_new and not new:
             continue
-        done.append(
-            f"{'create' if is_new else 'change'} {resource['kind']} {resource['metadata']['name']}"
-        )
-        if not check:
-            (place.create if is_new else place.replace)(resource)
-    return done
+        verb = "create" if is_new else "change"
+        actions.append(f"{verb} {resource['kind']} {resource['metadata']['name']}")
+        if check:
+            continue
+        if is_new:
+            operator_api.create(resource)
+        else:
+            operator_api.replace(resource)
+    return actions
 
 
 def update_mon_addresses(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
@@ -81,15 +86,17 @@ def update_mon_addresses(api: Api, cluster: Cluster, mons: Sequence[str]) -> lis
         return []
 
 
-def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
+def resources_to_write(cluster: Cluster, mons: Sequence[str], existing: Held) -> list[Object]:
     """Return each CephConnection or ClientProfile that must be created or updated.
 
     Spec fields that we do not set are preserved, such as Rook's mirroring settings.
     """
     to_write = []
-    for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
-        listed = there.get(wanted["kind"])
-        if listed is None or (wanted["kind"] == CONNECTION and not mons):
+    for wanted in (_connection(cluster, mons, existing.get(MIRROR) or ()), _profile(cluster)):
+        listed = existing.get(wanted["kind"])
+        if listed is None:  # the CRD is missing, or access is denied
+            continue
+        if wanted["kind"] == CONNECTION and not mons:
             continue
         name = wanted["metadata"]["name"]
         live = next((resource for resource in listed if resource["metadata"]["name"] == name), None)
@@ -108,11 +115,11 @@ def _with_node_secret(cluster: Cluster, profile: Object) -> Object:
     return dict(_deep_merge({"spec": {"rbd": {"cephCsiSecrets": secret}}}, profile))
 
 
-def drift_messages(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
+def drift_messages(cluster: Cluster, mons: Sequence[str], existing: Held) -> list[str]:
     """Return a message for each missing or outdated CephConnection or ClientProfile."""
     return [
-        f"{resource['kind']} {resource['metadata']['name']}: {_describe_drift(resource, there)}"
-        for resource in resources_to_write(cluster, mons, there)
+        f"{resource['kind']} {resource['metadata']['name']}: {_describe_drift(resource, existing)}"
+        for resource in resources_to_write(cluster, mons, existing)
     ]
 
 
@@ -125,11 +132,10 @@ def _describe_drift(wanted: Object, existing: Held) -> str:
     ]
     if not live:
         return "missing"
-    specs = ({"spec": resource.get("spec")} for resource in (live[0], wanted))
-    return (
-        "differs: "
-        f"{kubernetes_drift.summarize_paths(kubernetes_drift.differences(*specs) or ['spec'])}"
+    paths = kubernetes_drift.differences(
+        {"spec": live[0].get("spec")}, {"spec": wanted.get("spec")}
     )
+    return f"differs: {kubernetes_drift.summarize_paths(paths or ['spec'])}"
 
 
 def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
@@ -146,8 +152,8 @@ def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
 def _deep_merge(existing: Any, wanted: Any) -> Any:  # noqa: ANN401 - JSON
     if not (hasattr(existing, "items") and hasattr(wanted, "items")):
         return wanted
-    mine = {key: _deep_merge(existing.get(key), value) for key, value in wanted.items()}
-    return {**existing, **mine}
+    merged_fields = {key: _deep_merge(existing.get(key), value) for key, value in wanted.items()}
+    return {**existing, **merged_fields}
 
 
 def _connection(
@@ -186,5 +192,5 @@ def _profile(cluster: Cluster) -> Object:
 
 
 def _object(cluster: Cluster, kind: str, spec: Object) -> Object:
-    place = {"name": cluster.namespace, "namespace": cluster.operator_namespace}
-    return {"apiVersion": VERSION, "kind": kind, "metadata": place, "spec": spec}
+    metadata = {"name": cluster.namespace, "namespace": cluster.operator_namespace}
+    return {"apiVersion": VERSION, "kind": kind, "metadata": metadata, "spec": spec}

@@ -56,8 +56,8 @@ def names() -> list[str]:
 
 def _slice(cluster: Cluster, ip_version: int, addresses: list[str], api_version: str) -> Object:
     family = FAMILIES[ip_version]
-    old = [] if cluster.msgr2_only else [("tcp-msgr1", kubernetes_mon.MSGR1)]
-    ports = [*old, ("tcp-msgr2", kubernetes_mon.MSGR2)]
+    msgr1_ports = [] if cluster.msgr2_only else [("tcp-msgr1", kubernetes_mon.MSGR1)]
+    ports = [*msgr1_ports, ("tcp-msgr2", kubernetes_mon.MSGR2)]
     labels = {"kubernetes.io/service-name": SERVICE}
     return {
         "apiVersion": api_version,
@@ -81,11 +81,11 @@ def drift_messages(
     messages = []
     for wanted in slices(cluster, mon_map, ""):
         name = wanted["metadata"]["name"]
-        there = live.get(name)
-        if there is None:
+        live_slice = live.get(name)
+        if live_slice is None:
             messages.append(f"{KIND} {name}: missing")
             continue
-        body = {**wanted, "apiVersion": there.get("apiVersion", "")}
-        if differing := kubernetes_drift.differences(there, body):
+        body = {**wanted, "apiVersion": live_slice.get("apiVersion", "")}
+        if differing := kubernetes_drift.differences(live_slice, body):
             messages.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
     return messages

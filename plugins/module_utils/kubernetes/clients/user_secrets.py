@@ -45,17 +45,20 @@ def build_replacement(live: Mapping[str, Any], wanted: Object) -> Object:
     The data comes only from the new Secret. Labels and annotations are merged from both Secrets.
     The type stays as it is, because Kubernetes does not allow changing it.
     """
-    theirs, ours = live["metadata"], wanted["metadata"]
+    live_metadata, wanted_metadata = live["metadata"], wanted["metadata"]
     parts = ("labels", "annotations")
-    joined = {part: {**(theirs.get(part) or {}), **ours[part]} for part in parts}
-    metadata = {key: value for key, value in theirs.items() if key != "managedFields"}
+    joined = {part: {**(live_metadata.get(part) or {}), **wanted_metadata[part]} for part in parts}
+    metadata = {key: value for key, value in live_metadata.items() if key != "managedFields"}
     return {**wanted, "type": live.get("type"), "metadata": {**metadata, **joined}}
 
 
 def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
-    there, ours = live["metadata"], wanted["metadata"]
-    marks = any((there.get(part) or {}) != ours[part] for part in ("labels", "annotations"))
-    return marks or live.get("data") != wanted["data"]
+    live_metadata, wanted_metadata = live["metadata"], wanted["metadata"]
+    metadata_differs = any(
+        (live_metadata.get(part) or {}) != wanted_metadata[part]
+        for part in ("labels", "annotations")
+    )
+    return metadata_differs or live.get("data") != wanted["data"]
 
 
 def owner_uid(live: Mapping[str, Any]) -> str:
@@ -64,14 +67,12 @@ def owner_uid(live: Mapping[str, Any]) -> str:
     The owner is a CephClient, for example. A CephCluster counts as an owner only for the
     Secret with the cluster's peer token for mirroring.
     """
-    listed = live["metadata"].get("ownerReferences") or ()
-    ours = (
-        owner for owner in listed if owner.get("apiVersion") == _VERSION and owner.get("controller")
-    )
-    is_token = str(live["metadata"].get("name")).startswith("cluster-peer-token-")
-    return next(
-        (str(owner["uid"]) for owner in ours if is_token or owner["kind"] != "CephCluster"), ""
-    )
+    is_peer_token = str(live["metadata"].get("name")).startswith("cluster-peer-token-")
+    for owner in live["metadata"].get("ownerReferences") or ():
+        is_ceph_resource = owner.get("apiVersion") == _VERSION and owner.get("controller")
+        if is_ceph_resource and (is_peer_token or owner["kind"] != "CephCluster"):
+            return str(owner["uid"])
+    return ""
 
 
 def report_secrets(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:

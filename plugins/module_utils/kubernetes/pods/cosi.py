@@ -28,11 +28,11 @@ def objects(cluster: Cluster, workload: Mapping[str, Any]) -> list[Object]:
         "rook_cluster": owner.namespace,
         **{f"app.kubernetes.io/{name}": COMPONENT for name in ("name", "component", "part-of")},
     }
-    noted = {kubernetes_cluster.RECORD: workload["record"]}
+    annotations = {kubernetes_cluster.RECORD: workload["record"]}
     deployment = {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
-        "metadata": owner.metadata(workload["name"], labels, noted),
+        "metadata": owner.metadata(workload["name"], labels, annotations),
         "spec": {
             "replicas": 1,
             "revisionHistoryLimit": cluster.revisions,

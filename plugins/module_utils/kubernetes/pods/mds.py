@@ -34,13 +34,13 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     keyring = daemon_types.by_name("mds").secret(mds)
     data = f"/var/lib/ceph/mds/ceph-{mds}"
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
-    amounts = kubernetes_pod.resources(cluster, "mds")
+    resources = kubernetes_pod.resources(cluster, "mds")
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mds"),
         "serviceAccountName": "rook-ceph-default",
-        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], resources)],
         "containers": [
             _container(cluster, mds, fsid, mounted),
             *kubernetes_pod.log_collector(cluster, "mds", mds, mounted),

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 METRICS, DAEMON = 9283, 6800
 SECURE_DASHBOARD, PLAIN_DASHBOARD = 8443, 7000
-_PRIVILEGED = 1024
+_FIRST_UNPRIVILEGED_PORT = 1024
 _SEVERAL = 2
 
 
@@ -40,7 +40,7 @@ def deployment(
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"
     mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
-    several = cluster.count("mgr", 1) >= _SEVERAL
+    has_standby = cluster.count("mgr", 1) >= _SEVERAL
     host_network = cluster.section("mgr").get("hostNetwork")
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
@@ -56,7 +56,7 @@ def deployment(
             _container(cluster, mgr, fsid, mounted),
             *(
                 [_watch_active_sidecar(cluster, mgr, fsid, mounted, sidecar_source)]
-                if several and sidecar_source
+                if has_standby and sidecar_source
                 else []
             ),
             *kubernetes_pod.log_collector(cluster, "mgr", mgr, mounted),
@@ -66,18 +66,18 @@ def deployment(
             {"name": _DATA, "emptyDir": {}},
         ],
     }
-    alone = not cluster.section("mgr").get("allowMultiplePerNode")
+    one_per_node = not cluster.section("mgr").get("allowMultiplePerNode")
     built = kubernetes_pod.deployment(
         cluster,
         "mgr",
         mgr,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mgr", required=alone),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mgr", required=one_per_node),
         record=str(daemon.get("record") or ""),
         annotations={kubernetes_cluster.HOST: node},
         pod_annotations=_prometheus_annotations(cluster),
     )
     # Each pod starts with this label. The sidecar `watch-active` corrects it on the active mgr.
-    role = {"mgr_role": "standby" if several else "active"}
+    role = {"mgr_role": "standby" if has_standby else "active"}
     built["spec"]["template"]["metadata"]["labels"].update(role)
     return built
 
@@ -135,21 +135,21 @@ def dashboard_port(cluster: Cluster) -> int:
     port. For example, with the privileged port 443 in the manifest, the Service listens on 443
     and forwards to the default port.
     """
-    asked = cluster.section("dashboard")
-    default = SECURE_DASHBOARD if asked.get("ssl") else PLAIN_DASHBOARD
-    port = int(asked.get("port") or 0)
-    return port if port >= _PRIVILEGED else default
+    dashboard = cluster.section("dashboard")
+    default = SECURE_DASHBOARD if dashboard.get("ssl") else PLAIN_DASHBOARD
+    port = int(dashboard.get("port") or 0)
+    return port if port >= _FIRST_UNPRIVILEGED_PORT else default
 
 
 def services(cluster: Cluster) -> list[Object]:
     """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
-    asked = cluster.section("dashboard")
+    dashboard = cluster.section("dashboard")
     wanted = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
-    if asked.get("enabled"):
-        inside = dashboard_port(cluster)
-        name = "https-dashboard" if asked.get("ssl") else "http-dashboard"
-        outside = int(asked.get("port") or inside)
-        wanted.append(_service(cluster, "rook-ceph-mgr-dashboard", name, outside, inside))
+    if dashboard.get("enabled"):
+        pod_port = dashboard_port(cluster)
+        name = "https-dashboard" if dashboard.get("ssl") else "http-dashboard"
+        service_port = int(dashboard.get("port") or pod_port)
+        wanted.append(_service(cluster, "rook-ceph-mgr-dashboard", name, service_port, pod_port))
     return wanted
 
 

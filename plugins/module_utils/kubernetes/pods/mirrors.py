@@ -32,19 +32,19 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])
     keyring = daemon_types.by_name(kind).secret(daemon_id)
     mounted = kubernetes_pod.mounts(keyring)
-    amounts = kubernetes_pod.resources(cluster, kind)
+    resources = kubernetes_pod.resources(cluster, kind)
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, kind),
         "serviceAccountName": "rook-ceph-default",
-        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [], amounts)],
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [], resources)],
         "containers": [
             {
                 **kubernetes_pod.container(cluster, kind, mounted),
                 "command": [daemon_types.by_name(kind).program],
                 "args": _arguments(cluster, kind, daemon_id, fsid),
-                "resources": amounts,
+                "resources": resources,
             }
         ],
         "volumes": kubernetes_pod.volumes(cluster, keyring),

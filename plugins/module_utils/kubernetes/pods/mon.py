@@ -76,7 +76,7 @@ def service(cluster: Cluster, mon: str, cluster_ip: str = "") -> Object:
 
     Pass `cluster_ip` to recreate a lost Service with its old address.
     """
-    old = [] if cluster.msgr2_only else [_port("tcp-msgr1", MSGR1)]
+    msgr1_ports = [] if cluster.msgr2_only else [_port("tcp-msgr1", MSGR1)]
     labels = {**kubernetes_cluster.labels(cluster, "mon", mon), "mon_daemon": "true"}
     name = kubernetes_cluster.deployment_name("mon", mon)
     return {
@@ -85,7 +85,7 @@ def service(cluster: Cluster, mon: str, cluster_ip: str = "") -> Object:
         "metadata": cluster.metadata(name, labels, controller=False),
         "spec": {
             "selector": kubernetes_cluster.selector(cluster, "mon", mon),
-            "ports": [*old, _port("tcp-msgr2", MSGR2)],
+            "ports": [*msgr1_ports, _port("tcp-msgr2", MSGR2)],
             "publishNotReadyAddresses": True,
             **({"clusterIP": cluster_ip} if cluster_ip else {}),
         },
@@ -105,10 +105,10 @@ def deployment(
     """
     mon, claim = str(daemon["id"]), daemon.get("claim") or {}
     data = f"/var/lib/ceph/mon/ceph-{mon}"
-    inside = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
-    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data, **inside}]
+    sub_path = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
+    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data, **sub_path}]
     arguments = _arguments(cluster, mon, fsid, address)
-    home = f"the claim {claim['name']}" if claim else f"{cluster.data_dir}/mon-{mon}"
+    store_location = f"the claim {claim['name']}" if claim else f"{cluster.data_dir}/mon-{mon}"
     variables = daemon.get("environment") or {}
     pod = {
         **kubernetes_scheduling.mon_placement(cluster, variables.get("CEPH_ARGS", "")),
@@ -124,7 +124,14 @@ def deployment(
                 **kubernetes_pod.container(cluster, "init-mon-fs", mounted),
                 "command": ["sh", "-c", _MKFS, "init-mon-fs"],
                 "args": [
-                    *(data, fsid, home, kubernetes_pod.KEYRING, mon, mon_election.LOWEST_LAST),
+                    *(
+                        data,
+                        fsid,
+                        store_location,
+                        kubernetes_pod.KEYRING,
+                        mon,
+                        mon_election.LOWEST_LAST,
+                    ),
                     *arguments,
                     f"--public-addr={address}",
                 ],
@@ -156,15 +163,15 @@ def deployment(
             *kubernetes_pod.volumes(cluster, KEYRING),
             kubernetes_volume_claims.volume(claim["name"], _DATA)
             if claim
-            else kubernetes_pod.host_path(_DATA, f"{home}/data"),
+            else kubernetes_pod.host_path(_DATA, f"{store_location}/data"),
         ],
     }
-    alone = not cluster.section("mon").get("allowMultiplePerNode")
+    one_per_node = not cluster.section("mon").get("allowMultiplePerNode")
     return kubernetes_pod.deployment(
         cluster,
         "mon",
         mon,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=alone),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=one_per_node),
         record=str(daemon.get("record") or ""),
         labels={
             "mon_cluster": cluster.namespace,
@@ -199,10 +206,10 @@ def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str
     public_addr = f"--public-addr={address}"
     if cluster.host_network:
         return [public_addr]
-    bound = "$(ROOK_POD_IP)"
+    bind_address = "$(ROOK_POD_IP)"
     if _is_msgr2_only(cluster, daemon) and not cluster.section("network").get("dualStack"):
-        bound = f"[{bound}]:{MSGR2}" if ":" in address else f"{bound}:{MSGR2}"
-    return [public_addr, f"--public-bind-addr={bound}"]
+        bind_address = f"[{bind_address}]:{MSGR2}" if ":" in address else f"{bind_address}:{MSGR2}"
+    return [public_addr, f"--public-bind-addr={bind_address}"]
 
 
 def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
@@ -210,13 +217,13 @@ def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
 
     False if the monmap still has a v1 address for the mon, even if the manifest requires msgr2.
     """
-    known = str((daemon.get("settings") or {}).get("public_addrv") or "")
-    return cluster.msgr2_only and "v1:" not in known
+    monmap_addresses = str((daemon.get("settings") or {}).get("public_addrv") or "")
+    return cluster.msgr2_only and "v1:" not in monmap_addresses
 
 
 def _ports(cluster: Cluster) -> list[Object]:
-    old = [] if cluster.msgr2_only else [("tcp-msgr1", MSGR1)]
-    ports = [*old, ("tcp-msgr2", MSGR2)]
+    msgr1_ports = [] if cluster.msgr2_only else [("tcp-msgr1", MSGR1)]
+    ports = [*msgr1_ports, ("tcp-msgr2", MSGR2)]
     return [{"name": name, "containerPort": port, "protocol": "TCP"} for name, port in ports]
 
 
@@ -231,11 +238,11 @@ def quorum_budget(
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons need both for quorum
         return None
-    most = max(0, (2 if mon_count >= _FIVE else 1) - len(away))
-    budget = disruption_budget(cluster, api_version, "mon", most)
+    max_unavailable = max(0, (2 if mon_count >= _FIVE else 1) - len(away))
+    budget = disruption_budget(cluster, api_version, "mon", max_unavailable)
     if away:
-        others = {"key": "mon", "operator": "NotIn", "values": list(away)}
-        budget["spec"]["selector"]["matchExpressions"] = [others]
+        not_in_maintenance = {"key": "mon", "operator": "NotIn", "values": list(away)}
+        budget["spec"]["selector"]["matchExpressions"] = [not_in_maintenance]
     return budget
 
 

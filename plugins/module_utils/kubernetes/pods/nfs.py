@@ -57,6 +57,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         "volumes": _volumes(server_id),
     }
     pod = kubernetes_nfs_security.added(cluster, pod, server.get("security") or {})
+    # The server reads these values only at its start. Their hash in the pod template restarts it.
     read_at_start = f"{_config(daemon)}{server.get('principal') or ''}{server.get('remount', '')}"
     return kubernetes_pod.deployment(
         cluster,
@@ -96,11 +97,11 @@ def _ceph_conf_container(cluster: Cluster, server_id: str, fsid: str) -> Object:
 
 def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: Object) -> Object:
     """Return a container that uses the NFS server's image. The default is the Ceph image."""
-    usual = kubernetes_pod.container(cluster, name, mounts)
-    policy = "IfNotPresent" if server.get("image") else usual["imagePullPolicy"]
+    default_container = kubernetes_pod.container(cluster, name, mounts)
+    policy = "IfNotPresent" if server.get("image") else default_container["imagePullPolicy"]
     return {
-        **usual,
-        "image": server.get("image") or usual["image"],
+        **default_container,
+        "image": server.get("image") or default_container["image"],
         "imagePullPolicy": server.get("image_pull_policy") or policy,
         "resources": kubernetes_pod.resources(cluster, "nfs"),
     }
@@ -130,13 +131,13 @@ def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
 def _liveness_probe(cluster: Cluster, port: int) -> Object:
     wanted = cluster.section("healthCheck", "livenessProbe").get("nfs") or {}
     address = "127.0.0.1.{}.{}".format(*divmod(port, 256))  # RPC writes a port as two bytes
-    usual = {
+    default_probe = {
         "exec": {"command": ["rpcinfo", "-a", address, "-T", "tcp", _NFS_PROGRAM, "4"]},
         "initialDelaySeconds": 10,
         "timeoutSeconds": 5,
         "failureThreshold": 10,
     }
-    probe = kubernetes_pod.merge_probe(usual, wanted.get("probe") or {})
+    probe = kubernetes_pod.merge_probe(default_probe, wanted.get("probe") or {})
     return {} if wanted.get("disabled") else {"livenessProbe": probe}
 
 

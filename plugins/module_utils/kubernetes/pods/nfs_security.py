@@ -48,18 +48,18 @@ def added(cluster: Cluster, pod: Object, security: Mapping[str, Any]) -> Object:
 
     Ganesha must be the first container of the pod.
     """
-    more = _Additions()
+    additions = _Additions()
     if security.get("kerberos") is not None:
-        _add_kerberos(more, cluster, security["kerberos"])
+        _add_kerberos(additions, cluster, security["kerberos"])
     if sidecar := (security.get("sssd") or {}).get("sidecar"):
-        _add_sssd(more, cluster, sidecar)
+        _add_sssd(additions, cluster, sidecar)
     ganesha, *others = pod["containers"]
-    mounted = {**ganesha, "volumeMounts": [*ganesha["volumeMounts"], *more.mounts]}
+    mounted = {**ganesha, "volumeMounts": [*ganesha["volumeMounts"], *additions.mounts]}
     return {
         **pod,
-        "volumes": [*pod["volumes"], *more.volumes],
-        "initContainers": [*pod["initContainers"], *more.init],
-        "containers": [mounted, *others, *more.sidecars],
+        "volumes": [*pod["volumes"], *additions.volumes],
+        "initContainers": [*pod["initContainers"], *additions.init],
+        "containers": [mounted, *others, *additions.sidecars],
     }
 
 
@@ -67,72 +67,76 @@ def _source(section: Mapping[str, Any], name: str) -> Mapping[str, Any]:
     return (section.get(name) or {}).get("volumeSource") or {}
 
 
-def _add_kerberos(more: _Additions, cluster: Cluster, kerberos: Mapping[str, Any]) -> None:
+def _add_kerberos(additions: _Additions, cluster: Cluster, kerberos: Mapping[str, Any]) -> None:
     files = {"krb5.conf": f"[logging]\ndefault = STDERR\n\nincludedir {_KRB5_FOLDER}\n"}
     if domain := kerberos.get("domainName"):
         files["idmapd.conf"] = f"[General]\nDomain = {domain}\n"
-    _add_files(more, cluster, "krb5-conf", files)
+    _add_files(additions, cluster, "krb5-conf", files)
     folder = _source(kerberos, "configFiles") or {"emptyDir": {}}  # includedir needs a folder
-    more.mounts.append(more.mount("krb5-conf-d", folder, _KRB5_FOLDER))
+    additions.mounts.append(additions.mount("krb5-conf-d", folder, _KRB5_FOLDER))
     if keytab := _source(kerberos, "keytabFile"):
-        more.mounts.append(more.mount("krb5-keytab", keytab, "/etc/krb5.keytab", "krb5.keytab"))
+        additions.mounts.append(
+            additions.mount("krb5-keytab", keytab, "/etc/krb5.keytab", "krb5.keytab")
+        )
 
 
-def _add_files(more: _Additions, cluster: Cluster, name: str, files: Mapping[str, str]) -> None:
+def _add_files(
+    additions: _Additions, cluster: Cluster, name: str, files: Mapping[str, str]
+) -> None:
     """Add an init container that writes the given files, and mount the files in /etc."""
     volume, writer = f"generated-{name}", f"generate-{name}"
-    staging = more.mount(volume, {"emptyDir": {}}, _STAGING)
+    staging = additions.mount(volume, {"emptyDir": {}}, _STAGING)
     # Escape the line breaks. A changed argument restarts the pod only if the argument is a single
     # line (see renewal.py).
     words = (word.replace("\n", r"\n") for pair in files.items() for word in pair)
-    more.init.append(
+    additions.init.append(
         {
             **kubernetes_pod.container(cluster, writer, [staging]),
             "command": ["sh", "-c", _WRITE_FILES, writer, *words],
             "resources": kubernetes_pod.resources(cluster, "nfs"),
         }
     )
-    more.mounts += [more.mount(volume, {}, f"/etc/{file}", file) for file in files]
+    additions.mounts += [additions.mount(volume, {}, f"/etc/{file}", file) for file in files]
 
 
-def _add_sssd(more: _Additions, cluster: Cluster, sidecar: Mapping[str, Any]) -> None:
+def _add_sssd(additions: _Additions, cluster: Cluster, sidecar: Mapping[str, Any]) -> None:
     """Add the SSSD sidecar container to the pod.
 
     The sidecar and Ganesha share the Kerberos files, the SSSD sockets and the SSSD cache.
     """
-    more.mounts += [
-        more.mount("sssd-sockets", {"emptyDir": {}}, _PIPES),
-        more.mount("sssd-mmap-cache", {"emptyDir": {}}, "/var/lib/sss/mc"),
+    additions.mounts += [
+        additions.mount("sssd-sockets", {"emptyDir": {}}, _PIPES),
+        additions.mount("sssd-mmap-cache", {"emptyDir": {}}, "/var/lib/sss/mc"),
     ]
     common = {"image": sidecar["image"], "resources": sidecar.get("resources") or {}}
     level = [f"--debug-level={sidecar['debugLevel']}"] if sidecar.get("debugLevel") else []
-    more.sidecars.append(
+    additions.sidecars.append(
         {
             **common,
             "name": "sssd",
             "command": ["sssd"],
             "args": ["--interactive", "--logger=stderr", *level],
-            "volumeMounts": [*more.mounts, *_sssd_files(more, sidecar)],
+            "volumeMounts": [*additions.mounts, *_sssd_files(additions, sidecar)],
         }
     )
-    more.init.append(
+    additions.init.append(
         {
             **common,
             "name": "copy-sssd-sockets",  # SSSD needs the folders that its image has there
             "command": ["cp", "--archive", f"{_PIPES}/.", _STAGING],
-            "volumeMounts": [more.mount("sssd-sockets", {}, _STAGING)],
+            "volumeMounts": [additions.mount("sssd-sockets", {}, _STAGING)],
         }
     )
-    _add_files(more, cluster, "nsswitch-conf", {"nsswitch.conf": _NSSWITCH})
+    _add_files(additions, cluster, "nsswitch-conf", {"nsswitch.conf": _NSSWITCH})
 
 
-def _sssd_files(more: _Additions, sidecar: Mapping[str, Any]) -> list[Object]:
+def _sssd_files(additions: _Additions, sidecar: Mapping[str, Any]) -> list[Object]:
     conf = _source(sidecar, "sssdConfigFile")
     conf_mounts = (
-        [more.mount("sssd-conf", conf, "/etc/sssd/sssd.conf", "sssd.conf")] if conf else []
+        [additions.mount("sssd-conf", conf, "/etc/sssd/sssd.conf", "sssd.conf")] if conf else []
     )
     return conf_mounts + [
-        more.mount(
+        additions.mount(
             f"sssd-additional-{index}",
             extra["volumeSource"],
             f"/etc/sssd/rook-additional/{extra['subPath']}",

@@ -30,7 +30,7 @@ The restart is needed because the pod copies the key only when it starts.
 _TYPE = "nvmeof"
 _CONF = {"name": "ceph-conf-emptydir", "mountPath": "/etc/ceph"}
 _KEYRING = {"name": "ceph-admin-keyring", "mountPath": "/run/admin", "readOnly": True}
-_GIVEN = {"name": "gateway-config", "mountPath": "/config", "readOnly": True}
+_GATEWAY_CONFIG = {"name": "gateway-config", "mountPath": "/config", "readOnly": True}
 _PRIVILEGED = {"privileged": True, "capabilities": {"add": ["SYS_ADMIN"], "drop": ["NET_RAW"]}}
 _PREPARE = """set -eu
 cd /etc/ceph
@@ -58,11 +58,14 @@ def admin_key_digest(admin_keyring: Mapping[str, Any] | None) -> str:
     return owned.digest(kubernetes_identity.secret_values(admin_keyring).get("keyring", ""))[-16:]
 
 
-def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str) -> list[Object]:
+def objects(
+    cluster: Cluster, workload: Mapping[str, Any], fsid: str, key_digest: str
+) -> list[Object]:
     """Return the Kubernetes objects of an NVMe-oF gateway, in the order for writing them.
 
     The Deployment must be written last. When a later run sees the Deployment's annotation
-    `record`, it assumes that all the other objects were written too.
+    `record`, it assumes that all the other objects were written too. No ConfigMap is built if the
+    user has named an existing one. `key_digest` is the result of `admin_key_digest`.
     """
     owner, settings = cluster.for_daemon({**workload, "type": _TYPE}), workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")
@@ -75,7 +78,7 @@ def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str)
     return [
         *([] if settings["config_map"] else [config]),
         _service(owner, workload, labels),
-        _deployment(owner, workload, labels, _pod(owner, workload, fsid), mark),
+        _deployment(owner, workload, labels, _pod(owner, workload, fsid), key_digest),
     ]
 
 
@@ -100,17 +103,25 @@ def _ports(settings: Mapping[str, Any]) -> list[tuple[str, int]]:
 
 
 def _deployment(
-    owner: Cluster, workload: Mapping[str, Any], labels: Mapping[str, str], pod: Object, mark: str
+    owner: Cluster,
+    workload: Mapping[str, Any],
+    labels: Mapping[str, str],
+    pod: Object,
+    key_digest: str,
 ) -> Object:
     settings = workload["settings"]
-    every = {**kubernetes_cluster.labels_or_annotations(owner, "labels", _TYPE), **labels}
-    noted = kubernetes_cluster.labels_or_annotations(owner, "annotations", _TYPE)
-    inside = {**noted, "config-hash": owned.digest(settings["config"])[-16:], KEY_MARK: mark}
+    all_labels = {**kubernetes_cluster.labels_or_annotations(owner, "labels", _TYPE), **labels}
+    user_annotations = kubernetes_cluster.labels_or_annotations(owner, "annotations", _TYPE)
+    pod_annotations = {
+        **user_annotations,
+        "config-hash": owned.digest(settings["config"])[-16:],
+        KEY_MARK: key_digest,
+    }
     record = {kubernetes_cluster.RECORD: workload["record"]}
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
-        "metadata": owner.metadata(workload["name"], every, {**noted, **record}),
+        "metadata": owner.metadata(workload["name"], all_labels, {**user_annotations, **record}),
         "spec": {
             "replicas": 1,
             "revisionHistoryLimit": owner.revisions,
@@ -118,7 +129,10 @@ def _deployment(
             # would also use the same ports.
             "strategy": {"type": "Recreate"},
             "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": every, "annotations": inside}, "spec": pod},
+            "template": {
+                "metadata": {"labels": all_labels, "annotations": pod_annotations},
+                "spec": pod,
+            },
         },
     }
 
@@ -149,7 +163,7 @@ def _volumes(config_map: str) -> list[Object]:
     return [
         {"name": _CONF["name"], "emptyDir": {}},
         {"name": _KEYRING["name"], "secret": {"secretName": kubernetes_identity.ADMIN_KEYRING}},
-        {"name": _GIVEN["name"], "configMap": {"name": config_map, "items": items}},
+        {"name": _GATEWAY_CONFIG["name"], "configMap": {"name": config_map, "items": items}},
     ]
 
 
@@ -160,7 +174,7 @@ def _preparing_container(owner: Cluster, name: str, settings: Mapping[str, Any])
         "ANA_GROUP": settings["group"],
     }
     return {
-        **kubernetes_pod.container(owner, "generate-ceph-conf", [_KEYRING, _CONF, _GIVEN]),
+        **kubernetes_pod.container(owner, "generate-ceph-conf", [_KEYRING, _CONF, _GATEWAY_CONFIG]),
         "command": ["bash", "-c", _PREPARE],
         "env": _environment(owner, variables),
         "resources": kubernetes_pod.resources(owner, _TYPE),

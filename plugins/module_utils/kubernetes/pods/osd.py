@@ -67,7 +67,7 @@ def deployment(
     osd, uuid = str(daemon["id"]), str(daemon["osd_uuid"])
     data = f"/var/lib/ceph/osd/ceph-{osd}"
     mounted = [*kubernetes_pod.mounts(), *_mounts(data)]
-    amounts = _resources(cluster, daemon, node)
+    resources = _resources(cluster, daemon, node)
     pod = {
         **kubernetes_scheduling.osd_placement(cluster),
         **kubernetes_pod.network(cluster),
@@ -79,8 +79,8 @@ def deployment(
                 _init_container(cluster, daemon, step, mounted, programs, node)
                 for step in daemon["before_start"]
             ),
-            {**_growth_container(cluster, mounted, data, programs), "resources": amounts},
-            kubernetes_pod.chown_container(cluster, mounted, [data], amounts),
+            {**_growth_container(cluster, mounted, data, programs), "resources": resources},
+            kubernetes_pod.chown_container(cluster, mounted, [data], resources),
         ],
         "containers": [
             _container(cluster, daemon, fsid, mounted, node),
@@ -110,8 +110,8 @@ def _restart_annotation(daemon: Mapping[str, Any]) -> dict[str, str]:
 
     If these settings change, the annotation changes too, and Kubernetes creates a new pod.
     """
-    read = daemon.get("restart_on")
-    return {kubernetes_cluster.RESTART_ON: str(read)} if read else {}
+    startup_settings = daemon.get("restart_on")
+    return {kubernetes_cluster.RESTART_ON: str(startup_settings)} if startup_settings else {}
 
 
 def _mounts(data_dir: str) -> list[Object]:
@@ -218,13 +218,16 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
     `resources.osd-ssd`, or else from `resources.osd`. If the manifest also sets values for
     the OSD's node, they override the base values, as in Rook.
     """
-    kind = f"osd-{daemon.get('device_class') or ''}"
-    every, here = kubernetes_pod.resources(cluster, kind, "osd"), _node_resources(cluster, node)
-    amounts = {
-        part: {**(every.get(part) or {}), **(here.get(part) or {})}
+    class_key = f"osd-{daemon.get('device_class') or ''}"
+    base, node_values = (
+        kubernetes_pod.resources(cluster, class_key, "osd"),
+        _node_resources(cluster, node),
+    )
+    merged = {
+        part: {**(base.get(part) or {}), **(node_values.get(part) or {})}
         for part in ("limits", "requests")
     }
-    return {**every, **here, **{part: amount for part, amount in amounts.items() if amount}}
+    return {**base, **node_values, **{part: amount for part, amount in merged.items() if amount}}
 
 
 def _node_resources(cluster: Cluster, node: str) -> Object:
@@ -236,9 +239,11 @@ def _node_resources(cluster: Cluster, node: str) -> Object:
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []
     names = [(str(entry.get("name") or ""), entry) for entry in listed]
-    named = [entry for name, entry in names if name == node]
-    meant = [entry for name, entry in names if _short_hostname(name) == _short_hostname(node)]
-    node_spec = (named or meant or [{}])[0]
+    exact_matches = [entry for name, entry in names if name == node]
+    loose_matches = [
+        entry for name, entry in names if _short_hostname(name) == _short_hostname(node)
+    ]
+    node_spec = (exact_matches or loose_matches or [{}])[0]
     return dict(node_spec.get("resources") or {})
 
 

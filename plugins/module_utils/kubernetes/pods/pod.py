@@ -39,7 +39,7 @@ _ARGUMENTS = (
     "--mon-initial-members=$(ROOK_CEPH_MON_INITIAL_MEMBERS)",
 )
 
-_ASK = (
+_ADMIN_SOCKET_CLIENT = (
     "import json,socket,sys\n"
     "s=socket.socket(socket.AF_UNIX);s.settimeout(4);s.connect(sys.argv[1])\n"
     "s.sendall(json.dumps({'prefix':sys.argv[2]}).encode()+b'\\0')\n"
@@ -49,7 +49,7 @@ _ASK = (
 """
 
 
-_KEPT_LOGS = 7
+_OLD_LOG_FILES = 7
 _ROTATION = """set -eu
 log=/var/log/ceph/ceph-$1.log; conf=/tmp/$1.conf
 printf '%s {\n%s\nrotate %s\nmaxsize %s\n' "$log" "$2" "$3" "$4" >"$conf"
@@ -182,7 +182,12 @@ def log_collector(
     if not _has_log_collector(cluster):
         return []
     name, socket = f"{kind}.{daemon_id}", f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
-    script_values = (name, *_logrotate_settings(cluster), _ASK.replace("'", '"'), socket)
+    script_values = (
+        name,
+        *_logrotate_settings(cluster),
+        _ADMIN_SOCKET_CLIENT.replace("'", '"'),
+        socket,
+    )
     return [
         {
             **container(cluster, "log-collector", volume_mounts),
@@ -197,11 +202,11 @@ def _logrotate_settings(cluster: Cluster) -> tuple[str, int, str]:
 
     For logrotate, M means 1024 * 1024 bytes.
     """
-    asked = cluster.section("logCollector")
-    period = str(asked.get("periodicity") or "")
-    size = kubernetes_drift.quantity(asked.get("maxLogSize") or "500M")
+    settings = cluster.section("logCollector")
+    period = str(settings.get("periodicity") or "")
+    size = kubernetes_drift.quantity(settings.get("maxLogSize") or "500M")
     megabytes = max(1, int((size or 0) // _MEGABYTE))
-    return LOG_PERIODS.get(period, period), _KEPT_LOGS, f"{megabytes}M"
+    return LOG_PERIODS.get(period, period), _OLD_LOG_FILES, f"{megabytes}M"
 
 
 def _field(path: str) -> Object:
@@ -269,9 +274,9 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
     """Return the liveness and startup probes, unless the manifest turns them off."""
     command = "mon_status" if kind == "mon" else "status"
     socket = f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
-    asked = {"exec": {"command": ["python3", "-S", "-c", _ASK, socket, command]}}
+    handler = {"exec": {"command": ["python3", "-S", "-c", _ADMIN_SOCKET_CLIENT, socket, command]}}
     tries = 720 if kind == "osd" else 6
-    kinds = {
+    default_timings = {
         "livenessProbe": {"initialDelaySeconds": 10, "timeoutSeconds": 5},
         "startupProbe": {
             "initialDelaySeconds": 10,
@@ -280,12 +285,12 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
             "failureThreshold": tries,
         },
     }
-    return {
-        name: merge_probe({**asked, **defaults}, wanted.get("probe") or {})
-        for name, defaults in kinds.items()
-        for wanted in [cluster.section("healthCheck", name).get(kind) or {}]
-        if not wanted.get("disabled")
-    }
+    enabled_probes = {}
+    for name, timings in default_timings.items():
+        settings = cluster.section("healthCheck", name).get(kind) or {}
+        if not settings.get("disabled"):
+            enabled_probes[name] = merge_probe({**handler, **timings}, settings.get("probe") or {})
+    return enabled_probes
 
 
 def merge_probe(default: Object, override: Mapping[str, Any]) -> Object:
@@ -294,8 +299,10 @@ def merge_probe(default: Object, override: Mapping[str, Any]) -> Object:
     Kubernetes allows only one handler in a probe. So if the manifest sets `httpGet`,
     `tcpSocket` or `grpc`, the default handler `exec` is removed.
     """
-    replaced = "exec" if {"httpGet", "tcpSocket", "grpc"} & set(override) else ""
-    return {**{name: value for name, value in default.items() if name != replaced}, **override}
+    probe = dict(default)
+    if {"httpGet", "tcpSocket", "grpc"} & set(override):
+        probe.pop("exec", None)
+    return {**probe, **override}
 
 
 def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN401 - from the manifest
@@ -318,12 +325,11 @@ def settings_hash(cluster: Cluster, kind: str, existing: str = "") -> str:
     This difference alone must not restart a pod. So if the Deployment's hash (`existing`) is
     correct by the old method, we return it unchanged.
     """
-    shape = pod_settings(cluster, kind)
-    return (
-        existing
-        if existing == _hash(shape)
-        else _hash(kubernetes_quantities.normalize_resources(shape))
-    )
+    settings = pod_settings(cluster, kind)
+    hash_by_old_method = _hash(settings)
+    if existing == hash_by_old_method:
+        return existing
+    return _hash(kubernetes_quantities.normalize_resources(settings))
 
 
 def _hash(settings: Object) -> str:
@@ -332,6 +338,7 @@ def _hash(settings: Object) -> str:
 
 
 def pod_settings(cluster: Cluster, kind: str) -> Object:
+    """Return the manifest settings that affect the pods of this daemon type, for hashing."""
     network_ = cluster.section("network")
     shared = {
         "image": [cluster.image, cluster.section("cephVersion").get("imagePullPolicy")],
@@ -390,22 +397,28 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
     annotations: Mapping[str, str] | None = None,
     pod_annotations: Mapping[str, str] | None = None,
 ) -> Object:
-    """Return the Deployment of one daemon for the given pod."""
+    """Return the Deployment of one daemon for the given pod.
+
+    Two annotations show later whether it is outdated: `record`, the caller's hash of the
+    daemon's own settings, and a hash of the manifest's pod settings.
+    """
     our_labels = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
-    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", kind)
-    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind)
-    keep = {
-        **noted,
+    user_labels = kubernetes_cluster.labels_or_annotations(cluster, "labels", kind)
+    user_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind)
+    deployment_annotations = {
+        **user_annotations,
         **(annotations or {}),
         kubernetes_cluster.RECORD: record,
         kubernetes_cluster.SETTINGS: settings_hash(cluster, kind),
     }
-    inside = {**noted, **(pod_annotations or {})}
+    template_annotations = {**user_annotations, **(pod_annotations or {})}
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
         "metadata": cluster.metadata(
-            kubernetes_cluster.deployment_name(kind, daemon_id), {**theirs, **our_labels}, keep
+            kubernetes_cluster.deployment_name(kind, daemon_id),
+            {**user_labels, **our_labels},
+            deployment_annotations,
         ),
         "spec": {
             "replicas": 1,
@@ -414,8 +427,8 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
             "selector": {"matchLabels": kubernetes_cluster.selector(cluster, kind, daemon_id)},
             "template": {
                 "metadata": {
-                    "labels": {**theirs, **our_labels},
-                    **({"annotations": inside} if inside else {}),
+                    "labels": {**user_labels, **our_labels},
+                    **({"annotations": template_annotations} if template_annotations else {}),
                 },
                 "spec": {"restartPolicy": "Always", **pod},
             },

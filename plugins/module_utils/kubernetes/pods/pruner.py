@@ -34,19 +34,24 @@ _LATE_SECONDS = 60
 
 def cron_job(cluster: Cluster, version: str, record: str = "") -> Object:
     """Return the CronJob that removes old crash reports. `version` is the API version to use."""
-    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", _SECTION)
-    labels = {**theirs, "app": OBJECT, "rook_cluster": cluster.namespace}
-    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _SECTION)
-    inside = {"labels": labels, **({"annotations": noted} if noted else {})}
-    keep = {**noted, kubernetes_cluster.RECORD: record}
+    user_labels = kubernetes_cluster.labels_or_annotations(cluster, "labels", _SECTION)
+    labels = {**user_labels, "app": OBJECT, "rook_cluster": cluster.namespace}
+    user_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _SECTION)
+    pod_metadata = {
+        "labels": labels,
+        **({"annotations": user_annotations} if user_annotations else {}),
+    }
+    annotations = {**user_annotations, kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": version,
         "kind": kubernetes_cluster.CRON_JOB,
-        "metadata": cluster.metadata(OBJECT, labels, keep),
+        "metadata": cluster.metadata(OBJECT, labels, annotations),
         "spec": {
             "schedule": _MIDNIGHT,
             "startingDeadlineSeconds": _LATE_SECONDS,
-            "jobTemplate": {"spec": {"template": {"metadata": inside, "spec": _pod(cluster)}}},
+            "jobTemplate": {
+                "spec": {"template": {"metadata": pod_metadata, "spec": _pod(cluster)}}
+            },
         },
     }
 
@@ -86,8 +91,10 @@ def _container(cluster: Cluster, volume_mounts: list[Object]) -> Object:
 def report_state(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
     """Report the state of the CronJob. `live` is the existing CronJob."""
     record = kubernetes_cluster.record(live)
-    alone = kubernetes_cluster.has_do_not_reconcile(live)
-    drifted = _drift_messages(cluster, live, record) if live and record and not alone else []
+    do_not_reconcile = kubernetes_cluster.has_do_not_reconcile(live)
+    drifted = (
+        _drift_messages(cluster, live, record) if live and record and not do_not_reconcile else []
+    )
     return kubernetes_report.service_facts(NAME, live, drifted)
 
 

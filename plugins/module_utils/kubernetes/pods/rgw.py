@@ -39,7 +39,7 @@ _CERTIFICATES = "/etc/ceph/private"
 _TLS_KEYS = ("tls.crt", "tls.key")
 _BUSY, _BROKEN = "503", "500"
 
-_ASK = """import socket, sys
+_PROBE_SCRIPT = """import socket, sys
 port, path, way, *fine = sys.argv[1:]
 asked = socket.create_connection(("localhost", int(port)), 4)
 if way == "https":
@@ -76,14 +76,14 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     keyring = daemon_types.by_name("rgw").secret(str(daemon["id"]))
     data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
-    amounts = kubernetes_pod.resources(cluster, "rgw")
+    resources = kubernetes_pod.resources(cluster, "rgw")
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
         **network,
         **kubernetes_scheduling.priority(cluster, "rgw"),
         "serviceAccountName": "rook-ceph-rgw",
-        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], resources)],
         "containers": [_container(cluster, daemon, fsid, mounted)],
         "volumes": [
             *kubernetes_pod.volumes(cluster, keyring),
@@ -161,8 +161,12 @@ def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
     """Map `http` and `https` to the ports on which the gateway listens in its pod."""
     plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
-    http = {"http": (plain if on_host else INSIDE) if plain else 0}
-    return {name: port for name, port in {**http, "https": secure}.items() if port}
+    ports = {}
+    if plain:
+        ports["http"] = plain if on_host else INSIDE
+    if secure:
+        ports["https"] = secure
+    return ports
 
 
 def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
@@ -226,21 +230,25 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
     path = str(gateway.get("path", "/"))
     if not path or not ports:
         return {}
-    way = next(iter(ports))
-    asked = ["python3", "-S", "-c", _ASK, str(ports[way]), arguments.in_pod(path), way, _BUSY]
-    kinds = {
-        "startupProbe": ([], {"periodSeconds": 5, "failureThreshold": 66}),
-        "readinessProbe": ([_BROKEN], {"periodSeconds": 10, "failureThreshold": 3}),
+    protocol = next(iter(ports))
+    port = str(ports[protocol])
+    command = ["python3", "-S", "-c", _PROBE_SCRIPT, port, arguments.in_pod(path), protocol]
+    accepted_errors = {"startupProbe": [_BUSY], "readinessProbe": [_BUSY, _BROKEN]}
+    timings = {
+        "startupProbe": {"periodSeconds": 5, "failureThreshold": 66},
+        "readinessProbe": {"periodSeconds": 10, "failureThreshold": 3},
     }
-    return {
-        name: kubernetes_pod.merge_probe(
-            {"exec": {"command": [*asked, *fine]}, "timeoutSeconds": 5, **defaults},
-            wanted.get("probe") or {},
-        )
-        for name, (fine, defaults) in kinds.items()
-        for wanted in [cluster.section("healthCheck", name).get("rgw") or {}]
-        if not wanted.get("disabled")
-    }
+    probes = {}
+    for name, codes in accepted_errors.items():
+        settings = cluster.section("healthCheck", name).get("rgw") or {}
+        if not settings.get("disabled"):
+            default = {
+                "exec": {"command": [*command, *codes]},
+                "timeoutSeconds": 5,
+                **timings[name],
+            }
+            probes[name] = kubernetes_pod.merge_probe(default, settings.get("probe") or {})
+    return probes
 
 
 def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:

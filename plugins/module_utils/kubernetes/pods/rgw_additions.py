@@ -29,9 +29,11 @@ _SOURCES = {
     "configMap": ("ConfigMap", "name"),
     "persistentVolumeClaim": ("PersistentVolumeClaim", "claimName"),
 }
+"""Maps a volume type to the kind of object that it refers to, and the field with its name."""
 
 
 def add(cluster: Cluster, pod: Object, gateway: Mapping[str, Any]) -> None:
+    """Change `pod` in place: add the gateway's variables, volumes, secret files and ops log."""
     pod["containers"][0]["env"] += [
         {"name": name, "value": value} for name, value in gateway.get("environment", {}).items()
     ]
@@ -46,6 +48,7 @@ def add(cluster: Cluster, pod: Object, gateway: Mapping[str, Any]) -> None:
 
 
 def _mount(pod: Object, name: str, path: str, source: Mapping[str, Any]) -> Object:
+    """Add a volume to the pod and mount it in the gateway's container. Return the mount."""
     mount = {"name": name, "mountPath": path}
     pod["volumes"].append({**source, "name": name})
     pod["containers"][0]["volumeMounts"].append(mount)
@@ -61,6 +64,11 @@ def _shell(cluster: Cluster, name: str, script: str, *mounts: Object) -> Object:
 
 
 def _add_files(cluster: Cluster, pod: Object, files: Mapping[str, Any]) -> None:
+    """Give the gateway files from Secrets, such as a Vault token or a CA bundle.
+
+    `files` maps each file name to the name and key of its Secret. An init container copies the
+    files into a volume in memory, so that they belong to the user `ceph`.
+    """
     sources = [
         {"secret": {"name": source["name"], "items": [{"key": source["key"], "path": name}]}}
         for name, source in sorted(files.items())
@@ -81,6 +89,7 @@ def needed_objects(daemon: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield kind and name of each object that the extra volumes need before the pod can start."""
     for volume in (daemon.get("object") or {}).get("gateway", {}).get("mounts", {}).values():
         for source in (volume, *(volume.get("projected") or {}).get("sources", ())):
-            for field, (kind, name) in _SOURCES.items():
-                if (given := source.get(field)) and not given.get("optional"):
-                    yield kind, str(given.get(name) or given.get("name"))
+            for field, (kind, name_field) in _SOURCES.items():
+                reference = source.get(field)
+                if reference and not reference.get("optional"):
+                    yield kind, str(reference.get(name_field) or reference.get("name"))

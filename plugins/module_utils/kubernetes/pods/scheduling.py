@@ -58,12 +58,15 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 
 def osd_placement(cluster: Cluster) -> Object:
     """Return the OSDs' placement. A node must match the node affinities of `all` and `osd`."""
-    merged, given = placement(cluster, "osd"), cluster.section("placement")
-    only_own = cluster.section("storage").get("onlyApplyOSDPlacement")
-    sections = (given.get(name) or {} for name in (("osd",) if only_own else ("all", "osd")))
-    affinity = {**merged.pop("affinity", {}), "nodeAffinity": _intersect_affinities(sections)}
-    affinity = {name: value for name, value in affinity.items() if value}
-    return {**({"affinity": affinity} if affinity else {}), **merged}
+    pod_fields = placement(cluster, "osd")
+    by_type = cluster.section("placement")
+    ignores_all = cluster.section("storage").get("onlyApplyOSDPlacement")
+    section_names = ("osd",) if ignores_all else ("all", "osd")
+    node_affinity = _intersect_affinities(by_type.get(name) or {} for name in section_names)
+    affinity = {**pod_fields.pop("affinity", {}), "nodeAffinity": node_affinity}
+    if not node_affinity:
+        del affinity["nodeAffinity"]
+    return {"affinity": affinity, **pod_fields} if affinity else pod_fields
 
 
 def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
@@ -74,10 +77,10 @@ def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
     affinities = [section["nodeAffinity"] for section in sections if section.get("nodeAffinity")]
     if len(affinities) < 2:  # noqa: PLR2004 - nothing to join
         return affinities[0] if affinities else {}
-    lists = [
+    term_lists = [
         (affinity.get(REQUIRED_AFFINITY) or {}).get("nodeSelectorTerms") for affinity in affinities
     ]
-    terms = [_joined(parts) for parts in product(*filter(None, lists)) if parts]
+    terms = [_joined(parts) for parts in product(*filter(None, term_lists)) if parts]
     preferred = [term for affinity in affinities for term in affinity.get(PREFERRED_AFFINITY) or ()]
     return {
         **({REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}} if terms else {}),
@@ -86,6 +89,7 @@ def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
 
 
 def _joined(terms: Sequence[Mapping[str, Any]]) -> Object:
+    """Combine node selector terms into one term that has the expressions of all of them."""
     names = [
         field
         for field in ("matchExpressions", "matchFields")
@@ -106,10 +110,10 @@ def mon_placement(cluster: Cluster, arguments: str) -> Object:
     """
     zones = cluster.section("mon", "stretchCluster").get("zones") or ()
     arbiters = (str(zone["name"]).replace(".", "-") for zone in zones if zone.get(_ARBITER))
-    is_arbiter = arguments.rpartition("=")[2] in arbiters and _ARBITER in cluster.section(
-        "placement"
-    )
-    return placement(cluster, _ARBITER if is_arbiter else "mon")
+    mon_zone = arguments.rpartition("=")[2]
+    if mon_zone in arbiters and _ARBITER in cluster.section("placement"):
+        return placement(cluster, _ARBITER)
+    return placement(cluster, "mon")
 
 
 def with_fast_eviction(placement: Object) -> Object:
@@ -142,23 +146,20 @@ def with_anti_affinity(
         "topologyKey": cluster.hostname_label,
     }
     affinity = spec.get("affinity") or {}
-    anti_affinity = affinity.get("podAntiAffinity") or {}
-    more: Object = (
-        {REQUIRED_AFFINITY: [*(anti_affinity.get(REQUIRED_AFFINITY) or []), term]}
-        if required
-        else {
-            PREFERRED_AFFINITY: [
-                *(anti_affinity.get(PREFERRED_AFFINITY) or []),
-                {"weight": 50, "podAffinityTerm": term},
-            ]
-        }
-    )
+    anti_affinity = dict(affinity.get("podAntiAffinity") or {})
+
+    def add_rule(field: str, rule: Object) -> None:
+        anti_affinity[field] = [*(anti_affinity.get(field) or []), rule]
+
+    if required:
+        add_rule(REQUIRED_AFFINITY, term)
+    else:
+        add_rule(PREFERRED_AFFINITY, {"weight": 50, "podAffinityTerm": term})
     stretch = cluster.section("mon", "stretchCluster")
     if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
         site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
-        earlier = more.get(PREFERRED_AFFINITY) or anti_affinity.get(PREFERRED_AFFINITY) or []
-        more[PREFERRED_AFFINITY] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
-    return {**spec, "affinity": {**affinity, "podAntiAffinity": {**anti_affinity, **more}}}
+        add_rule(PREFERRED_AFFINITY, {"weight": 100, "podAffinityTerm": site})
+    return {**spec, "affinity": {**affinity, "podAntiAffinity": anti_affinity}}
 
 
 def priority(cluster: Cluster, daemon_type: str) -> Object:

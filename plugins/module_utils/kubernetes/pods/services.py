@@ -39,15 +39,17 @@ _PRIORITY, _PERIOD = 5, 5
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
     """Return the Deployment of the crash collector or the metrics exporter on `node`."""
     section = SECTIONS[name]
-    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", section)
-    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", section)
+    user_labels = kubernetes_cluster.labels_or_annotations(cluster, "labels", section)
+    user_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", section)
     our_labels = _labels(cluster, name, node)
-    inside = {**noted, **({} if noted else _prometheus_annotations(cluster, name))}
-    keep = {**noted, kubernetes_cluster.RECORD: record}
+    pod_annotations = user_annotations or _prometheus_annotations(cluster, name)
+    annotations = {**user_annotations, kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
-        "metadata": cluster.metadata(deployment_name(name, node), {**theirs, **our_labels}, keep),
+        "metadata": cluster.metadata(
+            deployment_name(name, node), {**user_labels, **our_labels}, annotations
+        ),
         "spec": {
             "replicas": 1,
             "revisionHistoryLimit": cluster.revisions,
@@ -55,8 +57,8 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
             "selector": {"matchLabels": _selector(name, node)},
             "template": {
                 "metadata": {
-                    "labels": {**theirs, **our_labels},
-                    **({"annotations": inside} if inside else {}),
+                    "labels": {**user_labels, **our_labels},
+                    **({"annotations": pod_annotations} if pod_annotations else {}),
                 },
                 "spec": _pod(cluster, name, node),
             },
@@ -118,11 +120,10 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     kinds = ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name])
     sets = cluster.section("storage").get("storageClassDeviceSets") or ()
     merged: list[Object] = []
-    for place in (
-        *map(placement.get, kinds),
-        *(device_set.get("placement") for device_set in sets),
-    ):
-        listed = (place or {}).get("tolerations") or []
+    placements = [placement.get(kind) for kind in kinds]
+    placements += [device_set.get("placement") for device_set in sets]
+    for section in placements:
+        listed = (section or {}).get("tolerations") or []
         merged += [dict(toleration) for toleration in listed if toleration not in merged]
     return {"tolerations": merged} if merged else {}
 
@@ -147,8 +148,8 @@ def _container(cluster: Cluster, name: str, volume_mounts: list[Object]) -> Obje
     # The program drops root privileges itself, because only the image knows the uid of `ceph`.
     arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
     if name == CRASH:
-        known = [*built["env"], {"name": "CEPH_ARGS", "value": arguments}]
-        return {**built, "env": known, "command": ["ceph-crash"]}
+        env = [*built["env"], {"name": "CEPH_ARGS", "value": arguments}]
+        return {**built, "env": env, "command": ["ceph-crash"]}
     arguments = f"-n {USERS[name]} {arguments}"
     return {
         **built,
@@ -160,17 +161,17 @@ def _container(cluster: Cluster, name: str, volume_mounts: list[Object]) -> Obje
 
 
 def _options(cluster: Cluster) -> list[str]:
-    asked = cluster.section("monitoring", "exporter")
+    settings = cluster.section("monitoring", "exporter")
     values = {
         "--sock-dir": "/run/ceph",
         "--port": port(cluster),
-        "--prio-limit": _int_option(asked, "perfCountersPrioLimit", _PRIORITY),
-        "--stats-period": _int_option(asked, "statsPeriodSeconds", _PERIOD),
+        "--prio-limit": _int_option(settings, "perfCountersPrioLimit", _PRIORITY),
+        "--stats-period": _int_option(settings, "statsPeriodSeconds", _PERIOD),
     }
     options = [word for pair in values.items() for word in map(str, pair)]
     network = cluster.section("network")
-    six = network.get("ipFamily") == "IPv6" or bool(network.get("dualStack"))
-    return [*options, "--addrs", "::"] if six else options
+    uses_ipv6 = network.get("ipFamily") == "IPv6" or bool(network.get("dualStack"))
+    return [*options, "--addrs", "::"] if uses_ipv6 else options
 
 
 def _int_option(settings: Mapping[str, Any], name: str, default: int) -> int:
@@ -231,36 +232,41 @@ def report_for_node(
     the Ceph image, or is None if they are unknown.
     """
     for name in NAMES:
-        made = live.get(("Deployment", deployment_name(name, node)))
-        known = kubernetes_cluster.record(made) and not kubernetes_cluster.has_do_not_reconcile(
-            made
-        )
+        live_deployment = live.get(("Deployment", deployment_name(name, node)))
+        was_written_by_us = bool(kubernetes_cluster.record(live_deployment))
+        drifted = []
+        if was_written_by_us and not kubernetes_cluster.has_do_not_reconcile(live_deployment):
+            drifted = _drift_messages(cluster, name, node, live)
         secret = kubernetes_identity.keyring_name(USERS[name])
         report = kubernetes_report.service_facts(
             name,
-            made,
-            _drift_messages(cluster, name, node, live) if known else [],
+            live_deployment,
+            drifted,
             installed=programs is None or f"ceph-{name}" in programs,
             keyring=secret in keyrings,
         )
-        yield {**report, "lost_secrets": [secret]} if made and secret not in keyrings else report
+        if live_deployment and secret not in keyrings:
+            report["lost_secrets"] = [secret]
+        yield report
 
 
 def _drift_messages(
     cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
 ) -> list[str]:
     """Report each missing or outdated Deployment or Service of a crash collector or exporter."""
-    made = live[("Deployment", deployment_name(name, node))]
-    record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
+    live_deployment = live[("Deployment", deployment_name(name, node))]
+    record = live_deployment["metadata"]["annotations"][kubernetes_cluster.RECORD]
     messages = []
-    desired = kubernetes_adoption.with_rooks_template(made, deployment(cluster, name, node, record))
-    desired = privileges.with_privileges_if_needed(cluster, made, desired)
+    desired = kubernetes_adoption.with_rooks_template(
+        live_deployment, deployment(cluster, name, node, record)
+    )
+    desired = privileges.with_privileges_if_needed(cluster, live_deployment, desired)
     for wanted in (desired, *services(cluster, name)):
         kind, object_name = wanted["kind"], wanted["metadata"]["name"]
-        there = live.get((kind, object_name))
-        if there is None:
+        live_object = live.get((kind, object_name))
+        if live_object is None:
             messages.append(f"{kind} {object_name}: missing")
-        elif differing := kubernetes_drift.paths_to_update(there, wanted):
+        elif differing := kubernetes_drift.paths_to_update(live_object, wanted):
             messages.append(
                 f"{kind} {object_name} differs: {kubernetes_drift.summarize_paths(differing)}"
             )

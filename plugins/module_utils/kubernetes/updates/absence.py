@@ -36,12 +36,12 @@ def remove_daemons(
     A mon that keeps its data may be started again later. So it also keeps its Service and its
     entry in the mon endpoints ConfigMap.
     """
-    wanted = [kind_and_name for daemon in daemons for kind_and_name in _objects(daemon)]
-    there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]
-    done = [f"delete {kind} {name}" for kind, name in there]
+    objects = [kind_and_name for daemon in daemons for kind_and_name in _objects(daemon)]
+    existing = [(kind, name) for kind, name in objects if api.get(kind, name) is not None]
+    actions = [f"delete {kind} {name}" for kind, name in existing]
     if check:
-        return done
-    for kind, name in there:
+        return actions
+    for kind, name in existing:
         api.delete(kind, name)
     removed_mons = [
         str(daemon["id"])
@@ -49,9 +49,9 @@ def remove_daemons(
         if daemon["type"] == "mon" and not _keeps_data(daemon)
     ]
     if removed_mons:
-        done += _forget_mons(api, cluster, removed_mons)
+        actions += _forget_mons(api, cluster, removed_mons)
     kubernetes_api.wait_until(lambda: not _pods(api, cluster, daemons), timeout)
-    return done
+    return actions
 
 
 def remove_node_services(
@@ -66,11 +66,11 @@ def remove_node_services(
     names = [
         kubernetes_services.deployment_name(service, node) for service in kubernetes_services.NAMES
     ]
-    there = [name for name in names if api.get("Deployment", name) is not None]
+    existing = [name for name in names if api.get("Deployment", name) is not None]
     if not check:
-        for name in there:
+        for name in existing:
             api.delete("Deployment", name)
-    return [f"delete Deployment {name}" for name in there]
+    return [f"delete Deployment {name}" for name in existing]
 
 
 def _keeps_data(daemon: Mapping[str, Any]) -> bool:

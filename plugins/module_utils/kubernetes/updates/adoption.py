@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-OTHER = "another"
+OUTDATED_HASH = "another"
 """A dummy hash that marks an adopted Deployment as outdated.
 
 An annotation on each Deployment holds a hash of its settings. If Rook's settings differ
@@ -32,14 +32,14 @@ from the manifest, we store this value there. It equals no real hash, so the nex
 that the Deployment needs an update.
 """
 
-_POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
-_CONTAINER = ("image", "resources")
+_POD_FIELDS = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
+_CONTAINER_FIELDS = ("image", "resources")
 
 
 def is_unmanaged(live: Mapping[str, Any]) -> bool:
     """Return whether the Deployment lacks the annotation that marks it as managed by us."""
-    notes = live["metadata"].get("annotations") or {}
-    return kubernetes_cluster.RECORD not in notes
+    annotations = live["metadata"].get("annotations") or {}
+    return kubernetes_cluster.RECORD not in annotations
 
 
 def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
@@ -49,27 +49,25 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
     outdated. A later run then replaces the pods: mons and mgrs one at a time, OSDs when Ceph allows
     it.
     """
-    notes = dict(wanted["metadata"]["annotations"])
+    annotations = dict(wanted["metadata"]["annotations"])
     if differences(live, wanted, kind):
-        notes[kubernetes_cluster.SETTINGS] = OTHER
+        annotations[kubernetes_cluster.SETTINGS] = OUTDATED_HASH
     else:
-        notes[kubernetes_cluster.ADOPTED_AS] = kubernetes_renewal.pod_hash(wanted)
-    theirs = live["metadata"]
+        annotations[kubernetes_cluster.ADOPTED_AS] = kubernetes_renewal.pod_hash(wanted)
+    body = {key: value for key, value in live.items() if key not in ("metadata", "status")}
+    # The `last-applied` annotation gets Rook's spec, so that later edits of it are detected.
+    applied = kubernetes_drift.with_last_applied({**body, "metadata": {"annotations": annotations}})
     metadata = {
-        **theirs,
-        "annotations": {**(theirs.get("annotations") or {}), **notes},
+        **live["metadata"],
+        "annotations": {
+            **(live["metadata"].get("annotations") or {}),
+            **annotations,
+            **_last_applied_annotation(applied),
+        },
         "ownerReferences": wanted["metadata"].get("ownerReferences") or [],
     }
     metadata.pop("managedFields", None)
-    kept = {key: value for key, value in live.items() if key not in ("metadata", "status")}
-    marked = kubernetes_drift.with_last_applied({**kept, "metadata": {"annotations": notes}})
-    return {
-        **kept,
-        "metadata": {
-            **metadata,
-            "annotations": {**metadata["annotations"], **_last_applied_annotation(marked)},
-        },
-    }
+    return {**body, "metadata": metadata}
 
 
 def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
@@ -78,8 +76,9 @@ def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Objec
     Keeping it avoids a restart of the pod. At adoption, we store a hash of the pod template
     that we would have written. Rook's template is kept while `wanted` still matches this hash.
     """
-    notes = (live["metadata"].get("annotations") or {}) if live else {}
-    if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):
+    annotations = (live["metadata"].get("annotations") or {}) if live else {}
+    hash_at_adoption = annotations.get(kubernetes_cluster.ADOPTED_AS)
+    if live and hash_at_adoption == kubernetes_renewal.pod_hash(wanted):
         return _with_adopted_template(live, wanted)
     return wanted
 
@@ -97,8 +96,11 @@ def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container
 
 
 def _with_adopted_template(live: Mapping[str, Any], wanted: Object) -> Object:
-    mark = {kubernetes_cluster.ADOPTED_AS: kubernetes_renewal.pod_hash(wanted)}
-    metadata = {**wanted["metadata"], "annotations": {**wanted["metadata"]["annotations"], **mark}}
+    adopted_as = {kubernetes_cluster.ADOPTED_AS: kubernetes_renewal.pod_hash(wanted)}
+    metadata = {
+        **wanted["metadata"],
+        "annotations": {**wanted["metadata"]["annotations"], **adopted_as},
+    }
     return kubernetes_renewal.with_previous_template(live, {**wanted, "metadata": metadata})
 
 
@@ -116,8 +118,8 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
     daemons = [_container(pod, daemon_type) for pod in (live_pod, wanted_pod)]
     affinity = [(pod.get("affinity") or {}).get("nodeAffinity") for pod in (live_pod, wanted_pod)]
     pairs = {
-        **{name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD},
-        **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER},
+        **{name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD_FIELDS},
+        **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER_FIELDS},
         "nodeAffinity": (affinity[0], affinity[1]),
     }
     if mounted := kubernetes_pod.mounted_conf_map_name(live_pod):
@@ -127,7 +129,7 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
         for toleration in wanted_pod.get("tolerations") or []
         if toleration not in _tolerations(live_pod)
     ]
-    differing = [name for name, (ours, theirs) in pairs.items() if _differ(ours, theirs)]
+    differing = [name for name, values in pairs.items() if _differ(*values)]
     return differing + (["tolerations"] if missing else [])
 
 

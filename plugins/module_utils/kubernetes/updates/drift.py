@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_LISTED = 3
+_MAX_PATHS_SHOWN = 3
 
 quantity = kubernetes_quantities.quantity
 
@@ -64,8 +64,8 @@ def edited_paths(live: Mapping[str, Any]) -> list[str]:
         return []
     body = {key: value for key, value in wanted.items() if key != "metadata"}
     names = [part for part in ("labels", "annotations") if wanted["metadata"].get(part)]
-    kept = {part: wanted["metadata"][part] for part in names}
-    paths = differences(live, {**body, "metadata": kept})
+    applied_metadata = {part: wanted["metadata"][part] for part in names}
+    paths = differences(live, {**body, "metadata": applied_metadata})
     return [path for path in paths if path != ".spec.selector"]
 
 
@@ -86,21 +86,27 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     The `last-applied` annotation is listed only if it is the sole difference. That happens
     when a field was removed from the desired object.
     """
-    paths = differences(live, with_last_applied(wanted))
-    note = f".metadata.annotations.{APPLIED}"
-    before, now = last_applied(live), last_applied(with_last_applied(wanted))
-    if before and kubernetes_quantities.normalize_resources(
-        before
-    ) == kubernetes_quantities.normalize_resources(now):
-        paths = [path for path in paths if path != note]
-    shown = [path for path in paths if path != note and not path.startswith(".spec.selector")]
-    return shown or [path for path in paths if path == note]
+    annotated = with_last_applied(wanted)
+    paths = differences(live, annotated)
+    annotation_path = f".metadata.annotations.{APPLIED}"
+    field_paths = [
+        path for path in paths if path != annotation_path and not path.startswith(".spec.selector")
+    ]
+    if field_paths:
+        return field_paths
+    normalize = kubernetes_quantities.normalize_resources
+    previous = last_applied(live)
+    if previous and normalize(previous) == normalize(last_applied(annotated)):
+        return []
+    return [path for path in paths if path == annotation_path]
 
 
 def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     """List the pod template fields that differ. Updating them restarts the pods."""
-    theirs, ours = (deployment["spec"]["template"] for deployment in (live, wanted))
-    return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
+    live_template, wanted_template = (
+        deployment["spec"]["template"] for deployment in (live, wanted)
+    )
+    return [f"spec.template{path}" for path in _differences(live_template, wanted_template, "")]
 
 
 def describe_missing_or_edited(
@@ -120,8 +126,8 @@ def describe_missing_or_edited(
 
 
 def summarize_paths(paths: list[str]) -> str:
-    more = f" and {len(paths) - _LISTED} more" if len(paths) > _LISTED else ""
-    return ", ".join(path.lstrip(".") for path in paths[:_LISTED]) + more
+    more = f" and {len(paths) - _MAX_PATHS_SHOWN} more" if len(paths) > _MAX_PATHS_SHOWN else ""
+    return ", ".join(path.lstrip(".") for path in paths[:_MAX_PATHS_SHOWN]) + more
 
 
 def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
@@ -140,11 +146,12 @@ def _list_differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # no
     if len(live_items) != len(wanted):
         yield path
         return
-    for place, (live_item, wanted_item) in enumerate(zip(live_items, wanted)):
-        yield from _differences(live_item, wanted_item, f"{path}[{place}]")
+    for index, (live_item, wanted_item) in enumerate(zip(live_items, wanted)):
+        yield from _differences(live_item, wanted_item, f"{path}[{index}]")
 
 
 def _is_same_value(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+    """Compare two scalars. None equals "", False and 0, which the API server leaves out."""
     if live == wanted or (live is None and wanted in ("", False, 0)):
         return True
     if wanted is None or live is None:

@@ -23,28 +23,37 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
 
     The spec fields listed in `keep` are not updated.
     """
-    ours, theirs = wanted["metadata"], live["metadata"]
-    before = kubernetes_drift.last_applied(live) or {}
-    noted = before.get("metadata") or {}
+    wanted_metadata, live_metadata = wanted["metadata"], live["metadata"]
+    last_applied = kubernetes_drift.last_applied(live) or {}
+    applied_metadata = last_applied.get("metadata") or {}
     metadata = {
-        **theirs,
-        **ours,
+        **live_metadata,
+        **wanted_metadata,
         **{
-            part: _merge_mapping(theirs.get(part), noted.get(part), ours.get(part))
+            part: _merge_mapping(
+                live_metadata.get(part), applied_metadata.get(part), wanted_metadata.get(part)
+            )
             for part in ("labels", "annotations")
         },
         "finalizers": list(
-            dict.fromkeys([*(theirs.get("finalizers") or []), *(ours.get("finalizers") or [])])
+            dict.fromkeys(
+                [
+                    *(live_metadata.get("finalizers") or []),
+                    *(wanted_metadata.get("finalizers") or []),
+                ]
+            )
         ),
-        "ownerReferences": ours.get("ownerReferences") or theirs.get("ownerReferences") or [],
+        "ownerReferences": wanted_metadata.get("ownerReferences")
+        or live_metadata.get("ownerReferences")
+        or [],
     }
     metadata.pop("managedFields", None)
     body = {**wanted, "metadata": metadata}
     if "data" in wanted:
-        body["data"] = _merge_mapping(live.get("data"), before.get("data"), wanted["data"])
+        body["data"] = _merge_mapping(live.get("data"), last_applied.get("data"), wanted["data"])
     live_spec = live.get("spec") or {}
-    kept = {name: live_spec[name] for name in keep if name in live_spec}
-    return {**body, "spec": {**wanted["spec"], **kept}} if kept else body
+    unchanged_fields = {name: live_spec[name] for name in keep if name in live_spec}
+    return {**body, "spec": {**wanted["spec"], **unchanged_fields}} if unchanged_fields else body
 
 
 def _merge_mapping(existing: Any, last_applied: Any, wanted: Any) -> Object:  # noqa: ANN401 - JSON
@@ -52,6 +61,8 @@ def _merge_mapping(existing: Any, last_applied: Any, wanted: Any) -> Object:  # 
 
     A key that we applied earlier and no longer want is removed.
     """
-    gone = set(last_applied or ()) - set(wanted or ())
-    kept = {name: value for name, value in (existing or {}).items() if name not in gone}
-    return {**kept, **(wanted or {})}
+    dropped_keys = set(last_applied or ()) - set(wanted or ())
+    remaining = {
+        name: value for name, value in (existing or {}).items() if name not in dropped_keys
+    }
+    return {**remaining, **(wanted or {})}

@@ -13,13 +13,18 @@ from ..startup import next_pod, stuck_pods
 
 
 def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
+    """Delete the daemon's pods one by one, so that Kubernetes creates new ones.
+
+    Before each pod but the first, wait up to `seconds` until as many pods are ready as at the
+    start. `daemon` is a Ceph entity such as `mgr.a`. The exporters' user means all exporters.
+    """
     for deployment in _deployments(api, daemon):
         next_pod.require_start(api, deployment)
         selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-        ready, watch = _ready_pods(api, selector), stuck_pods.Watch(api)
+        ready_at_start, watch = _ready_pods(api, selector), stuck_pods.Watch(api)
         for number, pod in enumerate(api.list("Pod", selector)):
-            recovered = partial(_has_ready_pods, api, watch, deployment, ready)
-            if number and not kubernetes_api.wait_until(recovered, seconds):
+            recovered = partial(_has_ready_pods, api, watch, deployment, ready_at_start)
+            if number > 0 and not kubernetes_api.wait_until(recovered, seconds):
                 text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
                 raise kubernetes_api.KubernetesError(text)
             api.delete("Pod", pod["metadata"]["name"])

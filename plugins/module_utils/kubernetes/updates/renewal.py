@@ -28,10 +28,10 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _TEMPLATE = ".spec.template"
-_TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace")
+_INFORMATIONAL_LABELS = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace")
 """Pod labels that only give information to people and to Rook. No selector uses them."""
 
-_BOUND = "--public-bind-addr="
+_BIND_ARGUMENT = "--public-bind-addr="
 """The prefix of the command-line argument that binds a mon to its pod IP.
 
 Some releases add a port to the IP, and others do not. This difference must not restart the
@@ -51,8 +51,8 @@ def with_compatible_hash(
     settings_hash = kubernetes_pod.settings_hash(
         cluster, daemon_type, existing=_settings_hash(live)
     )
-    notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: settings_hash}
-    return {**wanted, "metadata": {**metadata, "annotations": notes}}
+    annotations = {**metadata["annotations"], kubernetes_cluster.SETTINGS: settings_hash}
+    return {**wanted, "metadata": {**metadata, "annotations": annotations}}
 
 
 def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
@@ -86,8 +86,8 @@ def pod_hash(wanted: Mapping[str, Any]) -> str:
 
 
 def _settings_hash(deployment: Mapping[str, Any]) -> str:
-    notes = deployment["metadata"].get("annotations") or {}
-    return str(notes.get(kubernetes_cluster.SETTINGS) or "")
+    annotations = deployment["metadata"].get("annotations") or {}
+    return str(annotations.get(kubernetes_cluster.SETTINGS) or "")
 
 
 def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
@@ -99,7 +99,7 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
     metadata, pod = template.get("metadata") or {}, template["spec"]
     labels = metadata.get("labels") or {}
     return {
-        "labels": {key: value for key, value in labels.items() if key not in _TOLD},
+        "labels": {key: value for key, value in labels.items() if key not in _INFORMATIONAL_LABELS},
         "annotations": metadata.get("annotations") or {},
         "spec": {
             **pod,
@@ -117,13 +117,13 @@ def _container(container: Mapping[str, Any]) -> Object:
     listed = container.get("env") or []
     arguments = container.get("args") or []
     # An earlier operator release called ceph-bluestore-tool directly, with the same arguments.
-    grows = container["name"] == kubernetes_osd.GROWTH
+    is_growth_container = container["name"] == kubernetes_osd.GROWTH
     return {
         **_mask_scripts(container),
-        **({"command": [kubernetes_osd.GROWTH_TOOL]} if grows else {}),
+        **({"command": [kubernetes_osd.GROWTH_TOOL]} if is_growth_container else {}),
         "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
         "env": [variable for variable in listed if not _is_rook_only_variable(variable)],
-        "args": [_mask_scripts(flag) for flag in arguments if not flag.startswith(_BOUND)],
+        "args": [_mask_scripts(flag) for flag in arguments if not flag.startswith(_BIND_ARGUMENT)],
     }
 
 

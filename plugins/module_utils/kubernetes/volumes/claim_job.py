@@ -32,7 +32,7 @@ APP = "rook-ceph-osd-prepare"
 RETRY_SECONDS = 300
 """Kubernetes deletes a finished Job after this time. A failed Job is then created again."""
 
-_KEY = "prepareosd"
+_MANIFEST_KEY = "prepareosd"
 
 
 def name(claim: str) -> str:
@@ -44,24 +44,27 @@ def job(
 ) -> Object:
     """Return the Job that creates an OSD on the given data PVC.
 
-    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD.
+    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD. `request` describes the
+    OSD, with its device set and all its PVCs. `program` is the source of the script to run.
     """
-    data, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
+    claim_name, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
     labels = {
-        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
+        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _MANIFEST_KEY),
         "app": APP,
         "rook_cluster": cluster.namespace,
-        kubernetes_volume_claims.OF_OSD: data,
+        kubernetes_volume_claims.OF_OSD: claim_name,
         kubernetes_volume_claims.SET: request["device_set"],
     }
-    notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    pod_annotations = kubernetes_cluster.labels_or_annotations(
+        cluster, "annotations", _MANIFEST_KEY
+    )
     annotations = {kubernetes_cluster.RECORD: request["record"]}
     annotations |= kubernetes_osd_encryption.annotation(request)
-    metadata = cluster.metadata(name(data), labels, annotations)
-    osd = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={request['device_class']}"]
-    pod = _pod(cluster, request, program, osd)
+    metadata = cluster.metadata(name(claim_name), labels, annotations)
+    osd_arguments = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={request['device_class']}"]
+    pod = _pod(cluster, request, program, osd_arguments)
     if request.get("key_store"):
-        pod = _with_encryption(cluster, pod, request, program, osd)
+        pod = _with_encryption(cluster, pod, request, program, osd_arguments)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
@@ -69,32 +72,38 @@ def job(
         "spec": {
             "backoffLimit": 0,
             "ttlSecondsAfterFinished": RETRY_SECONDS,
-            "template": {"metadata": {"labels": labels, "annotations": notes}, "spec": pod},
+            "template": {
+                "metadata": {"labels": labels, "annotations": pod_annotations},
+                "spec": pod,
+            },
         },
     }
 
 
-def _pod(cluster: Cluster, request: Mapping[str, Any], program: str, osd: list[str]) -> Object:
+def _pod(
+    cluster: Cluster, request: Mapping[str, Any], program: str, osd_arguments: list[str]
+) -> Object:
     admin, claims = kubernetes_identity.ADMIN_KEYRING, request["volumes"]
-    conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
+    conf_mount, conf_volume = kubernetes_pod.mounts()[0], kubernetes_pod.volumes(cluster)[0]
+    mounts = [conf_mount, kubernetes_osd.admin_mount()]
     container = {
-        **kubernetes_pod.container(cluster, "provision", conf),
+        **kubernetes_pod.container(cluster, "provision", mounts),
         "envFrom": [OSD_ENVIRONMENT],
         "command": ["python3", "-c", program],
-        "args": [*osd, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
+        "args": [*osd_arguments, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
         "volumeDevices": kubernetes_volume_claims.devices(claims),
-        "resources": kubernetes_pod.resources(cluster, _KEY) or request["resources"],
+        "resources": kubernetes_pod.resources(cluster, _MANIFEST_KEY) or request["resources"],
         "terminationMessagePolicy": "FallbackToLogsOnError",
     }
     return {
         **request["scheduling"],
         **kubernetes_pod.network(cluster),
-        **kubernetes_scheduling.priority(cluster, _KEY),
+        **kubernetes_scheduling.priority(cluster, _MANIFEST_KEY),
         "restartPolicy": "Never",
         "serviceAccountName": "rook-ceph-osd",
         "containers": [container],
         "volumes": [
-            kubernetes_pod.volumes(cluster)[0],
+            conf_volume,
             {"name": admin, "secret": {"secretName": admin}},
             *map(kubernetes_volume_claims.volume, sorted(claims.values())),
         ],
@@ -102,26 +111,33 @@ def _pod(cluster: Cluster, request: Mapping[str, Any], program: str, osd: list[s
 
 
 def _with_encryption(
-    cluster: Cluster, pod: Object, request: Mapping[str, Any], program: str, osd: list[str]
+    cluster: Cluster,
+    pod: Object,
+    request: Mapping[str, Any],
+    program: str,
+    osd_arguments: list[str],
 ) -> Object:
     """Return the Job's pod spec, changed so that it creates an encrypted OSD.
 
     Encryption needs a privileged container. But `volumeDevices` does not always work in a
     privileged container. So an init container copies the device nodes into a shared folder.
     """
-    (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
+    (unencrypted_container,) = pod["containers"]
+    folder = {"name": "bridge", "mountPath": "/mnt"}
     mapper = kubernetes_osd_on_claims.device_mapper(cluster, request, folder)
     encrypting = kubernetes_osd_encryption.container(cluster, "prepare", request, folder, program)
     container = {
         **encrypting,
-        **{field: plain[field] for field in ("name", "envFrom", "resources")},
-        "args": [*osd, *encrypting["args"]],
-        "volumeMounts": [*plain["volumeMounts"], *encrypting["volumeMounts"]],
+        **{field: unencrypted_container[field] for field in ("name", "envFrom", "resources")},
+        "args": [*osd_arguments, *encrypting["args"]],
+        "volumeMounts": [*unencrypted_container["volumeMounts"], *encrypting["volumeMounts"]],
     }
-    nodes = {"name": folder["name"], "emptyDir": {"medium": "Memory"}}
+    folder_volume = {"name": folder["name"], "emptyDir": {"medium": "Memory"}}
     return {
         **pod,
-        "initContainers": [{**mapper, "volumeMounts": [folder], "resources": plain["resources"]}],
+        "initContainers": [
+            {**mapper, "volumeMounts": [folder], "resources": unencrypted_container["resources"]}
+        ],
         "containers": [container],
-        "volumes": [*pod["volumes"], nodes, kubernetes_osd_encryption.account_volume()],
+        "volumes": [*pod["volumes"], folder_volume, kubernetes_osd_encryption.account_volume()],
     }

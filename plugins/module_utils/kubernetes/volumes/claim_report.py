@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     Object = Mapping[str, Any]
 
 _LOCATION = "--crush-location="
-_LONGEST = 500
+_MAX_MESSAGE_LENGTH = 500
 
 
 def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Object] = ()) -> bool:
@@ -41,40 +41,46 @@ def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Obj
 
 
 def report(api: Api, snapshot: kubernetes_daemons.Snapshot) -> list[dict[str, Any]]:
-    mons = {
+    """Report each PVC of a device set or a mon, with its OSD, prepare Job and key rotation."""
+    mons_by_claim = {
         kubernetes_daemons.claim_of(deployment): kubernetes_daemons.id_of(deployment)
         for deployment in snapshot.daemons
         if kubernetes_daemons.kind_of(deployment) == "mon"
     }
-    claims = [pvc for pvc in api.list(kubernetes_volume_claims.KIND) if _owner(pvc, mons)]
+    claims = [pvc for pvc in api.list(kubernetes_volume_claims.KIND) if _owner(pvc, mons_by_claim)]
     roles = {pvc["metadata"]["name"]: kubernetes_volume_claims.role_of(pvc) for pvc in claims}
     jobs = {
         job["metadata"]["name"]: job for job in api.list("Job", kubernetes_volume_claims.OF_OSD)
     }
-    osds = {
+    osds_by_claim = {
         kubernetes_daemons.claim_of(deployment): _osd_of_deployment(deployment, roles)
         for deployment in snapshot.daemons
         if kubernetes_daemons.kind_of(deployment) == "osd"
         and kubernetes_daemons.claim_of(deployment)
     }
-    rotations = {
+    cron_jobs_by_claim = {
         cron_job["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]: cron_job
         for cron_job in api.list(kubernetes_cluster.CRON_JOB, kubernetes_volume_claims.OF_OSD)
     }
-    return [
-        {
-            **_owner(pvc, mons),
-            **_claim(pvc),
-            "osd": osds.get(name) or _parse(_notes(pvc).get(kubernetes_volume_claims.OSD)) or None,
-            "rotation": kubernetes_key_rotation.report(rotations[name], list(jobs.values()))
-            if name in rotations
-            else None,
-            "job": _job(job, snapshot, roles) if job else None,
-        }
-        for pvc in claims
-        for name in [pvc["metadata"]["name"]]
-        for job in [jobs.get(kubernetes_claim_job.name(name))]
-    ]
+    reports = []
+    for pvc in claims:
+        name = pvc["metadata"]["name"]
+        # If the OSD's Deployment is lost, an annotation of the PVC still describes the OSD.
+        annotated_osd = _parse_json(_annotations(pvc).get(kubernetes_volume_claims.OSD))
+        prepare_job = jobs.get(kubernetes_claim_job.name(name))
+        rotation = None
+        if name in cron_jobs_by_claim:
+            rotation = kubernetes_key_rotation.report(cron_jobs_by_claim[name], list(jobs.values()))
+        reports.append(
+            {
+                **_owner(pvc, mons_by_claim),
+                **_claim(pvc),
+                "osd": osds_by_claim.get(name) or annotated_osd or None,
+                "rotation": rotation,
+                "job": _job(prepare_job, snapshot, roles) if prepare_job else None,
+            }
+        )
+    return reports
 
 
 def _owner(claim: Object, mons_by_claim: dict[str, str]) -> dict[str, Any]:
@@ -91,7 +97,7 @@ def _owner(claim: Object, mons_by_claim: dict[str, str]) -> dict[str, Any]:
 
 def _claim(claim: Object) -> dict[str, Any]:
     metadata, status = claim["metadata"], claim.get("status") or {}
-    template = _notes(claim).get(kubernetes_volume_claims.TEMPLATE)
+    template = _annotations(claim).get(kubernetes_volume_claims.TEMPLATE)
     unbound = kubernetes_volume_claims.is_unbound(claim)
     return {
         "name": metadata["name"],
@@ -101,13 +107,13 @@ def _claim(claim: Object) -> dict[str, Any]:
         "capacity": _bytes(status.get("capacity")),
         "storage_class": claim["spec"].get("storageClassName") or "",
         "volume": claim["spec"].get("volumeName") or "",
-        "template": _parse(template) if template and unbound else None,
+        "template": _parse_json(template) if template and unbound else None,
         "deleting": "deletionTimestamp" in metadata,
-        "fsid": _notes(claim).get(kubernetes_volume_claims.FSID, ""),
+        "fsid": _annotations(claim).get(kubernetes_volume_claims.FSID, ""),
     }
 
 
-def _notes(live: Object) -> Mapping[str, str]:
+def _annotations(live: Object) -> Mapping[str, str]:
     return live["metadata"].get("annotations") or {}
 
 
@@ -115,7 +121,7 @@ def _bytes(amounts: Object | None) -> int:
     return int(kubernetes_quantities.quantity((amounts or {}).get("storage")) or 0)
 
 
-def _parse(text: str | None) -> dict[str, Any]:
+def _parse_json(text: str | None) -> dict[str, Any]:
     try:
         parsed = json.loads(text or "{}")
     except ValueError:
@@ -124,6 +130,7 @@ def _parse(text: str | None) -> dict[str, Any]:
 
 
 def _volumes(pod: Object, roles: Mapping[str, str]) -> dict[str, str]:
+    """Map each role, such as `data` or `wal`, to the pod's PVC. A missing PVC is `lost`."""
     return {
         roles.get(pvc_name, "lost"): pvc_name
         for pvc_name in kubernetes_volume_claims.mounted_by(pod)
@@ -132,23 +139,24 @@ def _volumes(pod: Object, roles: Mapping[str, str]) -> dict[str, str]:
 
 def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str, Any]:
     pod, labels = deployment["spec"]["template"]["spec"], deployment["metadata"]["labels"]
-    variables, notes = kubernetes_daemons.environment_of(deployment), _notes(deployment)
-    words = (word for word in pod["containers"][0].get("args") or () if word.startswith(_LOCATION))
-    encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in variables.get(
-        "ROOK_BLOCK_PATH", ""
+    variables, annotations = kubernetes_daemons.environment_of(deployment), _annotations(deployment)
+    location_arguments = (
+        word for word in pod["containers"][0].get("args") or () if word.startswith(_LOCATION)
     )
-    key_store = _parse(notes.get(kubernetes_osd_encryption.KEY_STORE))
+    block_path = variables.get("ROOK_BLOCK_PATH", "")
+    encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in block_path
+    key_store = _parse_json(annotations.get(kubernetes_osd_encryption.KEY_STORE))
     return {
         "id": int(kubernetes_daemons.id_of(deployment)),
         "uuid": variables.get("ROOK_OSD_UUID", ""),
-        "node": kubernetes_cluster.pinned_node(pod) or notes.get(kubernetes_cluster.HOST, ""),
+        "node": kubernetes_cluster.pinned_node(pod) or annotations.get(kubernetes_cluster.HOST, ""),
         "portable": labels.get("portable") == "true",
-        "location": next(words, "")[len(_LOCATION) :],
+        "location": next(location_arguments, "")[len(_LOCATION) :],
         "affinity": variables.get("ROOK_TOPOLOGY_AFFINITY", ""),
         "volumes": _volumes(pod, roles),
         "plain": variables.get("ROOK_CV_MODE") == "raw" and (not encrypted or bool(key_store)),
         "key_store": key_store,
-        "settings": _parse(notes.get(kubernetes_osd_on_claims.SETTINGS)),
+        "settings": _parse_json(annotations.get(kubernetes_osd_on_claims.SETTINGS)),
     }
 
 
@@ -163,7 +171,7 @@ def _job(job: Object, snapshot: kubernetes_daemons.Snapshot, roles: Mapping[str,
         "seconds": snapshot.now
         - kubernetes_cluster.parse_timestamp(job["metadata"].get("creationTimestamp")),
         "node": snapshot.hostnames.get(node, node),
-        "key_store": _parse(_notes(job).get(kubernetes_osd_encryption.KEY_STORE)),
+        "key_store": _parse_json(_annotations(job).get(kubernetes_osd_encryption.KEY_STORE)),
         "volumes": _volumes(job["spec"]["template"]["spec"], roles),
         **_progress(job, pod.get("status") or {}),
     }
@@ -174,6 +182,7 @@ def _is_owned_by(pod: Object, uid: str) -> bool:
 
 
 def _progress(job: Object, status: Object) -> Object:
+    """Return the state of a prepare Job. `status` is the status of its pod, or {}."""
     state = (status.get("containerStatuses") or [{}])[0].get("state") or {}
     if ended := state.get("terminated"):
         return _result(ended)
@@ -184,19 +193,23 @@ def _progress(job: Object, status: Object) -> Object:
     return {"state": "waiting", "message": next(_blockers(status, state), "it has no pod")}
 
 
-def _result(ended: Object) -> Object:
-    said = str(ended.get("message") or "").strip()
-    osd = _parse(said)
-    if ended.get("exitCode") == 0 and "id" in osd and "uuid" in osd:
+def _result(terminated: Object) -> Object:
+    """Return the result of an ended prepare Job. On success, its message is the OSD as JSON."""
+    message = str(terminated.get("message") or "").strip()
+    osd = _parse_json(message)
+    if terminated.get("exitCode") == 0 and "id" in osd and "uuid" in osd:
         return {"state": "done", "osd_id": osd["id"], "osd_uuid": osd["uuid"]}
-    state = "refused" if ended.get("exitCode") == kubernetes_mon.REFUSED else "failed"
-    return {"state": state, "message": said[-_LONGEST:] or str(ended.get("reason") or "")}
+    state = "refused" if terminated.get("exitCode") == kubernetes_mon.REFUSED else "failed"
+    return {
+        "state": state,
+        "message": message[-_MAX_MESSAGE_LENGTH:] or str(terminated.get("reason") or ""),
+    }
 
 
 def _blockers(status: Object, state: Object) -> Iterator[str]:
     for condition in status.get("conditions") or ():
         if condition["type"] == "PodScheduled" and condition["status"] == "False":
-            yield str(condition.get("message") or condition.get("reason"))[:_LONGEST]
+            yield str(condition.get("message") or condition.get("reason"))[:_MAX_MESSAGE_LENGTH]
     if state.get("waiting"):
         yield str(state["waiting"].get("reason"))
     if status:
@@ -211,9 +224,8 @@ def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
     classes_by_node: dict[str, list[str]] = {}
     for volume in api.list("PersistentVolume"):
         spec = volume["spec"]
-        if (volume.get("status") or {}).get("phase") == "Available" and spec[
-            "volumeMode"
-        ] != "Block":
+        is_available = (volume.get("status") or {}).get("phase") == "Available"
+        if is_available and spec["volumeMode"] != "Block":
             for node in _nodes_of_volume(spec, hostname_label):
                 classes_by_node.setdefault(node, []).append(spec.get("storageClassName") or "")
     return classes_by_node
@@ -221,8 +233,7 @@ def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
 
 def _nodes_of_volume(spec: Object, label: str) -> Iterator[str]:
     terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms")
-    for expression in (
-        expression for term in terms or () for expression in term.get("matchExpressions") or ()
-    ):
-        if expression["key"] in (label, HOSTNAME_LABEL) and expression["operator"] == "In":
-            yield from expression["values"]
+    for term in terms or ():
+        for expression in term.get("matchExpressions") or ():
+            if expression["key"] in (label, HOSTNAME_LABEL) and expression["operator"] == "In":
+                yield from expression["values"]

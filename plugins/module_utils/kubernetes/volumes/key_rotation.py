@@ -31,7 +31,11 @@ If the OSD is down, the Job could wait forever, and the next Job could never sta
 
 
 def cron_job(
-    cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], version: str, program: str
+    cluster: Cluster,
+    request: Mapping[str, Any],
+    claim: Mapping[str, Any],
+    version: str,
+    program: str,
 ) -> Object:
     """Return the key rotation CronJob for the OSD on a data PVC. The PVC owns the CronJob."""
     labels = {
@@ -40,12 +44,12 @@ def cron_job(
         "rook_cluster": cluster.namespace,
         kubernetes_volume_claims.OF_OSD: claim["metadata"]["name"],
     }
-    notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
-    record = {kubernetes_cluster.RECORD: order["record"]}
-    metadata = cluster.metadata(f"{APP}-{order['id']}", labels, record)
+    pod_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    record = {kubernetes_cluster.RECORD: request["record"]}
+    metadata = cluster.metadata(f"{APP}-{request['id']}", labels, record)
     pod = {
-        "metadata": {"labels": labels, "annotations": notes},
-        "spec": _pod(cluster, order, program),
+        "metadata": {"labels": labels, "annotations": pod_annotations},
+        "spec": _pod(cluster, request, program),
     }
     limits = {"backoffLimit": _ATTEMPTS - 1, "activeDeadlineSeconds": _LONGEST_SECONDS}
     return {
@@ -53,7 +57,7 @@ def cron_job(
         "kind": kubernetes_cluster.CRON_JOB,
         "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
         "spec": {
-            "schedule": order["schedule"],
+            "schedule": request["schedule"],
             "concurrencyPolicy": "Forbid",
             "successfulJobsHistoryLimit": 1,
             "jobTemplate": {"metadata": {"labels": labels}, "spec": {**limits, "template": pod}},
@@ -68,20 +72,22 @@ def _pod(cluster: Cluster, request: Mapping[str, Any], program: str) -> Object:
     """
     data = request["volumes"]["data"]
     folder = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
-    on_node = f"{cluster.namespace_dir}/{data}/ceph-{request['id']}"
+    host_folder = f"{cluster.namespace_dir}/{data}/ceph-{request['id']}"
     osd = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(request["id"]))}
-    beside = [{"labelSelector": osd, "topologyKey": cluster.hostname_label}]
+    on_node_of_osd = [{"labelSelector": osd, "topologyKey": cluster.hostname_label}]
     container = kubernetes_osd_encryption.container(cluster, "rotate", request, folder, program)
     return {
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "osd"),
-        "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": beside}},
+        "affinity": {
+            "podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": on_node_of_osd}
+        },
         "tolerations": request["tolerations"],
         "restartPolicy": "Never",
         "serviceAccountName": "rook-ceph-osd",
         "containers": [{**container, "resources": kubernetes_osd_encryption.FOR_PROGRAM}],
         "volumes": [
-            kubernetes_pod.host_path(folder["name"], on_node, "Directory"),
+            kubernetes_pod.host_path(folder["name"], host_folder, "Directory"),
             kubernetes_osd_encryption.account_volume(),
         ],
     }
@@ -92,7 +98,7 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
 
     If the most recent finished Job has failed, the field `failed_job` has that Job's name.
     """
-    ends = [
+    finished_jobs = [
         (job["metadata"]["creationTimestamp"], condition["type"], job["metadata"]["name"])
         for job in jobs
         for owner in job["metadata"].get("ownerReferences") or ()
@@ -100,9 +106,9 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
         for condition in (job.get("status") or {}).get("conditions") or ()
         if condition["type"] in ("Complete", "Failed") and condition["status"] == "True"
     ]
-    __, end, name = max(ends, default=("", "", ""))
+    __, outcome, newest_job = max(finished_jobs, default=("", "", ""))
     return {
         "name": live["metadata"]["name"],
         "record": kubernetes_cluster.record(live),
-        "failed_job": name if end == "Failed" else "",
+        "failed_job": newest_job if outcome == "Failed" else "",
     }

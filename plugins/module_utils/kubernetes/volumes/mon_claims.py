@@ -55,7 +55,8 @@ def with_store(
 def _require_other_mon(api: Api, mon: str) -> None:
     """Raise an error if a former quorum member would start empty with no mon to sync from."""
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
-    if letters.place(mon) > kubernetes_identity.parse_mon_map(stored.get("data")).highest:
+    max_mon_id = kubernetes_identity.parse_mon_map(stored.get("data")).highest
+    if letters.place(mon) > max_mon_id:  # mon a is 0, b is 1. This mon was never in quorum.
         return
     name = kubernetes_cluster.deployment_name("mon", mon)
     mons = api.list("Deployment", f"app={kubernetes_cluster.app('mon')}")
@@ -84,6 +85,7 @@ def why_no_volume(api: Api, name: str) -> str:
 
 
 def _template(api: Api, cluster: Cluster, node: str) -> Object | None:
+    """Return the PVC template for a mon on this node: that of its zone, or the general one."""
     if not kubernetes_volume_claims.are_wanted_for_mons(cluster):
         return None
     label, templates = kubernetes_volume_claims.mon_zones(cluster)

@@ -43,8 +43,8 @@ FOR_PROGRAM = {
 _MAPPINGS = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcrypt"}
 _ACCOUNT = "key-store-access"
 _PRIVILEGED = {"privileged": True, "runAsUser": 0}
-_LITTLE = {"cpu": "50m", "memory": "64Mi"}
-_HOLD = """set -eu
+_MINIMAL_RESOURCES = {"cpu": "50m", "memory": "64Mi"}
+_KEEP_OPEN_SCRIPT = """set -eu
 cd "$1"; shift
 exec 3<block
 [ ! -b block.db ] || exec 4<block.db
@@ -117,16 +117,17 @@ def keep_open_container(cluster: Cluster, claims: Mapping[str, str], folder: Obj
     names = (f"{claim}-{_MAPPINGS[role]}" for role, claim in sorted(claims.items()))
     return {
         **kubernetes_pod.container(cluster, "encryption-hold", [folder]),
-        "command": ["sh", "-c", _HOLD, "encryption-hold"],
+        "command": ["sh", "-c", _KEEP_OPEN_SCRIPT, "encryption-hold"],
         "args": [folder["mountPath"], *names],
         "securityContext": _PRIVILEGED,
         # A ResourceQuota rejects containers without requests and limits. Equal values keep the
         # pod's QoS class.
-        "resources": {"requests": _LITTLE, "limits": _LITTLE},
+        "resources": {"requests": _MINIMAL_RESOURCES, "limits": _MINIMAL_RESOURCES},
     }
 
 
 def account_volume() -> Object:
+    """Return the volume with the service account's token and the API server's CA."""
     authority = {"name": "kube-root-ca.crt", "items": [{"key": "ca.crt", "path": "ca.crt"}]}
     sources = [{"serviceAccountToken": {"path": "token"}}, {"configMap": authority}]
     return {"name": _ACCOUNT, "projected": {"sources": sources}}

@@ -1,6 +1,8 @@
 """Builds the Deployment of an OSD on PVCs, as in Rook.
 
-The code starts with the Deployment of an OSD on a local disk, and adapts it.
+The code starts with the Deployment of an OSD on a local disk, and adapts it. The "bridge" is the
+OSD's data folder, which all its containers mount. An init container copies the PVCs' device nodes
+into it. A "portable" OSD may move to another node together with its volumes.
 
 The functions in this file do no I/O.
 """
@@ -35,8 +37,8 @@ _FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
 _COPY = """set -eu
 while [ $# != 0 ]; do cp --archive --remove-destination --verbose "$1" "$2"; shift 2; done
 """
-_OF_DISKS = ("devices", "run-udev", "activate-osd")
-_PLACEMENT = ("affinity", "tolerations", "topologySpreadConstraints")
+_LOCAL_DISK_VOLUMES = ("devices", "run-udev", "activate-osd")
+_PLACEMENT_FIELDS = ("affinity", "tolerations", "topologySpreadConstraints")
 
 
 def deployment(
@@ -83,19 +85,20 @@ def _labels(claim: Mapping[str, Any]) -> dict[str, str]:
 def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> Object:
     data, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
     bridge = {"name": f"{data}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
-    dropped = (*_PLACEMENT, *(["nodeSelector"] if claim["portable"] else []))
-    amounts = claim["settings"].get("resources") or {}
-    first = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
-    daemon, *beside = (_with_bridge(container, bridge) for container in pod["containers"])
+    dropped_fields = (*_PLACEMENT_FIELDS, *(["nodeSelector"] if claim["portable"] else []))
+    resources = claim["settings"].get("resources") or {}
+    init_containers = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
+    daemon, *sidecars = (_with_bridge(container, bridge) for container in pod["containers"])
     return {
-        **{name: value for name, value in pod.items() if name not in dropped},
+        **{name: value for name, value in pod.items() if name not in dropped_fields},
         **claim["scheduling"],
         "initContainers": [
-            {**_with_bridge(container, bridge), "resources": amounts} for container in first
+            {**_with_bridge(container, bridge), "resources": resources}
+            for container in init_containers
         ],
-        "containers": [{**_daemon_container(daemon, claim), "resources": amounts}, *beside],
+        "containers": [{**_daemon_container(daemon, claim), "resources": resources}, *sidecars],
         "volumes": [
-            *(volume for volume in pod["volumes"] if volume["name"] not in _OF_DISKS),
+            *(volume for volume in pod["volumes"] if volume["name"] not in _LOCAL_DISK_VOLUMES),
             *map(kubernetes_volume_claims.volume, sorted(claim["volumes"].values())),
             kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data}"),
         ],
@@ -105,13 +108,17 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
 def _with_encryption(
     cluster: Cluster, pod: Object, claim: Mapping[str, Any], program: str
 ) -> Object:
-    mapper, *later = pod["initContainers"]
+    mapper, *other_init_containers = pod["initContainers"]
     (folder,) = mapper["volumeMounts"]
     opener = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
     holder = kubernetes_osd_encryption.keep_open_container(cluster, claim["volumes"], folder)
     return {
         **pod,
-        "initContainers": [mapper, {**opener, "resources": mapper["resources"]}, *later],
+        "initContainers": [
+            mapper,
+            {**opener, "resources": mapper["resources"]},
+            *other_init_containers,
+        ],
         "containers": [*pod["containers"], holder],
         "volumes": [*pod["volumes"], kubernetes_osd_encryption.account_volume()],
     }
@@ -125,8 +132,8 @@ def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> O
     """
     built = kubernetes_pod.container(cluster, "blkdevmapper", [])
     claims, folder = osd["volumes"], bridge["mountPath"]
-    end = kubernetes_osd_encryption.SUFFIX if osd.get("key_store") else ""
-    pairs = ((f"/{name}", f"{folder}/{_FILES[role]}{end}") for role, name in claims.items())
+    suffix = kubernetes_osd_encryption.SUFFIX if osd.get("key_store") else ""
+    pairs = ((f"/{name}", f"{folder}/{_FILES[role]}{suffix}") for role, name in claims.items())
     return {
         **built,
         "command": ["sh", "-c", _COPY, "blkdevmapper"],
@@ -137,8 +144,10 @@ def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> O
 
 
 def _with_bridge(container: Object, bridge: Object) -> Object:
-    kept = (mount for mount in container["volumeMounts"] if mount["name"] not in _OF_DISKS)
-    return {**container, "volumeMounts": [*kept, bridge]}
+    remaining = (
+        mount for mount in container["volumeMounts"] if mount["name"] not in _LOCAL_DISK_VOLUMES
+    )
+    return {**container, "volumeMounts": [*remaining, bridge]}
 
 
 def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
@@ -147,10 +156,10 @@ def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
         "ROOK_OSD_PVC_SIZE": claim["size"],
         "ROOK_TOPOLOGY_AFFINITY": claim["affinity"],
     }
-    kept = (variable for variable in container["env"] if variable["name"] not in variables)
+    remaining = (variable for variable in container["env"] if variable["name"] not in variables)
     return {
         **container,
-        "env": [*kept, *({"name": name, "value": value} for name, value in variables.items())],
+        "env": [*remaining, *({"name": name, "value": value} for name, value in variables.items())],
         "args": [
             *container["args"],
             *map(arguments.in_pod, claim["settings"].get("arguments", ())),

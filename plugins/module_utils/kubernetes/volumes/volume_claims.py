@@ -67,10 +67,10 @@ def for_mon(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
         "labels": {**(given.get("labels") or {}), **mon_labels},
         "annotations": _annotations(template),
     }
-    amounts = spec.get("resources") or {}
-    size = (amounts.get("limits") or {}).get("storage") or _MON_SIZE
-    requests = {"storage": size, **(amounts.get("requests") or {})}
-    return _claim(cluster, metadata, {**spec, "resources": {**amounts, "requests": requests}})
+    resources = spec.get("resources") or {}
+    size = (resources.get("limits") or {}).get("storage") or _MON_SIZE
+    requests = {"storage": size, **(resources.get("requests") or {})}
+    return _claim(cluster, metadata, {**spec, "resources": {**resources, "requests": requests}})
 
 
 def _annotations(template: Mapping[str, Any]) -> Object:
@@ -80,8 +80,8 @@ def _annotations(template: Mapping[str, Any]) -> Object:
 
 def is_unbound(live: Mapping[str, Any]) -> bool:
     """Return whether the PVC never had a volume."""
-    notes = live["metadata"].get("annotations") or {}
-    return not live["spec"].get("volumeName") and FSID not in notes
+    annotations = live["metadata"].get("annotations") or {}
+    return not live["spec"].get("volumeName") and FSID not in annotations
 
 
 def _claim(cluster: Cluster, metadata: Object, spec: Mapping[str, Any]) -> Object:
@@ -94,9 +94,9 @@ def _claim(cluster: Cluster, metadata: Object, spec: Mapping[str, Any]) -> Objec
 
 
 def with_size(live: Mapping[str, Any], size: str) -> Object:
-    amounts = live["spec"].get("resources") or {}
-    amounts = {**amounts, "requests": {**(amounts.get("requests") or {}), "storage": size}}
-    return {**live, "spec": {**live["spec"], "resources": amounts}}
+    resources = live["spec"].get("resources") or {}
+    resources = {**resources, "requests": {**(resources.get("requests") or {}), "storage": size}}
+    return {**live, "spec": {**live["spec"], "resources": resources}}
 
 
 def with_fsid_annotation(
@@ -108,8 +108,8 @@ def with_fsid_annotation(
     to the CephCluster.
     """
     metadata = live["metadata"]
-    notes = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}
-    changed = {"annotations": {**(metadata.get("annotations") or {}), **notes}}
+    annotations = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}
+    changed = {"annotations": {**(metadata.get("annotations") or {}), **annotations}}
     return without_cluster_as_owner({**live, "metadata": {**metadata, **changed}})
 
 
@@ -156,6 +156,7 @@ def mon_zones(cluster: Cluster) -> tuple[str, Object]:
 
 
 def are_wanted_for_mons(cluster: Cluster) -> bool:
-    return cluster.section("mon").get("volumeClaimTemplate") is not None or bool(
-        mon_zones(cluster)[1]
-    )
+    if cluster.section("mon").get("volumeClaimTemplate") is not None:
+        return True
+    _label, templates_by_zone = mon_zones(cluster)
+    return bool(templates_by_zone)

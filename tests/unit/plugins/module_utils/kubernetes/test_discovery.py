@@ -103,7 +103,7 @@ def test_the_map_has_rooks_name_and_labels(machine: Machine) -> None:
 def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     assert discovery.is_scan_due()
-    discovery._left = 9
+    discovery._polls_until_scan = 9
     assert not discovery.is_scan_due()
     machine.plug("sdb", "8:16")
     assert discovery.is_scan_due()
