@@ -48,7 +48,7 @@ class Addon:
         if self.entry["unit"]:
             texts[f"{systemctl.FOLDER}/{self.unit}"] = self.entry["unit"]
         values = self.given["secrets"]
-        secret = {
+        secret_texts = {
             path: "".join(f"{values[source['name']][source['key']]}\n" for source in sources)
             for path, sources in self.entry["given_files"].items()
         }
@@ -59,11 +59,15 @@ class Addon:
             ),
             *(
                 ManagedFile(path, text, 0o400, self.entry["owner"], secret=True)
-                for path, text in secret.items()
+                for path, text in secret_texts.items()
             ),
         ]
 
     def is_current(self) -> bool:
+        """Return whether the add-on matches its state file and `entry`, and its unit runs.
+
+        `entry["record"]` is the hash of the desired config. The state file has the applied one.
+        """
         record = records.read(found_addons.KIND, self.name)
         if (
             record.text != self.entry["record"]
@@ -76,19 +80,21 @@ class Addon:
         return not self.entry["unit"] or (unit.active == "active" and unit.enabled)
 
     def set_up(self) -> None:
+        """Install and configure the add-on, wait until it serves, and delete its obsolete files."""
         _refuse_used_address(self.entry["free_address"])
         self._install()
         self.open_firewall()
-        before = found_addons.stored(self.name)
+        previous_state = found_addons.stored(self.name)
         changed = managed_file.outdated_files(self.files())
         self._write_or_roll_back(changed)
         # Store a placeholder instead of the config hash until the program has loaded its files.
         # After an interruption, the next run then repeats the setup.
-        self._write_state_file("unfinished", {**before.get("files", {}), **self._digests()})
+        self._write_state_file("unfinished", {**previous_state.get("files", {}), **self._digests()})
         if self.entry["unit"]:
             path = f"{systemctl.FOLDER}/{self.unit}"
-            self._start_and_wait(is_new=before.get("files", {}).get(path) != self._digests()[path])
-        for path in before.get("files", {}).keys() - self._digests().keys():
+            previous_digest = previous_state.get("files", {}).get(path)
+            self._start_and_wait(unit_file_changed=previous_digest != self._digests()[path])
+        for path in previous_state.get("files", {}).keys() - self._digests().keys():
             Path(path).unlink(missing_ok=True)
         self._write_state_file(self.entry["record"], self._digests())
 
@@ -100,7 +106,8 @@ class Addon:
 
     def _install(self) -> None:
         names = self.entry["packages"] if installation.manager_name() else ()
-        if lacking := names and installation.lacking_of(names):
+        lacking = installation.lacking_of(names) if names else ()
+        if lacking:
             if not self.given["install"]:
                 raise HostError(
                     f"{self.name} needs {', '.join(lacking)}, and ceph_packages is unmanaged"
@@ -118,7 +125,10 @@ class Addon:
                 program.run(self.entry["check"], _SECONDS)
         except HostError as error:
             for file in old:
-                managed_file.write(file) if file.content else managed_file.remove(Path(file.path))
+                if file.content:
+                    managed_file.write(file)
+                else:
+                    managed_file.remove(Path(file.path))
             output = self._hide_secrets(
                 program.last_output_lines(getattr(error, "output", "") or str(error))
             )
@@ -132,11 +142,11 @@ class Addon:
                 f"{self.name} was left as it is: {' '.join(output.split())}{remedy}"
             ) from None
 
-    def _start_and_wait(self, *, is_new: bool) -> None:
+    def _start_and_wait(self, *, unit_file_changed: bool) -> None:
         began = time.time()
         systemctl.run("daemon-reload")
         systemctl.run("enable", [self.unit])
-        if is_new or systemctl.show([self.unit])[self.unit].active != "active":
+        if unit_file_changed or systemctl.show([self.unit])[self.unit].active != "active":
             systemctl.require_next_start([self.unit])
             with suppress(HostError):  # the journal says more
                 systemctl.restart([self.unit], seconds=_SECONDS)
@@ -167,12 +177,12 @@ class Addon:
     def _digests(self) -> dict[str, str]:
         return {file.path: file.sha256 for file in self.files()}
 
-    def _write_state_file(self, text: str, files: Mapping[str, str]) -> None:
+    def _write_state_file(self, config_hash: str, files: Mapping[str, str]) -> None:
         content = {key: self.entry[key] for key in ("peers", "ports", "probe")}
         content |= {
-            "record": text,
+            "record": config_hash,
             "files": files,
-            "described": self.given["descriptions"].get(text),
+            "described": self.given["descriptions"].get(config_hash),
         }
         path = records.path_of(found_addons.KIND, self.name)
         managed_file.write(ManagedFile(str(path), json.dumps(content, indent=1), 0o600))

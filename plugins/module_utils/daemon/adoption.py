@@ -54,9 +54,11 @@ def record_files() -> list[managed_file.ManagedFile]:
         *Path(cluster.CONF).parent.glob("*keyring"),
         *layout.DATA.glob("*/*/keyring"),
     )
-    ours = dependent_osds(as_found.HostAsFound())  # an earlier release has left their drop-ins
+    created_by_us = dependent_osds(
+        as_found.HostAsFound()
+    )  # an earlier release has left their drop-ins
     record = as_found.HostAsFound(
-        daemons={name: uuid for name, uuid in daemons().items() if name not in ours},
+        daemons={name: uuid for name, uuid in daemons().items() if name not in created_by_us},
         keyrings=sorted(map(str, keyrings)),
         links=links(),
     )
@@ -83,9 +85,9 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
     }
     if not any(to_remove.values()):
         return []
-    both = {name: {**record.moved.get(name, {}), **to_remove[name]} for name in to_remove}
+    all_moved = {name: {**record.moved.get(name, {}), **to_remove[name]} for name in to_remove}
     return [
-        replace(record, moved={**record.moved, **both}).file(),
+        replace(record, moved={**record.moved, **all_moved}).file(),
         managed_file.ManagedFile(
             cluster.CONF, ceph_conf.remove_options(text, to_remove), keep=True
         ),
@@ -104,6 +106,7 @@ def daemons() -> dict[str, str]:
 
 
 def links() -> list[str]:
+    """List the systemd symlinks that enable Ceph's units at boot."""
     return sorted(map(str, unit_states.ETC.glob("*.wants/ceph*")))
 
 
@@ -114,21 +117,23 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
 
     - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
     - The OSD's key was rotated. The drop-in installs the new key.
+
+    The OSDs in containers that we created are listed too. `record` is the host before adoption.
     """
     own_containers = [
         osd.name for osd in layout.daemons_with_data_folder("osd") if container_unit.is_ours(osd)
     ]
-    return own_containers + sorted(
-        name
-        for name, uuid in daemons().items()
-        for kind, __, number in [name.partition(".")]
-        if kind == "osd"
-        and (unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN).exists()
-        and (
-            record.daemons.get(name) != uuid
-            or (found_daemons.data_dir(kind, number) / f"keyring.{uuid}").exists()
-        )
-    )
+    packaged_osds = []
+    for name, uuid in daemons().items():
+        kind, __, number = name.partition(".")
+        drop_in = unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN
+        if kind != "osd" or not drop_in.exists():
+            continue
+        is_new = record.daemons.get(name) != uuid
+        rotated_keyring = found_daemons.data_dir(kind, number) / f"keyring.{uuid}"
+        if is_new or rotated_keyring.exists():
+            packaged_osds.append(name)
+    return own_containers + sorted(packaged_osds)
 
 
 def _other_units() -> list[str]:

@@ -1,4 +1,7 @@
-"""Gathers facts about a host's containers. This mounts the image once after each boot."""
+"""Gathers facts about a host's containers. This mounts the image once after each boot.
+
+A `Place` identifies one daemon and gives its paths. Its `fsid` is set only for a container.
+"""
 
 from __future__ import annotations
 
@@ -23,11 +26,11 @@ if TYPE_CHECKING:
 
 def collect() -> dict[str, Any]:
     """Return the section `containers` of ceph_host_info, which documents the fields."""
-    stored, places = host_image.record(), layout.containers()
+    saved_images, places = host_image.record(), layout.containers()
     if not layout.accepts_containers():
         return {}
-    image = _if_present(stored.get("image"))
-    if "image" not in stored and (root := host_image.root()):
+    image = _image_if_on_host(saved_images.get("image"))
+    if "image" not in saved_images and (root := host_image.root()):
         image = images.describe(host_image.name(), host_image.name(), root)
     return {
         "engine": next(layout.engines_in_use(), ""),
@@ -35,7 +38,7 @@ def collect() -> dict[str, Any]:
         "in_use": container_setup.uses_containers(),
         "has_commands": Path(image_view.PROGRAM).exists(),
         "image": image,
-        "pulled": _if_present(stored.get("pulled")),
+        "pulled": _image_if_on_host(saved_images.get("pulled")),
         "unused": images.unused(),
         "services": {place.name: service_of(place) for place in places},
         "others": _states(
@@ -52,19 +55,21 @@ def _states(places: list[layout.Place]) -> list[dict[str, Any]]:
     with suppress(unit_states.UnitsError):
         listed = unit_states.properties(place.unit for place in places) if places else ()
         units = {properties.get("Id"): unit_states.as_unit(properties) for properties in listed}
-    return [
-        {
-            "name": place.name,
-            "unit": place.unit,
-            "active": unit.active,
-            "uptime": unit.running_seconds(),
-        }
-        for place in places
-        for unit in [units.get(place.unit, unit_states.Unit("unknown", enabled=False))]
-    ]
+    states = []
+    for place in places:
+        unit = units.get(place.unit, unit_states.Unit("unknown", enabled=False))
+        states.append(
+            {
+                "name": place.name,
+                "unit": place.unit,
+                "active": unit.active,
+                "uptime": unit.running_seconds(),
+            }
+        )
+    return states
 
 
-def _if_present(image: dict[str, Any] | None) -> dict[str, Any] | None:
+def _image_if_on_host(image: dict[str, Any] | None) -> dict[str, Any] | None:
     with suppress(OSError):
         return image if image and image_view.root_of(image["digest"], layout.engine()) else None
     return None
@@ -75,6 +80,7 @@ def service_of(place: layout.Place) -> str:
 
 
 def _blockers() -> Iterator[str]:
+    """Yield the reasons why we cannot manage the containers of this host."""
     if set(layout.engines_in_use()) == set(layout.ENGINES):
         yield (
             "some of its daemons run with Docker, and others with podman; stop them all, and let "

@@ -1,4 +1,8 @@
-"""Adapts the crash collector and log rotation to a host that runs Ceph in containers."""
+"""Adapts the crash collector and log rotation to a host that runs Ceph in containers.
+
+A `Place` identifies one daemon and gives its paths. Its `image` is set only if the daemon's
+container has been set up.
+"""
 
 from __future__ import annotations
 
@@ -22,17 +26,23 @@ def collector() -> layout.Place:
 
 
 def facts(errors: list[str]) -> list[dict[str, Any]]:
+    """Return the facts about the host's services, including the crash collector's container."""
     place = collector()
-    if not (layout.accepts_containers() and host_image.name()):
-        services, faults = found_services.collect(errors), ["it is a container"] * bool(place.image)
-    else:
+    if layout.accepts_containers() and host_image.name():
         services = found_services.collect(errors, place.unit)
-        faults = container_facts.drift(place) if place.image else []
-        faults += ["its image is not that of the manifest"] * container_setup.has_old_image(place)
+        drift = container_facts.drift(place) if place.image else []
+        if container_setup.has_old_image(place):
+            drift.append("its image is not that of the manifest")
+    else:  # the host uses packages, so the collector should not be a container
+        services = found_services.collect(errors)
+        drift = ["it is a container"] if place.image else []
     for service in services:
-        if service["name"] == "crash" and service["record"]:
-            service["drifted"] += faults
-        elif service["name"] == "crash":
+        if service["name"] != "crash":
+            continue
+        is_set_up_by_us = bool(service["record"])
+        if is_set_up_by_us:
+            service["drifted"] += drift
+        else:
             service["keyring"] |= (place.folder / "keyring").exists()
     return services
 
@@ -63,8 +73,8 @@ def prepare_collector() -> None:
     if container_setup.has_old_image(place):
         systemctl.run("stop", [place.unit])
         container_setup.switch_to_host_image(place)
-    former = layout.UNITS.glob("*.wants/ceph-crash*.service")
-    systemctl.run("disable", sorted({link.name for link in former}), "--now")
+    packaged_units = layout.UNITS.glob("*.wants/ceph-crash*.service")
+    systemctl.run("disable", sorted({link.name for link in packaged_units}), "--now")
 
 
 def remove_collector() -> None:

@@ -32,8 +32,8 @@ _RULE_MASK = Path("/etc/udev/rules.d", _PACKAGED_RULE.name)
 
 def uses_containers() -> bool:
     """Return whether new daemons on this host are deployed as containers."""
-    stored = host_image.record()
-    return "image" in stored and not stored.get("packages")
+    saved_images = host_image.record()
+    return "image" in saved_images and not saved_images.get("packages")
 
 
 def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
@@ -41,10 +41,12 @@ def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> P
 
     An existing daemon is converted to the host's current runtime only if `moves` is true.
     """
-    current, wanted = layout.of(kind, daemon_id), Place(kind, daemon_id, fsid * uses_containers())
-    if current == wanted or moves or not (current.fsid or _is_set_up(current)):
+    current = layout.of(kind, daemon_id)
+    wanted = Place(kind, daemon_id, fsid if uses_containers() else "")
+    if current == wanted or moves:
         return wanted
-    return current
+    exists = bool(current.fsid) or _is_set_up(current)
+    return current if exists else wanted
 
 
 def _is_set_up(packaged: Place) -> bool:
@@ -60,13 +62,14 @@ def lacking_files(places: Sequence[Place]) -> list[ManagedFile]:
 
 def _lacking_files(place: Place) -> Iterator[ManagedFile]:
     image = place.image or host_image.record().get("image", {}).get("digest") or host_image.name()
-    ids = managed_file.uid_and_gid("ceph", place.folder)
+    uid_gid = managed_file.uid_and_gid("ceph", place.folder)
     files = (
         *container_unit.cluster_files(place.fsid),
         *([container_unit.osd_sysctl(place.fsid)] if place.type == "osd" else []),
-        *container_unit.daemon_files(place, image, ids),
+        *container_unit.daemon_files(place, image, uid_gid),
     )
     yield from (file for file in files if not layout.text_of(Path(file.path)))
+    # A start script from cephadm lacks the line (HOOK) that loads our settings. Add that line.
     if (script := container_unit.script_of(place)) and container_unit.HOOK not in script:
         try:
             yield container_unit.file(place, "run", container_unit.with_hook(script))
@@ -75,6 +78,7 @@ def _lacking_files(place: Place) -> Iterator[ManagedFile]:
 
 
 def ensure(places: Sequence[Place]) -> None:
+    """Create the missing folders, units and scripts of the containers among `places`."""
     for place in places:
         if place.fsid:
             make_cluster_folders(place.fsid)
@@ -105,14 +109,16 @@ def make_cluster_folders(fsid: str) -> None:
 def has_old_image(place: Place) -> bool:
     if not place.image or not uses_containers():
         return False
-    stored = host_image.record()
-    return place.image not in (stored["image"]["digest"], *stored.get("aliases", ()))
+    saved_images = host_image.record()
+    return place.image not in (saved_images["image"]["digest"], *saved_images.get("aliases", ()))
 
 
 def switch_to_host_image(place: Place) -> None:
     """Update a container's scripts, so that it uses the host's image from its next start."""
     old, new = place.image, host_image.name()
-    for name in ("run", "poststop", "image") if has_old_image(place) else ():
+    if not has_old_image(place):
+        return
+    for name in ("run", "poststop", "image"):
         text = layout.text_of(place.folder / f"unit.{name}")
         managed_file.write(container_unit.file(place, name, text.replace(old, new)))
 
@@ -126,8 +132,8 @@ def install_commands() -> None:
     for file in managed_file.outdated_files([ManagedFile(image_view.PROGRAM, text, 0o755)]):
         managed_file.write(file)
     for name in COMMANDS:
-        usual = () if host_image.has_program(Path("/"), name) else (_BIN / name,)
-        for link in (Path(image_view.PROGRAM).with_name(name), *usual):
+        links_in_bin = () if host_image.has_program(Path("/"), name) else (_BIN / name,)
+        for link in (Path(image_view.PROGRAM).with_name(name), *links_in_bin):
             with suppress(FileExistsError):
                 link.symlink_to(image_view.PROGRAM)
 
@@ -171,5 +177,9 @@ def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
     Return [] if any container remains, not counting those whose folders are in `without`.
     """
     home = layout.DATA / fsid
-    left = (path for path in home.glob("[a-z]*.*") if path.is_dir() and str(path) not in without)
-    return [] if not home.is_dir() or any(left) else [*unit_paths(fsid), image_view.RECORD, home]
+    remaining_containers = (
+        path for path in home.glob("[a-z]*.*") if path.is_dir() and str(path) not in without
+    )
+    if not home.is_dir() or any(remaining_containers):
+        return []
+    return [*unit_paths(fsid), image_view.RECORD, home]

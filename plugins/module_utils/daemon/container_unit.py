@@ -3,6 +3,9 @@
 The start script `unit.run` depends only on the daemon's name and image. It sources `unit.more`,
 which has our daemon-specific settings, such as environment variables and mounts. If cephadm wrote
 `unit.run`, we preserve the script and only add the line (`HOOK`) that sources `unit.more`.
+
+A `Place` identifies one daemon. Its data is in `place.folder` on the host, which the container
+mounts at `place.inside`.
 """
 
 from __future__ import annotations
@@ -120,7 +123,7 @@ def file(place: Place, name: str, text: str) -> ManagedFile:
     return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep=True)
 
 
-def daemon_files(place: Place, image: str, ids: tuple[int, int]) -> list[ManagedFile]:
+def daemon_files(place: Place, image: str, uid_gid: tuple[int, int]) -> list[ManagedFile]:
     engine, name = layout.engine(), shlex.quote(place.container)
     stop = f"{MARK}podman stop --ignore {name} > /dev/null\n"
     if engine == layout.DOCKER:
@@ -130,31 +133,33 @@ def daemon_files(place: Place, image: str, ids: tuple[int, int]) -> list[Managed
         "meta": json.dumps({"service_name": _service_name(place), "ports": []}) + "\n",
         **dict.fromkeys(("created", "configured"), "cephadm reads the time of this file.\n"),
         **dict.fromkeys(("stop", "poststop"), stop),
-        "run": with_hook(_start_script(place, image, ids, engine)),
+        "run": with_hook(_start_script(place, image, uid_gid, engine)),
     }
     return [file(place, name, text) for name, text in texts.items()]
 
 
 def _service_name(place: Place) -> str:
+    """Return the name of the daemon's cephadm service, such as `mon` or `mds.myfs`."""
     kind = place.name.partition(".")[0]
-    mark = {"mds": "-", "rgw": ".", "nfs": "."}.get(kind)
-    return f"{kind}.{place.id.rpartition(mark)[0] or place.id}" if mark else kind
+    separator = {"mds": "-", "rgw": ".", "nfs": "."}.get(kind)
+    if not separator:
+        return kind
+    resource_name = place.id.rpartition(separator)[0] or place.id
+    return f"{kind}.{resource_name}"
 
 
-def _start_script(place: Place, image: str, ids: tuple[int, int], engine: str) -> str:
+def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: str) -> str:
     options = (*_options(place, image, engine), *_extra_arguments(place, "extra_container_args"))
     arguments = (*_arguments(place, engine), *_extra_arguments(place, "extra_entrypoint_args"))
-    run, name = (
-        shlex.join((engine, "run", *options, image, *arguments)),
-        shlex.quote(place.container),
-    )
+    run = shlex.join((engine, "run", *options, image, *arguments))
+    name = shlex.quote(place.container)
     prepare = f"podman rm --force --ignore {name} > /dev/null || true"
     if engine == layout.DOCKER:  # it would make a folder in the place of a missing file
         sources = shlex.join(volume.partition(":")[0] for volume in _volumes(place))
         prepare = f"ls -dL {sources} > /dev/null\ndocker rm --force {name} &> /dev/null || true"
     return (
         f"{MARK}set -e\n"
-        f"mkdir -p -m 0770 {place.sockets}\nchown {ids[0]}:{ids[1]} {place.sockets}\n"
+        f"mkdir -p -m 0770 {place.sockets}\nchown {uid_gid[0]}:{uid_gid[1]} {place.sockets}\n"
         f'{prepare}\n{run} "${{arguments[@]}}"\n'
     )
 
@@ -218,6 +223,7 @@ def _arguments(place: Place, engine: str) -> Iterator[str]:
 
 
 def with_hook(script: str) -> str:
+    """Return the start script, changed to source `unit.more` and use the options set there."""
     if HOOK in script:
         return script
     head, __, last = script.rstrip().rpartition("\n")

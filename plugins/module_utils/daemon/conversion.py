@@ -3,6 +3,9 @@
 The location of the data folder decides which kind a daemon is, and the folder moves in one atomic
 rename. After an interruption, the daemon is therefore stopped but intact, and the next run starts
 it.
+
+`daemon.place` and `layout.of()` give a daemon's desired and current paths. Their `fsid` is set
+only for a container.
 """
 
 from __future__ import annotations
@@ -38,21 +41,21 @@ def check(daemon: Daemon) -> None:
             f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
         )
     old, new = layout.of(daemon.type, daemon.id).folder, daemon.place.folder
-    above = next(path for path in new.parents if path.exists())
-    if (
-        old.exists()
-        and not mounts.is_tmpfs(str(old))
-        and (os.path.ismount(old) or old.lstat().st_dev != above.stat().st_dev)
+    new_parent = next(path for path in new.parents if path.exists())
+    has_data_on_disk = old.exists() and not mounts.is_tmpfs(str(old))
+    if has_data_on_disk and (
+        os.path.ismount(old) or old.lstat().st_dev != new_parent.stat().st_dev
     ):
         raise HostError(
-            f"{daemon.name} was left as it is: {old} is on another filesystem than {above}. Mount "
-            "that disk elsewhere, and make the daemon's folder a link to its data"
+            f"{daemon.name} was left as it is: {old} is on another filesystem than {new_parent}. "
+            "Mount that disk elsewhere, and make the daemon's folder a link to its data"
         )
     if old.exists() and new.exists() and any(new.iterdir()):
         raise HostError(f"{daemon.name} was left as it is: {new} is not empty; move it away")
 
 
 def move(daemon: Daemon) -> None:
+    """Stop the daemon, remove its old unit files, and move its data folder to the new path."""
     old, new = layout.of(daemon.type, daemon.id), daemon.place
     former = [replace(daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data="keep")]
     changes = removal.difference(removal.observe(former), former)

@@ -70,6 +70,14 @@ class Daemon:
     """An Ansible role's description of one daemon.
 
     The description is the same for systemd and for Kubernetes.
+
+    - `init`: the commands that create the daemon's data, once
+    - `before_start`: the commands that run before each start
+    - `settings`: the daemon's options in ceph.conf
+    - `data`: what a removal does with the data folder: `keep`, `aside` (rename) or `delete`
+    - `restart`: whether the daemon may be restarted now
+    - `restart_on`: any text. When it changes, the daemon needs a restart.
+    - `described`: the settings behind the hash `record`, in readable form
     """
 
     type: str
@@ -130,23 +138,27 @@ class Daemon:
     @property
     def process(self) -> str:
         """Return a hash of all settings that take effect only after a restart."""
-        more = (self.restart_on,) if self.restart_on else ()
-        every = (*self.environment, *more, *self.mounts, *self._docker_limits())
-        return hashlib.sha256(repr(every).encode()).hexdigest()
+        restart_on = (self.restart_on,) if self.restart_on else ()
+        settings = (*self.environment, *restart_on, *self.mounts, *self._docker_limits())
+        return hashlib.sha256(repr(settings).encode()).hexdigest()
 
     def _docker_limits(self) -> list[str]:
         """Return Docker's options for the CPU and memory limits. systemd cannot limit Docker."""
         if not (self.resources and self.fsid and layout.engine() == layout.DOCKER):
             return []
-        memory, cpu = (
-            int(dict(self.resources).get(f"{resource}_limit", 0)) for resource in ("memory", "cpu")
-        )
-        return [*[f"--memory={memory}"] * bool(memory), *[f"--cpus={cpu / 1000}"] * bool(cpu)]
+        resources = dict(self.resources)
+        options = []
+        if memory_bytes := int(resources.get("memory_limit", 0)):
+            options.append(f"--memory={memory_bytes}")
+        if millicpus := int(resources.get("cpu_limit", 0)):
+            options.append(f"--cpus={millicpus / 1000}")
+        return options
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
         return (*self.files, self.drop_in(), *([self._unit_more_file()] if self.fsid else []))
 
     def _unit_more_file(self) -> ManagedFile:
+        """Return `unit.more`, which a container's start script sources for our settings."""
         options = [f"--env={name}={value}" for name, value in self.environment]
         options += [f"--volume={source}:{target}:z" for target, source in self.mounts]
         options += self._docker_limits()
@@ -156,12 +168,14 @@ class Daemon:
 
     def _host_files(self) -> list[str]:
         """List the host's files that the daemon reads, such as a certificate in an option."""
-        usual = {"mgr": [container_unit.ORCH_MODULE], "nfs": host_server.KERBEROS_FILES}
+        files_by_type = {"mgr": [container_unit.ORCH_MODULE], "nfs": host_server.KERBEROS_FILES}
         options = container_confs.options_for(self.entity, layout.text_of(layout.CONF))
         words = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
         script = container_unit.script_of(self.place)  # a second mount in one place is refused
-        named = {word for word in words if word.startswith(_HOST_FOLDERS) and word not in script}
-        return [*usual.get(self.type, ()), *sorted(named)]
+        named_in_options = {
+            word for word in words if word.startswith(_HOST_FOLDERS) and word not in script
+        }
+        return [*files_by_type.get(self.type, ()), *sorted(named_in_options)]
 
     def drop_in(self) -> ManagedFile:
         lines = self._container_settings() if self.fsid else self._packaged_settings()

@@ -1,7 +1,8 @@
 """Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
 
 A daemon's "record" is its JSON state file on the host. It has the hashes of the settings and files
-of the last setup.
+of the last setup. One of them, `process`, covers the settings that take effect only after a
+restart. A daemon has an `fsid` only if it runs in a container.
 """
 
 from __future__ import annotations
@@ -172,14 +173,16 @@ def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Da
     stored = _read_record(daemon)
     if daemon.record or not stored.get("record"):
         return daemon
-    known = {
+    saved_settings = {
         "restart_on": str(stored.get("restart_on", "")),
         "environment": daemon_description.sorted_pairs(stored.get("environment")),
         "resources": daemon_description.sorted_pairs(stored.get("resources")),
     }
-    given = {name: getattr(daemon, name) for name in known if getattr(daemon, name)}
-    record = str(stored["record"]) if given.items() <= known.items() else ""
-    return replace(daemon, record=record, **{**known, **given})
+    given_settings = {
+        name: getattr(daemon, name) for name in saved_settings if getattr(daemon, name)
+    }
+    record = str(stored["record"]) if given_settings.items() <= saved_settings.items() else ""
+    return replace(daemon, record=record, **{**saved_settings, **given_settings})
 
 
 def difference(
@@ -191,13 +194,15 @@ def difference(
     """
     changes = Changes(files=list(state.files), records=list(state.records))
     paths = {path for daemon in daemons for path in daemon.unit_files}
-    changes.reload = any(file.path in paths for file in state.files) or any(
-        unit.stale for unit in state.units.values()
-    )
+    unit_files_change = any(file.path in paths for file in state.files)
+    changes.reload = unit_files_change or any(unit.stale for unit in state.units.values())
     for daemon in daemons:
         _add_daemon_changes(changes, state, daemon)
         if state.units[daemon.unit].enabled != enabled:
-            (changes.enable if enabled else changes.disable).append(daemon.unit)
+            if enabled:
+                changes.enable.append(daemon.unit)
+            else:
+                changes.disable.append(daemon.unit)
     targets = [*sorted({daemon.target for daemon in daemons} - {_ROOT_TARGET}), _ROOT_TARGET]
     changes.enable += [name for name in targets if daemons and not state.units[name].enabled]
     return changes
@@ -228,15 +233,17 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run_step(daemon, step)
     serving_setup.kill_gateways_without_ports(changes.starting(daemons))
-    for place in (daemon.place for daemon in daemons if daemon.unit in changes.start):
-        container_setup.switch_to_host_image(place)
+    for daemon in daemons:
+        if daemon.unit in changes.start:
+            container_setup.switch_to_host_image(daemon.place)
     _apply_unit_changes(changes)
     # Write the state files of MDS, RGW, NFS and mirror daemons before waiting. If the start fails,
     # the file must still show the new settings, or the previous manifest would seem to be in
     # effect. Fact gathering reports separately whether these daemons serve.
-    early = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
-    for file in (file for file in changes.records if file.path in early):
-        managed_file.write(file)
+    early_records = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
+    for file in changes.records:
+        if file.path in early_records:
+            managed_file.write(file)
 
 
 def finish(
@@ -248,14 +255,21 @@ def finish(
     """
     if changes.start or changes.restart:
         _wait_until_running([daemon.unit for daemon in daemons], seconds, since)
-    late = {daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES}
-    for file in (file for file in changes.records if file.path in late):
-        managed_file.write(file)
+    remaining_records = {
+        daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES
+    }
+    for file in changes.records:
+        if file.path in remaining_records:
+            managed_file.write(file)
     for daemon in changes.starting(daemons):
         given_files.remove_others(daemon.data_dir, daemon.files)
 
 
 def _run_step(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
+    """Run a setup command. If it has a staging folder, then move its files into place.
+
+    The file `step.creates` is moved last, so that an interrupted step runs again.
+    """
     command = (
         ("bash", "-c", container_unit.in_image(daemon.place, step.argv))
         if daemon.fsid

@@ -56,11 +56,12 @@ def files(entry: Mapping[str, Any], secrets: Mapping[str, Any]) -> list[ManagedF
 
 def _problems(entry: Mapping[str, Any], texts: Mapping[str, Any]) -> Iterator[str]:
     yield from (f"ceph_secrets has no value for {name}" for name in texts if texts[name] is None)
-    for path in (path for path in entry["mounts"].values() if not Path("/", path).exists()):
-        yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
+    for path in entry["mounts"].values():
+        if not Path("/", path).exists():
+            yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
     if "certificate" in texts and (why := _tls_problem(texts["certificate"], texts.get("key", ""))):
         yield f"{entry['given_files']['certificate']['name']} of ceph_secrets {why}"
-    if "BEGIN CERTIFICATE" not in texts.get("cabundle", "BEGIN CERTIFICATE"):
+    if "cabundle" in texts and "BEGIN CERTIFICATE" not in texts["cabundle"]:
         yield f"{entry['given_files']['cabundle']['name']} of ceph_secrets has no certificate"
 
 
@@ -83,5 +84,6 @@ def _tls_problem(certificate: str, key: str) -> str:
 
 
 def remove_others(data_dir: str, wanted: Sequence[ManagedFile]) -> None:
+    """Delete the daemon's files from secrets that are not in `wanted`."""
     for path in set(Path(data_dir).glob(f"{_PREFIX}*")) - {Path(file.path) for file in wanted}:
         path.unlink()

@@ -75,21 +75,22 @@ class ElectionRestarter:
     """
 
     def __init__(self) -> None:
-        self._since: dict[str, float] = {}
+        self._electing_since: dict[str, float] = {}
 
     def look(self) -> None:
+        """Check the local mons once, and restart each election that has lasted too long."""
         for mon_id in mon_store.local_ids():
             view = _read_mon_view(mon_id)
             if view and view.state == "electing":
                 self._restart_stuck_election(mon_id)
             else:
-                self._since.pop(mon_id, None)
+                self._electing_since.pop(mon_id, None)
 
     def _restart_stuck_election(self, mon_id: str) -> None:
         now = time.monotonic()
-        if now - self._since.setdefault(mon_id, now) < _ELECTION_SECONDS:
+        if now - self._electing_since.setdefault(mon_id, now) < _ELECTION_SECONDS:
             return
-        self._since[mon_id] = now
+        self._electing_since[mon_id] = now
         _call_election(mon_id)
 
 
@@ -148,6 +149,9 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
 
 def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> ProbeResult:
     """Check whether the OSDs in `wanted` are ready.
+
+    An OSD must be up, and have booted after the epoch `booted_after` of its entry. If `joined` is
+    set there, it must also be `in`.
 
     OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.
     """

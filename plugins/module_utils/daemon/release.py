@@ -57,26 +57,30 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     If the host joined the cluster after the adoption, there is no original state to restore.
     Its ceph.conf and its keyrings then stay unchanged.
     """
-    record = as_found.read()
-    osds = adoption.dependent_osds(record or as_found.HostAsFound())
+    original_state = as_found.read()
+    osds = adoption.dependent_osds(original_state or as_found.HostAsFound())
     files, remove = [], [*container_setup.shortcuts(), *_unit_files(osds), *_service_files()]
-    if record:
-        new = adoption.daemons().keys() - record.daemons.keys()
+    if original_state:
+        new_daemons = adoption.daemons().keys() - original_state.daemons.keys()
         files = managed_file.outdated_files(
-            [_restored_conf(new, returning, mons_changed=mons_changed)]
+            [_restored_conf(new_daemons, returning, mons_changed=mons_changed)]
         )
-        remove += [*_added_keyrings(record, new), *_added_links(record, new)]
+        remove += [
+            *_added_keyrings(original_state, new_daemons),
+            *_added_links(original_state, new_daemons),
+        ]
+    # Undo our additions to the start scripts of cephadm's containers.
     for place in layout.containers():
         if (script := container_unit.script_of(place)) and not container_unit.is_ours(place):
             original = container_unit.file(place, "run", container_unit.without_hook(script))
             files += managed_file.outdated_files([original])
             remove.append(place.folder / "unit.more")
     had_no_conf = as_found.conf_path().exists() and not layout.text_of(as_found.conf_path())
-    if layout.containers() and record and had_no_conf:
-        keeps_key = (
-            Path(cluster.ADMIN_KEYRING).exists() and Path(cluster.ADMIN_KEYRING) not in remove
-        )
-        remove += [] if keeps_key else [Path(cluster.CONF)]
+    if layout.containers() and original_state and had_no_conf:
+        admin_keyring = Path(cluster.ADMIN_KEYRING)
+        keeps_admin_keyring = admin_keyring.exists() and admin_keyring not in remove
+        if not keeps_admin_keyring:
+            remove.append(Path(cluster.CONF))
     forget = [*sorted(records.FOLDER.glob("*.json")), as_found.conf_path(), as_found.record_path()]
     return Changes(
         files=files,
@@ -91,7 +95,10 @@ def apply(planned: Changes) -> None:
         managed_file.write(file)
     systemctl.run("disable", planned.stop, "--now")
     for path in planned.remove:
-        path.unlink() if str(path.parent) in _FOLDERS_TO_PRESERVE else managed_file.remove(path)
+        if str(path.parent) in _FOLDERS_TO_PRESERVE:
+            path.unlink()
+        else:
+            managed_file.remove(path)  # also removes the folder, if it is empty then
     if planned.actions():
         systemctl.run("daemon-reload")
     for path in planned.forget:
@@ -101,19 +108,21 @@ def apply(planned: Changes) -> None:
 
 
 def _restored_conf(
-    new: Collection[str], returning: Sections, *, mons_changed: bool
+    new_daemons: Collection[str], returning: Sections, *, mons_changed: bool
 ) -> managed_file.ManagedFile:
     """Return the ceph.conf that stays on the host after `orchestrator release`.
 
     The options in `returning` move from the mons' config database back into the file. The
     lines that we wrote are removed, with two exceptions:
 
-    - Daemons that were created after the adoption (`new`) keep their sections.
+    - Daemons that were created after the adoption (`new_daemons`) keep their sections.
     - The mon addresses stay if `mons_changed` is true.
     """
     text = managed_file.read(cluster.CONF)
-    present = conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
-    sections = {_section(name) for name in new}
+    without_our_lines = (
+        conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
+    )
+    sections = {_section(name) for name in new_daemons}
     needed = {
         section: {
             name: value
@@ -124,9 +133,9 @@ def _restored_conf(
         }
         for section, options in ceph_conf.parse(text).items()
     }
-    copy = managed_file.read(str(as_found.conf_path())) or present
-    restored = conf_restore.restored(copy, present, returning, needed)
-    return managed_file.ManagedFile(cluster.CONF, restored if text else copy, keep=True)
+    original_text = managed_file.read(str(as_found.conf_path())) or without_our_lines
+    restored = conf_restore.restored(original_text, without_our_lines, returning, needed)
+    return managed_file.ManagedFile(cluster.CONF, restored if text else original_text, keep=True)
 
 
 def _section(daemon: str) -> str:
@@ -135,12 +144,16 @@ def _section(daemon: str) -> str:
 
 
 def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
+    """Yield our systemd drop-ins and helper scripts, except those that a daemon still needs."""
     for path in sorted(unit_states.ETC.glob(f"ceph*.service.d/{adoption.DROP_IN}")):
         if _daemon_of(path.parent.stem) not in dependent_osds:
             yield path
-    needed = dependent_osds or any(server.fsid for server in layout.daemons_with_data_folder("nfs"))
-    for folder in () if needed else file_paths.TOOLS:
-        yield from sorted(Path(folder).glob("*"))
+    scripts_are_needed = dependent_osds or any(
+        server.fsid for server in layout.daemons_with_data_folder("nfs")
+    )
+    if not scripts_are_needed:
+        for folder in file_paths.TOOLS:
+            yield from sorted(Path(folder).glob("*"))
 
 
 def _service_files() -> Iterator[Path]:
@@ -153,7 +166,9 @@ def _services_started_by_us() -> Iterator[str]:
         yield "ceph-crash.service"
 
 
-def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
+def _added_keyrings(
+    original_state: as_found.HostAsFound, new_daemons: Collection[str]
+) -> Iterator[Path]:
     """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
     The admin keyring always stays if this host may have the only copy. There are two such cases:
@@ -161,13 +176,17 @@ def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Itera
     - The host had no mon when it was adopted.
     - The host got a new mon after the adoption.
     """
-    kinds = {name.partition(".")[0] for name in record.daemons}
-    had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)
-    for path in (cluster.MON_KEYRING, CRASH_KEYRING, *([cluster.ADMIN_KEYRING] if had_mon else [])):
-        if path not in record.keyrings and not (
-            path == CRASH_KEYRING and _runs_our_crash_collector()
-        ):
-            yield Path(path)
+    kinds = {name.partition(".")[0] for name in original_state.daemons}
+    had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new_daemons)
+    candidates = [cluster.MON_KEYRING, CRASH_KEYRING]
+    if had_mon:
+        candidates.append(cluster.ADMIN_KEYRING)
+    for path in candidates:
+        if path in original_state.keyrings:
+            continue
+        if path == CRASH_KEYRING and _runs_our_crash_collector():
+            continue
+        yield Path(path)
 
 
 def _runs_our_crash_collector() -> bool:
@@ -176,21 +195,25 @@ def _runs_our_crash_collector() -> bool:
     )
 
 
-def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
+def _added_links(
+    original_state: as_found.HostAsFound, new_daemons: Collection[str]
+) -> Iterator[Path]:
     """Yield the systemd symlinks that were added after the adoption and may be deleted.
 
     These symlinks enable units at boot. The following units stay enabled:
 
-    - the daemons in `new`, which were created after the adoption and must start at boot
-    - all Ceph targets, if `new` is not empty
+    - the daemons in `new_daemons`, which were created after the adoption and must start at boot
+    - all Ceph targets, if `new_daemons` is not empty
     - the OSDs that cannot start without our systemd drop-in
     """
     if layout.containers():  # the units that these daemons once had are gone
         return
-    targets = () if new else ("ceph.target", *(kind.target for kind in daemon_types.TYPES.values()))
-    for link in map(Path, sorted({*adoption.links()} - {*record.links})):
-        name = _daemon_of(link.name)
-        if link.name in targets or name in record.daemons.keys() - adoption.dependent_osds(record):
+    targets = []
+    if not new_daemons:
+        targets = ["ceph.target", *(kind.target for kind in daemon_types.TYPES.values())]
+    independent_daemons = original_state.daemons.keys() - adoption.dependent_osds(original_state)
+    for link in map(Path, sorted({*adoption.links()} - {*original_state.links})):
+        if link.name in targets or _daemon_of(link.name) in independent_daemons:
             yield link
 
 

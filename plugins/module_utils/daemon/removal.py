@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from . import daemon_description
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
+"""The values of `daemon.data`: leave the data folder as it is, rename it, or delete it."""
 BOOT_UNITS = Path(systemctl.FOLDER, "multi-user.target.wants")
 
 
@@ -120,12 +121,9 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
                 f"{daemon.name} belongs to the cluster {actual_fsid}, not to {fsid}: refused"
             )
         store = stores.get(daemon.id) if daemon.type == "mon" else None
-        if (
-            store
-            and not actual_fsid
-            and daemon.data != KEEP
-            and not _may_rename_mon_data(daemon, fsid)
-        ):
+        if not store or actual_fsid:  # no mon store, or a readable one
+            continue
+        if daemon.data != KEEP and not _may_rename_mon_data(daemon, fsid):
             raise HostError(
                 f"{daemon.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
             )
@@ -230,10 +228,11 @@ def aside_path(path: Path, fsid: str) -> Path:
     """Return an unused path for the data of a removed daemon. The name contains the fsid."""
     if layout.is_container_path(path):  # if left in place, cephadm would treat it as a daemon
         kind, __, daemon_id = path.name.partition(".")
-        usual = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
-        path = layout.removed_folder(path.parent.name) / usual
+        packaged_path = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
+        path = layout.removed_folder(path.parent.name) / packaged_path
         path.parent.mkdir(parents=True, exist_ok=True)
-    name, number = "-".join(filter(None, (f"{ASIDE_PREFIX}{path.name}", fsid))), 1
+    name = f"{ASIDE_PREFIX}{path.name}-{fsid}" if fsid else f"{ASIDE_PREFIX}{path.name}"
+    number = 1
     while os.path.lexists(target := path.parent / f"{name}-{number}"):
         number += 1
     return target

@@ -41,6 +41,7 @@ def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
         return [(port.address or "127.0.0.1", port.port) for port in own_ports]
     state_file = found_addons.stored(name)
     address = urlsplit(state_file.get("probe", "")).hostname
+    # A proxy's state file lists its plain HTTP port first, and then its TLS port.
     return [(address, port) for port in state_file.get("ports", [])[1:] if address]
 
 

@@ -36,6 +36,7 @@ class Service:
     A service is either a systemd unit from a package or a command that runs at intervals.
 
     - `every`: the command's interval in seconds
+    - `record`: a hash of the settings. It is saved in the service's state file (`record_file`).
     - `present`: false if the service must be removed
     - `as_found`: used only for a removal. If true, a unit that was enabled or active before our
       setup stays enabled or active.
@@ -54,14 +55,14 @@ class Service:
     folders: tuple[str, ...] = ()
 
     @property
-    def own(self) -> str:
+    def generated_name(self) -> str:
         """The name of the timer and service units that we write, without the suffix."""
         return f"ceph-orchestrator-{self.name}"
 
     @property
-    def main(self) -> str:
+    def main_unit(self) -> str:
         """The name of the unit to enable and start: the package's unit, or else our own timer."""
-        return self.unit or f"{self.own}.timer"
+        return self.unit or f"{self.generated_name}.timer"
 
     @property
     def record_path(self) -> str:
@@ -80,11 +81,11 @@ class Service:
         command = " ".join(map(arguments.in_unit_command, self.command))
         return (
             ManagedFile(
-                f"{UNITS}/{self.own}.service",
+                f"{UNITS}/{self.generated_name}.service",
                 f"{_HEAD}[Service]\nType=oneshot\nExecStart={command}\n{limits}",
             ),
             ManagedFile(
-                f"{UNITS}/{self.own}.timer",
+                f"{UNITS}/{self.generated_name}.timer",
                 f"{_HEAD}[Timer]\nOnBootSec={self.every}\nOnUnitInactiveSec={self.every}\n\n"
                 "[Install]\nWantedBy=timers.target\n",
             ),
@@ -103,10 +104,12 @@ class Service:
         If the service is removed, return all its files. If the service stays but no longer has
         resource limits, return only its systemd drop-in.
         """
-        ours = [self.drop_in] if self.unit else [file.path for file in self.units()]
+        unit_paths = [self.drop_in] if self.unit else [file.path for file in self.units()]
         if self.present:
-            return tuple(path for path in ours if path not in {file.path for file in self.units()})
-        return (*(file.path for file in self.files), *ours)
+            return tuple(
+                path for path in unit_paths if path not in {file.path for file in self.units()}
+            )
+        return (*(file.path for file in self.files), *unit_paths)
 
     def record_file(self, *, was_on: bool | None = None) -> ManagedFile:
         content = {
@@ -149,8 +152,9 @@ class State:
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    `notes` lists files to write when we first set up a systemd unit from a package. Each file
-    saves whether the unit was originally enabled or active. So `notes` must come before `enable`.
+    `first_records` lists the state files to write when we first set up a systemd unit from a
+    package. Each saves whether the unit was originally enabled or active, so it must be written
+    before `enable`. `records` lists the other state files to write, and `forget` those to delete.
     """
 
     stop: list[str] = field(default_factory=list)
@@ -158,7 +162,7 @@ class Changes:
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[str] = field(default_factory=list)
     reload: bool = False
-    notes: list[ManagedFile] = field(default_factory=list)
+    first_records: list[ManagedFile] = field(default_factory=list)
     enable: list[str] = field(default_factory=list)
     restart: list[str] = field(default_factory=list)
     records: list[ManagedFile] = field(default_factory=list)
@@ -170,7 +174,7 @@ class Changes:
             *(f"remove {path}" for path in self.remove),
             *(f"write {file.path}" for file in self.files),
             *(f"own {path}" for path in self.folders),
-            *(f"write {file.path}" for file in self.notes),
+            *(f"write {file.path}" for file in self.first_records),
             *(f"enable {unit}" for unit in self.enable),
             *(f"start {unit}" for unit in self.restart),
             *(f"write {file.path}" for file in self.records),
@@ -182,7 +186,7 @@ def observe(services: Sequence[Service]) -> State:
     present_services = [service for service in services if service.present]
     paths = {path for service in services for path in (*service.unwanted(), *service.record_paths)}
     return State(
-        units=systemctl.show([service.main for service in services]),
+        units=systemctl.show([service.main_unit for service in services]),
         files=managed_file.outdated_files(
             [file for service in present_services for file in service.wanted()]
         ),
@@ -208,7 +212,10 @@ def _is_owned_by_ceph(path: str) -> bool:
 def difference(state: State, services: Sequence[Service]) -> Changes:
     changes = Changes()
     for service in services:
-        (_add_setup_changes if service.present else _add_removal_changes)(changes, state, service)
+        if service.present:
+            _add_setup_changes(changes, state, service)
+        else:
+            _add_removal_changes(changes, state, service)
     changed = {*(file.path for file in changes.files), *changes.remove}
     changes.reload = any(path.startswith(UNITS) for path in changed) or any(
         unit.stale for unit in state.units.values()
@@ -217,17 +224,19 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
 
 
 def _add_setup_changes(changes: Changes, state: State, service: Service) -> None:
-    unit = state.units.get(service.main, systemctl.Unit(service.main))
+    unit = state.units.get(service.main_unit, systemctl.Unit(service.main_unit))
     differing = [file for file in state.files if file in service.wanted()]
     changes.files += differing
     changes.remove += [path for path in service.unwanted() if path in state.present]
     changes.folders += [path for path in service.folders if path in state.foreign]
     if not unit.enabled:
-        changes.enable.append(service.main)
-    if unit.active != "active" or f"{UNITS}/{service.main}" in {file.path for file in differing}:
-        changes.restart.append(service.main)
+        changes.enable.append(service.main_unit)
+    if unit.active != "active" or f"{UNITS}/{service.main_unit}" in {
+        file.path for file in differing
+    }:
+        changes.restart.append(service.main_unit)
     if service.unit and service.record_path not in state.present:
-        changes.notes.append(service.record_file(was_on=_is_enabled_or_active(unit)))
+        changes.first_records.append(service.record_file(was_on=_is_enabled_or_active(unit)))
     else:
         record = service.record_file(was_on=state.was_on.get(service.name))
         changes.records += managed_file.outdated_files([record])
@@ -238,9 +247,10 @@ def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
 
 
 def _add_removal_changes(changes: Changes, state: State, service: Service) -> None:
-    unit = state.units.get(service.main, systemctl.Unit(service.main))
-    if _is_enabled_or_active(unit) and not (service.as_found and state.was_on.get(service.name)):
-        changes.stop.append(service.main)
+    unit = state.units.get(service.main_unit, systemctl.Unit(service.main_unit))
+    must_stay_on = service.as_found and state.was_on.get(service.name)
+    if _is_enabled_or_active(unit) and not must_stay_on:
+        changes.stop.append(service.main_unit)
     changes.remove += [path for path in service.unwanted() if path in state.present]
     changes.forget += [path for path in service.record_paths if path in state.present]
 
@@ -273,7 +283,7 @@ def apply(changes: Changes) -> None:
         os.chown(path, *managed_file.uid_and_gid("ceph"))
     if changes.reload:
         systemctl.run("daemon-reload")
-    for file in changes.notes:
+    for file in changes.first_records:
         managed_file.write(file)
     systemctl.run("enable", changes.enable)
     systemctl.restart(changes.restart)
@@ -285,7 +295,7 @@ def apply(changes: Changes) -> None:
 
 def diff(changes: Changes) -> list[dict[str, Any]]:
     shown: list[dict[str, Any]] = [
-        *managed_file.diff([*changes.files, *changes.notes, *changes.records])
+        *managed_file.diff([*changes.files, *changes.first_records, *changes.records])
     ]
     if changes.remove or changes.forget:
         paths = [*changes.remove, *changes.forget]

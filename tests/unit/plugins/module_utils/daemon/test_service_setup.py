@@ -123,7 +123,7 @@ def test_how_a_packaged_unit_was_found_is_noted_before_it_is_changed(
 ) -> None:
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     units = running("ceph-crash.service") if on else {}
-    (note,) = changes(CRASH, units=units).notes
+    (note,) = changes(CRASH, units=units).first_records
     assert json.loads(note.content)["was_on"] is on
     Path(note.path).write_text(note.content)
     assert records.read("service", "crash").was_on is on
