@@ -206,6 +206,14 @@ CHECKS = (
         find=versions.end_of_life,
     ),
     Check(
+        name="OperatingSystemEndOfLife",
+        looks_for="OSDs run from packages on an old CentOS, RHEL, Ubuntu or Debian.",
+        danger="Without extended support it gets no security fixes, and no new Ceph.",
+        remedy="Upgrade the hosts, one failure domain at a time.",
+        field=_NO_FIELD,
+        find=versions.old_operating_system,
+    ),
+    Check(
         name="MixedVersions",
         looks_for="Daemons run different versions.",
         danger="Ceph is tested with mixed versions only for the time of an upgrade.",

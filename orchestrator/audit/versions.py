@@ -1,10 +1,12 @@
-"""Checks the versions of Ceph. Each public function is one check of `table.py`."""
+"""Checks the versions of Ceph and Linux. Each public function is one check of `table.py`."""
 
 from collections.abc import Iterator
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph
+from orchestrator.model.derived import grouped
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.planning.config import osd_faults, osd_release
 from orchestrator.planning.options import option_values
 from orchestrator.planning.upgrades import known_versions, releases
@@ -71,6 +73,19 @@ def end_of_life(inputs: CheckInputs) -> Iterator[Problem]:
                 f"{release.end_of_life} ({known_versions.RELEASES_SOURCE})",
                 [upgrades.upgrade(inputs.cluster)],
             )
+
+
+def old_operating_system(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the hosts' systems that are past their support. It is a hint, as some pay for more."""
+    by_system = grouped(inputs.cluster.details.osds, lambda osd: (osd.distro, osd.distro_version))
+    for (distro, version), osds in by_system.items():
+        major = version.partition(".")[0]
+        if is_whole(major) and int(major) <= known_versions.LAST_ENDED_DISTROS.get(distro, -1):
+            ids = [osd.id for osd in osds]
+            text = (
+                f"{distro} {version} is past its regular support, and runs {state.list_osds(ids)}"
+            )
+            yield Problem(Severity.HINT, text, [], state.osd_names(ids))
 
 
 def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:

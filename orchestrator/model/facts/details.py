@@ -12,6 +12,7 @@ class OsdMetadata:
 
     - `db_size`: 0 if the DB is on the data device
     - `created_by`: the Ceph version that created the OSD; older OSDs do not record it
+    - `distro`, `distro_version`: the host's operating system; empty for an OSD in a container
     """
 
     id: OsdId
@@ -21,6 +22,8 @@ class OsdMetadata:
     is_db_rotational: bool = False
     min_alloc_size: int = 0
     created_by: str = ""
+    distro: str = ""
+    distro_version: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

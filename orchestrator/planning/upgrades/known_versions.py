@@ -74,6 +74,9 @@ RELEASES = {
     21: Release((21, 2, 0), date(2028, 10, 28), has_ended=False),
 }
 
+LAST_ENDED_DISTROS = {"centos": 8, "rhel": 7, "ubuntu": 20, "debian": 11}
+"""For each distribution, the newest major version whose regular security support has ended."""
+
 _TRACKER = "https://tracker.ceph.com/issues/"
 
 BAD_VERSIONS = (

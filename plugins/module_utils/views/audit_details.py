@@ -77,7 +77,12 @@ def _osd(metadata: Json) -> dict[str, Any]:
         ),
         "min_alloc_size": _number(metadata, "bluestore_min_alloc_size"),
         "created_by": str(metadata.get("ceph_version_when_created", "")),
+        **({} if "container_image" in metadata else _operating_system(metadata)),
     }
+
+
+def _operating_system(metadata: Json) -> dict[str, str]:
+    return {name: str(metadata.get(name, "")) for name in ("distro", "distro_version")}
 
 
 def _pools(report: Json) -> Iterator[dict[str, Any]]:

@@ -77,6 +77,13 @@ def with_maps(count):
     return made_up() | {"osdmap_first_committed": 1, "osdmap_last_committed": 1 + count}
 
 
+def on_system(distro, version):
+    report = set_metadata(made_up(), distro=distro, distro_version=version)
+    for metadata in report["osd_metadata"]:
+        del metadata["container_image"]
+    return report
+
+
 def with_sticky_mute():
     report = made_up()
     report["health"]["mutes"] = [{"code": "OSD_FULL", "sticky": True}]
@@ -127,6 +134,7 @@ CASES = [
     ),
     ("VersionEndOfLife", WARNING, "2025-01-13", set_version(made_up(), "17.2.9", "quincy")),
     ("VersionEndOfLife", HINT, "planned", made_up() | {"timestamp": "2027-07-01T00:00:00+0000"}),
+    ("OperatingSystemEndOfLife", HINT, "ubuntu 18.04", on_system("ubuntu", "18.04")),
     ("CephxInsecure", WARNING, "CVE-2025-30156", set_version(made_up(), "20.2.3", "tentacle")),
     ("CephxInsecure", WARNING, "fixed in 19.2.6", set_version(made_up(), "19.2.5", "squid")),
     ("MemoryOverpromised", WARNING, "whatever", set_metadata(made_up(), mem_total_kb=3 << 20)),
@@ -198,9 +206,11 @@ def test_each_check_has_a_case():
         set_osds(made_up(hosts=8), [0], up=0, weight=0, **{"in": 0}),
         set_metadata(made_up(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB),
         with_maps(1_500),
+        on_system("debian", "12"),
+        set_metadata(made_up(), distro="centos", distro_version=8),
         with_heavy_host(0.001, hosts=12, factor=2),
     ],
-    ids=range(8),
+    ids=range(10),
 )
 def test_what_is_harmless_is_no_finding(report):
     assert findings(report) == {}
