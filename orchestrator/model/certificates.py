@@ -55,7 +55,7 @@ def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
 
 def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield the Secret and the expiry time for each gateway and proxy on a host."""
-    secret_by_server = {}
+    secret_by_server: dict[str, str] = {}
     for _, gateway in facts.daemons(DaemonType.RGW):
         if secret := gateway.described.get(OF_GATEWAY):
             store = gateway.id.rpartition(".")[0]

@@ -8,10 +8,13 @@ In the facts, the budgets appear as a service of one node, whose `notes` record 
 from collections.abc import Iterator
 from dataclasses import replace
 
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, Facts, Host, Service
+from orchestrator.model.names import HostName
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import HostServices, HostStep, Reason, WantedService
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.decommissioning import in_service
 from orchestrator.planning.inputs import Inputs
@@ -53,7 +56,21 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     return Proposal(steps=(step,), again=recheck_seconds)
 
 
-def are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
+def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:
+    """Return which protection of the maintenance is not in force, or "" if all are."""
+    cluster, request = facts.cluster, decommissioning.host_request(facts, host)
+    if cluster is None or not facts.requests.are_known or "osd_flags" in cluster.unanswered:
+        return "Ceph does not say whether its maintenance is in force"
+    if request is None or request.goal is not HostGoal.MAINTENANCE:
+        return "its maintenance has ended"
+    if request.bucket and "noout" not in cluster.osd_flags.get(request.bucket, ()):
+        return f"the CRUSH bucket {request.bucket} lacks noout, so Ceph would move its data"
+    if not _are_in_force(spec, facts):
+        return "the PodDisruptionBudgets do not protect the other nodes yet"
+    return ""
+
+
+def _are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
     """Return whether the budgets match the state of the cluster. True if it is to have none."""
     service = next((service for _, service in _reported_budgets(facts)), None)
     if service is None or not spec.disruption_management.manage_pod_budgets:

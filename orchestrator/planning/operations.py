@@ -17,15 +17,15 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
-from orchestrator.planning import requested_restarts
+from orchestrator.planning import budgets, requested_restarts
 from orchestrator.planning.decommissioning import (
     decommission_plan,
     in_service,
     leaving_osd,
-    power_off,
 )
 from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
+from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import autoscaler, releases, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
@@ -98,7 +98,7 @@ def _hosts(state: _State) -> Iterator[Operation]:
 def _power_off_advice(host: HostName, state: _State) -> str:
     """Say whether a host in maintenance may still be switched off."""
     obstacle = next(power_off.dependents(state.view, state.cluster, host), "")
-    obstacle = obstacle or power_off.missing_guard(state.spec, state.view, host)
+    obstacle = obstacle or budgets.missing_guard(state.spec, state.view, host)
     return f"keep it on for now: {obstacle}" if obstacle else "it may be switched off"
 
 

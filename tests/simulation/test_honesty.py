@@ -101,7 +101,7 @@ FAULTS = [
         *("server_crashes:2 server_crashes:5", "only ["),
     ),
     (
-        *(f"{PLANNING}.decommissioning.power_off._services_without_spare", answer(()), CLIENTS),
+        *(f"{PLANNING}.moves.power_off._services_without_spare", answer(()), CLIENTS),
         *("maintenance:1 server_crashes:0 status", "clients need store-2"),
     ),
     (

@@ -4,7 +4,6 @@ from collections.abc import Callable
 
 from orchestrator.model.names import HostName
 from orchestrator.planning import budgets
-from orchestrator.planning.decommissioning import power_off
 from orchestrator.workstation.on_hosts import Workstation
 
 ATTEMPTS, PAUSE_SECONDS = 10, 2.0
@@ -21,7 +20,7 @@ def await_guards(workstation: Workstation, host: HostName, sleep: Callable[[floa
         if cluster.key not in cache:
             workstation.plan()
         if facts := cache.get(cluster.key):
-            if not (missing := power_off.missing_guard(cluster.spec, facts, host)):
+            if not (missing := budgets.missing_guard(cluster.spec, facts, host)):
                 break
             for step in budgets.plan(cluster.spec, facts).steps:
                 workstation.request(step)

@@ -1,4 +1,4 @@
-"""Answers whether a host in maintenance may be switched off now."""
+"""Finds what would stop if a host in maintenance were switched off now."""
 
 from collections.abc import Iterator
 
@@ -6,26 +6,9 @@ from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.names import HostName
-from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.view import View
-from orchestrator.planning import budgets
 from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.shared.wording import join_limited
-
-
-def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:
-    """Return which protection of the maintenance is not in force, or "" if all are."""
-    cluster, request = facts.cluster, decommissioning.host_request(facts, host)
-    if cluster is None or not facts.requests.are_known or "osd_flags" in cluster.unanswered:
-        return "Ceph does not say whether its maintenance is in force"
-    if request is None or request.goal is not HostGoal.MAINTENANCE:
-        return "its maintenance has ended"
-    if request.bucket and "noout" not in cluster.osd_flags.get(request.bucket, ()):
-        return f"the CRUSH bucket {request.bucket} lacks noout, so Ceph would move its data"
-    if not budgets.are_in_force(spec, facts):
-        return "the PodDisruptionBudgets do not protect the other nodes yet"
-    return ""
 
 
 def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
