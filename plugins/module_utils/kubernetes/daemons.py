@@ -1,12 +1,17 @@
 """Reports the Ceph daemons of each node, based on their Deployments and pods.
 
-The functions in this file do no I/O.
+The result has the format of `ceph_host_info`, as for a host with systemd: `record` is the hash of
+the configuration that we applied last, and `drifted` lists what was changed or deleted by hand.
+The functions in this file do no I/O. A cluster may have thousands of OSDs, so nothing here may
+search all Deployments or pods for each daemon or node: `Snapshot` has indexes for that.
 """
 
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types, letters
@@ -20,6 +25,7 @@ from .pods import mgr as kubernetes_mgr
 from .pods import mon as kubernetes_mon
 from .pods import osd as kubernetes_osd
 from .pods import pod as kubernetes_pod
+from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
 from .updates import maintenance as kubernetes_maintenance
 from .updates import privileges
@@ -83,7 +89,7 @@ class Snapshot:
     deleted_nodes: Collection[str] = ()
     hostnames: Mapping[str, str] = field(default_factory=dict)
 
-    @property
+    @cached_property
     def formed(self) -> bool:
         """Return whether the cluster ever had a quorum.
 
@@ -95,12 +101,76 @@ class Snapshot:
 
     def is_in_maintenance(self, kind: str, name: str) -> bool:
         """Return whether any Deployment of this daemon is marked `do-not-reconcile`."""
-        return (kind, name) in kubernetes_maintenance.find_in_deployments(self.deployments)
+        return (kind, name) in self._in_maintenance
 
-    @property
+    @cached_property
+    def _in_maintenance(self) -> frozenset[tuple[str, str]]:
+        return kubernetes_maintenance.find_in_deployments(self.deployments)
+
+    @cached_property
     def daemons(self) -> Sequence[Mapping[str, Any]]:
-        """Return one Deployment for each daemon."""
+        """One Deployment for each daemon."""
         return kubernetes_maintenance.one_deployment_per_daemon(self.deployments)
+
+    @cached_property
+    def daemons_by_node(self) -> Mapping[str, Sequence[Mapping[str, Any]]]:
+        """The Deployments of the daemons on each node. Those without a node are under ""."""
+        by_node = defaultdict(list)
+        for deployment in self.daemons:
+            by_node[_node(self, deployment, kind_of(deployment))].append(deployment)
+        return dict(by_node)
+
+    @cached_property
+    def deployed_ids(self) -> Mapping[str, frozenset[str]]:
+        """The ids of the daemons that have a Deployment, for every type of daemon."""
+        return {
+            kind: frozenset(id_of(daemon) for daemon in self.daemons if kind_of(daemon) == kind)
+            for kind in daemon_types.TYPES
+        }
+
+    @cached_property
+    def lowest_ids(self) -> Mapping[str, str]:
+        """The lowest id of each type, such as `a` for the mons a, b and c; "" if there is none.
+
+        Several daemons share a PodDisruptionBudget or a ConfigMap. To avoid duplicates, a problem
+        with a shared object appears only in the report of this daemon. Daemons marked
+        `do-not-reconcile` are skipped, because nothing would be repaired for them.
+        """
+        lowest = {}
+        for kind, ids in self.deployed_ids.items():
+            managed = [name for name in ids if not self.is_in_maintenance(kind, name)]
+            lowest[kind] = min(managed, key=lambda name: (len(name), name), default="")
+        return lowest
+
+    @cached_property
+    def objects_by_name(self) -> Mapping[tuple[str, str], Mapping[str, Any]]:
+        """The Deployments and Services, by their kind and name."""
+        deployments = {("Deployment", body["metadata"]["name"]): body for body in self.deployments}
+        services = {("Service", name): body for name, body in self.services.items()}
+        return {**deployments, **services}
+
+    @cached_property
+    def service_deployments(self) -> Mapping[str, Mapping[str, str]]:
+        """For the crash collector and the exporter, the name of its Deployment on each node."""
+        return {
+            name: kubernetes_services.deployments_by_node(name, self.deployments)
+            for name in kubernetes_services.NAMES
+        }
+
+    def pods_of(self, deployment: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+        """Return the pods that the Deployment's selector matches."""
+        selector = deployment["spec"]["selector"]["matchLabels"]
+        with_each_label = [self._pods_by_label.get(label, ()) for label in selector.items()]
+        candidates = min(with_each_label, key=len, default=self.pods)
+        return [pod for pod in candidates if _matches(pod, selector)]
+
+    @cached_property
+    def _pods_by_label(self) -> Mapping[tuple[str, str], Sequence[Mapping[str, Any]]]:
+        by_label = defaultdict(list)
+        for pod in self.pods:
+            for label in (pod["metadata"].get("labels") or {}).items():
+                by_label[label].append(pod)
+        return by_label
 
 
 def list_on_node(snapshot: Snapshot, node: str, *, first: bool) -> list[Object]:
@@ -109,11 +179,11 @@ def list_on_node(snapshot: Snapshot, node: str, *, first: bool) -> list[Object]:
     With `first=True`, also include the daemons that have no node. Pass this for exactly
     one node, so that every daemon is reported once.
     """
+    deployments = list(snapshot.daemons_by_node.get(node, ()))
+    if first:
+        deployments += snapshot.daemons_by_node.get("", ())
     reports = [
-        _daemon_report(snapshot, kind, deployment)
-        for deployment in snapshot.daemons
-        for kind in [kind_of(deployment)]
-        if kind and (_node(snapshot, deployment, kind) or (node if first else "")) == node
+        _daemon_report(snapshot, kind_of(deployment), deployment) for deployment in deployments
     ]
     deployed = {(report["type"], report["id"]) for report in reports}
     reports += [
@@ -158,8 +228,7 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     if pinned:
         return pinned
-    wanted = deployment["spec"]["selector"]["matchLabels"]
-    placed = [pod for pod in snapshot.pods if _matches(pod, wanted) and _pod_node_name(pod)]
+    placed = [pod for pod in snapshot.pods_of(deployment) if _pod_node_name(pod)]
     running = sorted(placed, key=_is_terminating)
     if running and claim_of(deployment):
         return snapshot.hostnames.get(_pod_node_name(running[0]), _pod_node_name(running[0]))
@@ -171,8 +240,12 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
         # would seem to be missing.
         node = _pod_node_name(running[0]) if running else ""
         return node if node in snapshot.nodes else ""
-    notes = deployment["metadata"].get("annotations") or {}
-    return _pod_node_name(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
+    annotations = deployment["metadata"].get("annotations") or {}
+    return (
+        _pod_node_name(running[0])
+        if running
+        else str(annotations.get(kubernetes_cluster.HOST) or "")
+    )
 
 
 def claim_of(deployment: Mapping[str, Any]) -> str:
@@ -211,12 +284,9 @@ def _mons_without_deployment(snapshot: Snapshot, node: str) -> Iterator[Object]:
     While the cluster is being deleted, report all of them, because each may have left data on
     the node. At other times, report only the mons that were once in quorum.
     """
-    made = {
-        id_of(deployment) for deployment in snapshot.deployments if kind_of(deployment) == "mon"
-    }
     for mon in snapshot.mons.mons.values():
         counted = snapshot.cluster.deleting or _was_ever_in_quorum(snapshot, mon.name)
-        if mon.node == node and mon.name not in made and counted:
+        if mon.node == node and mon.name not in snapshot.deployed_ids["mon"] and counted:
             yield _mon_report(
                 {**_empty_report("mon", mon.name), "data": True, "active": MISSING}, snapshot
             )
@@ -257,14 +327,15 @@ def _max_mon_id_drift(snapshot: Snapshot, mon: str) -> list[str]:
 
 def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> Object:
     name = id_of(deployment)
-    notes = deployment["metadata"].get("annotations") or {}
+    annotations = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited_paths(deployment)
-    settings = notes.get(kubernetes_cluster.SETTINGS)
+    settings = annotations.get(kubernetes_cluster.SETTINGS)
     wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, existing=str(settings or ""))
     outdated = settings is not None and (
         settings != wanted or privileges.are_missing(snapshot.cluster, deployment)
     )
-    alone, lost = snapshot.is_in_maintenance(kind, name), _lost_keyrings(snapshot, kind, name)
+    in_maintenance = snapshot.is_in_maintenance(kind, name)
+    lost = _lost_keyrings(snapshot, kind, name)
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -277,11 +348,13 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *_edit_messages(deployment, edited),
             *_lost_owner(snapshot, deployment),
             *_shared_object_drift(snapshot, kind, name),
-            *_supporting_object_drift(snapshot, str(notes.get(kubernetes_cluster.BESIDE) or "")),
+            *_supporting_object_drift(
+                snapshot, str(annotations.get(kubernetes_cluster.BESIDE) or "")
+            ),
         ],
-        "left_alone": alone,
+        "left_alone": in_maintenance,
         "version": _ceph_version(deployment),
-        "running_seconds": -1.0 if alone else _running_seconds(snapshot, kind, deployment),
+        "running_seconds": -1.0 if in_maintenance else _running_seconds(snapshot, kind, deployment),
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
     }
@@ -300,8 +373,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             report["stale"] = "its ceph.conf comes from another ConfigMap now"
         return _osd_report(report, snapshot, deployment, stale="stale" in report)
     if kind in kubernetes_cluster.OF_OBJECTS:
-        labels = deployment["spec"]["selector"]["matchLabels"]
-        pods = [pod for pod in snapshot.pods if _matches(pod, labels)]
+        pods = snapshot.pods_of(deployment)
         report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
         if kind == "rgw":
             report.update(served_gateways.report(deployment, pods, snapshot.services))
@@ -368,8 +440,7 @@ def _mon_state(snapshot: Snapshot, name: str, *, runs: bool) -> str:
 
 def _running_seconds(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
-    wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = (pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod))
+    pods = (pod for pod in snapshot.pods_of(deployment) if not _is_terminating(pod))
     statuses = (
         status
         for pod in pods
@@ -452,8 +523,7 @@ def _termination_messages(
     snapshot: Snapshot, deployment: Mapping[str, Any], init_container: str
 ) -> set[str]:
     """Return the termination messages of one init container in the pods of a Deployment."""
-    wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = [pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod)]
+    pods = [pod for pod in snapshot.pods_of(deployment) if not _is_terminating(pod)]
     ended = [
         (status.get("state") or {}).get("terminated") or {}
         for pod in pods
@@ -529,7 +599,7 @@ def _shared_object_drift(snapshot: Snapshot, kind: str, name: str) -> list[str]:
         *noted,
         *kubernetes_drift.describe_missing_or_edited("Service", wanted, snapshot.services),
     ]
-    if name != _lowest_daemon_id(snapshot, kind):
+    if name != snapshot.lowest_ids[kind]:
         return messages
     budgets = kubernetes_desired.budgets(snapshot.cluster, {kind}, "")
     names = [budget["metadata"]["name"] for budget in budgets]
@@ -574,19 +644,6 @@ def _supporting_object_drift(snapshot: Snapshot, annotation: str) -> list[str]:
     ]
 
 
-def _lowest_daemon_id(snapshot: Snapshot, kind: str) -> str:
-    """Return the lowest id among the daemons of one type, such as `a` for the mons a, b and c.
-
-    Daemons marked `do-not-reconcile` are skipped.
-
-    Several daemons can share a PodDisruptionBudget or a ConfigMap. To avoid duplicates, a
-    problem with a shared object appears only in the report of the daemon with the lowest id.
-    """
-    deployed = {id_of(deployment) for deployment in snapshot.daemons if kind_of(deployment) == kind}
-    ids = [daemon_id for daemon_id in deployed if not snapshot.is_in_maintenance(kind, daemon_id)]
-    return min(ids, key=lambda daemon_id: (len(daemon_id), daemon_id), default="")
-
-
 def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     """Compare the ConfigMap from which clients take the mons' addresses with Ceph's monmap.
 
@@ -595,9 +652,7 @@ def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     if not snapshot.quorum:
         return []
     listed = snapshot.mons
-    deployed = {
-        id_of(deployment) for deployment in snapshot.deployments if kind_of(deployment) == "mon"
-    }
+    deployed = snapshot.deployed_ids["mon"]
     members = {member["name"]: _ip_address(member["addrs"]) for member in snapshot.members}
     usable = {name: mon.address for name, mon in listed.mons.items() if name not in listed.out}
     serving = deployed & members.keys() & set(snapshot.quorum)

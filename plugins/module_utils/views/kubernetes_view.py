@@ -371,14 +371,12 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     )
     if snapshot.cluster.deleting:
         return [budgets] if first else []
-    live: dict[tuple[str, str], Mapping[str, Any]] = {
-        ("Deployment", deployment["metadata"]["name"]): deployment
-        for deployment in snapshot.deployments
-    }
-    live |= {("Service", name): service for name, service in snapshot.services.items()}
     reports = kubernetes_services.report_for_node(
-        snapshot.cluster, node, live, snapshot.keyrings, snapshot.programs
+        snapshot.cluster, node, snapshot.objects_by_name, snapshot.keyrings, snapshot.programs
     )
+    of_node = [_with_orphans(report, snapshot, node) for report in reports]
+    if not first:
+        return of_node
     mons = kubernetes_identity.mon_endpoints(snapshot.mons)
     others = [
         *kubernetes_slices.drift_messages(snapshot.cluster, snapshot.mons, snapshot.slices),
@@ -392,10 +390,7 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
-    return [
-        *(_with_orphans(report, snapshot, node) for report in reports),
-        *(once if first else []),
-    ]
+    return [*of_node, *once]
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: str) -> Object:
@@ -407,7 +402,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: s
     """
     if not snapshot.deleted_nodes:
         return report
-    names = kubernetes_services.deployments_by_node(report["name"], snapshot.deployments)
+    names = snapshot.service_deployments[report["name"]]
     if node != min(names.keys() & snapshot.nodes, default=""):
         return report
     gone = sorted(names.keys() & snapshot.deleted_nodes)
