@@ -8,7 +8,8 @@ when it starts. If the OSD is up, this restart must pass `ceph osd ok-to-stop`.
 from collections.abc import Mapping
 
 from orchestrator.model.daemons import key_generations, supervisor
-from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Host
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change
@@ -26,7 +27,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     cluster, known = context.view.cluster, context.known_osds or {}
     if cluster is None:
         return {}
-    keys = {user.entity: user.key_digest for user in cluster.auth}
+    keys = _key_digests(cluster)
     outdated = {
         OsdId(int(daemon.id)): daemon
         for daemon in host.daemons_of(DaemonType.OSD)
@@ -34,6 +35,11 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
         if not key_generations.is_unfinished(context.view, f"osd/{daemon.name}")
     }
     return {osd: not known[osd].up for osd in outdated if osd in known}
+
+
+@derived
+def _key_digests(cluster: Cluster) -> Mapping[str, str]:
+    return {user.entity: user.key_digest for user in cluster.auth}
 
 
 def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
