@@ -14,7 +14,7 @@ import hashlib
 from typing import TYPE_CHECKING, Any
 
 from ..shared.stored import DIGEST_PREFIX
-from . import config_keys
+from . import large_entries
 
 if TYPE_CHECKING:
     from .ceph_client import CephClient
@@ -123,7 +123,7 @@ def _sections(given: object) -> dict[str, dict[str, Any]]:
 
 
 def read(client: CephClient) -> Owned:
-    return Owned(config_keys.get(client, KEY))
+    return Owned(large_entries.get(client, KEY))
 
 
 def write(client: CephClient, before: Owned, after: Owned) -> None:
@@ -132,4 +132,4 @@ def write(client: CephClient, before: Owned, after: Owned) -> None:
     The list is stored in Ceph's config-key store.
     """
     if before.document() != after.document():
-        config_keys.put(client, KEY, after.document())
+        large_entries.put(client, KEY, after.document())

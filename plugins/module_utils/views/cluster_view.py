@@ -17,10 +17,10 @@ from ..ceph import (
     ceph_client,
     cephx_keys,
     config_dump,
-    config_keys,
     config_view,
     failed_modules,
     full_ratios,
+    large_entries,
     owned,
 )
 from ..cephadm import state as cephadm
@@ -175,7 +175,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
     questions[MADE] = partial(made_objects.dump_records, client)
     questions[INTENTS] = partial(intents.dump, client)
-    questions[OWNED] = partial(config_keys.get, client, owned.KEY)
+    questions[OWNED] = partial(large_entries.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
     questions[SPARE] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
