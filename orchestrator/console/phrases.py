@@ -28,6 +28,7 @@ _TITLES = {
     Phase.IMAGES: "container images",
     Phase.ADOPTION_RECORD: "adoption",
     Phase.INTERRUPTED_KEYS: "keys",
+    Phase.OSD_STARTS: "OSDs",
     Phase.MONS: "mons",
     Phase.RETIREMENT: "drain and maintenance",
     Phase.SETTINGS: "settings",

@@ -20,6 +20,7 @@ from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
 from orchestrator.planning.mons import failover_notices, mon_pvcs, mon_stores, mons
 from orchestrator.planning.options import full_ratios, mutes, resources
 from orchestrator.planning.osds import (
+    early_starts,
     lockboxes,
     osd_memory,
     osd_moves,
@@ -179,7 +180,9 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     return Proposal(
         steps=(
             *osd_plan.claims,
-            *autoscaler.with_pause(osd_plan.steps, context.view),
+            *autoscaler.with_pause(
+                early_starts.with_starts_first(osd_plan.steps, context), context.view
+            ),
             *osd_moves.steps(context),
             *osd_removal.steps(context),
             *bootstrap_users.steps(context, osd_plan.steps),

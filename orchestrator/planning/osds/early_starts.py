@@ -1,0 +1,52 @@
+"""Starts stopped OSDs before mons are added or removed.
+
+A host that comes back with another address needs a new mon, which takes minutes. Its OSDs need only
+the quorum that exists, and their data lacks a copy for as long as they wait.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, OsdStep
+from orchestrator.planning.context import Context
+from orchestrator.planning.mons import mon_members
+
+
+def is_osd_start(change: Change) -> bool:
+    return change.action is Action.START and change.subject.noun is DaemonType.OSD
+
+
+def with_starts_first(steps: Sequence[OsdStep], context: Context) -> tuple[OsdStep, ...]:
+    """Return the OSD steps, with the starts in an early step if the monmap is going to change.
+
+    Kubernetes starts a stopped pod by itself, so this is only for hosts.
+    """
+    view = context.view
+    if view.cluster is None or view.platform.places_daemons:
+        return tuple(steps)
+    if {mon.name for mon in view.cluster.mons} == {mon.name for mon in context.mons}:
+        return tuple(steps)
+    return tuple(part for step in steps for part in _split(step, context))
+
+
+def _split(step: OsdStep, context: Context) -> Iterator[OsdStep]:
+    """Yield a step for the hosts that only start OSDs, and then a step for the other hosts."""
+    busy = {change.host for change in step.changes if not is_osd_start(change)}
+    starting = {change.host for change in step.changes} - busy
+    if starting:
+        # The step writes ceph.conf, which must not name mons that do not exist yet.
+        present_mons = mon_members.members(context.view)
+        yield replace(_on_hosts(step, starting), phase=Phase.OSD_STARTS, mons=present_mons)
+    if busy:
+        yield _on_hosts(step, busy)
+
+
+def _on_hosts(step: OsdStep, names: set[HostName | None]) -> OsdStep:
+    return replace(
+        step,
+        changes=tuple(change for change in step.changes if change.host in names),
+        hosts=tuple(host for host in step.hosts if host.host in names),
+    )
