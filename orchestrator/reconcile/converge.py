@@ -5,13 +5,14 @@ what a round depends on, such as Ansible, the stores and the clock.
 """
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
+from orchestrator.planning.osds import early_starts
 from orchestrator.reconcile.one_round import Result, World, reconcile, release_lock
 
 PAUSE_SECONDS = 2.0
@@ -83,6 +84,10 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
         or hosts.keys() <= world.memory.failed_hosts.keys()
     ):
         return False
+    changes = [change for change in result.step.changes if change.host in hosts]
+    is_new_failure = not world.memory.given_up.keys() >= set(skipped_steps.change_keys(result.step))
+    if is_new_failure and all(map(early_starts.is_osd_start, changes)):
+        return False  # a dead disk says nothing about the other daemons of its host
     world.memory.failed_hosts.update(hosts)
     return True
 
@@ -139,6 +144,7 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     """
     waited = 0.0
     has_regathered = False
+    done: set[skipped_steps.ChangeKey] = set()
     while True:
         began = timeout.clock()
         result = reconcile(key, world)
@@ -163,9 +169,20 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             return result
         else:
             has_regathered = False
-            upgrades = any(change.action is Action.UPGRADE for change in result.step.changes)
-            if upgrades or isinstance(result.step, MoveStep):
-                waited = 0.0  # the timeout starts again for each daemon and each batch of PGs
+            if _is_progress(result.step, done):
+                waited = 0.0
+            done.update(skipped_steps.change_keys(result.step))
+
+
+def _is_progress(step: Step, done: Collection[skipped_steps.ChangeKey]) -> bool:
+    """Return whether the step has brought the run forward, so that the timeout starts again.
+
+    A change that this run has made before is no progress: a daemon that crashes after each start
+    must not keep the run alive. Each batch of a backfill is progress, although all look alike.
+    """
+    is_upgrade = any(change.action is Action.UPGRADE for change in step.changes)
+    is_new = any(key not in done for key in skipped_steps.change_keys(step))
+    return is_new or is_upgrade or isinstance(step, MoveStep)
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:

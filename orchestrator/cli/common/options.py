@@ -119,7 +119,8 @@ timeout_option = click.option(
     type=click.FloatRange(min=0),
     default=120.0,
     show_default=True,
-    help="Seconds to wait for things that only need time, such as an election of the mons.",
+    help="Seconds to wait for things that only need time, such as an election of the mons. "
+    "Any progress starts the count again.",
 )
 thorough_option = click.option(
     "--thorough",

@@ -227,14 +227,17 @@ def _steps(
 def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
     """Return the work that restarts the OSDs in `batch` on one host.
 
-    OSDs outside `batch` are not touched, even if they need a restart.
+    OSDs outside `batch` are not touched, even if they need a restart. Nor is a stopped OSD started,
+    because a dead disk would make the step fail.
     """
     restarting = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
+    osds_of_host = work.without_restart.host.daemons_of(DaemonType.OSD)
+    stopped = {osd.osd_uuid for osd in osds_of_host if osd.osd_uuid and not osd.running}
     return OsdChanges(
         host=work.without_restart.host,
         osds=tuple((change, osd) for osd, change in restarting.items()),
-        ignored=tuple(sorted(work.forbidden_uuids | waiting)),
+        ignored=tuple(sorted(work.forbidden_uuids | waiting | stopped)),
         restarts=tuple(restarting),
     )
 

@@ -414,3 +414,58 @@ def test_each_failed_change_gets_only_its_own_error(the_world, machines, monkeyp
     blocked = converge(KEY, the_world, Naps().patience).plan.blocked
 
     assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors
+
+
+def results_of_a_roll(monkeypatch, subjects):
+    """Let each round restart one of the subjects and then wait. Return the converged result."""
+    waiting = Plan(blocked=(Reason(code="NotOkToStop", message="", transient=True),))
+    results = []
+    for subject in subjects:
+        step = SimpleNamespace(changes=(Change(action=Action.UPDATE, subject=subject, reason=""),))
+        results += [Result(plan=waiting, step=step), Result(plan=waiting)]
+    remaining, done = iter(results), Result(plan=Plan())
+    monkeypatch.setattr(
+        "orchestrator.reconcile.converge.reconcile", lambda *_: next(remaining, done)
+    )
+    return done
+
+
+def test_any_progress_starts_the_timeout_again(the_world, monkeypatch):
+    done = results_of_a_roll(monkeypatch, [f"osd.{osd}" for osd in range(200)])
+
+    assert converge(KEY, the_world, Naps().patience) is done
+
+
+def test_the_same_change_again_and_again_is_no_progress(the_world, monkeypatch):
+    results_of_a_roll(monkeypatch, ["osd.0"] * 200)
+
+    assert converge(KEY, the_world, Naps().patience).plan.blocked[0].code == "NotOkToStop"
+
+
+def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(the_world, machines):
+    converge(KEY, the_world, Naps().patience)
+    host = machines.machines["store-1"]
+    host.units["osd.0"].active = "failed"
+    dead_disk = Failure(host="store-1", task="Wait for the OSDs", message="osd.0 is not up")
+    apply = machines.apply
+
+    def apply_but_fail_for_osds(variables):
+        if variables.playbook != "osd.yml":
+            return apply(variables)
+        return Outcome(ok=False, run="9", playbook="osd.yml", failures=(dead_disk,))
+
+    machines_with_dead_disk = SimpleNamespace(
+        members=machines.members,
+        observe=machines.observe,
+        apply=apply_but_fail_for_osds,
+        release=machines.release,
+    )
+    the_world.ansible = machines_with_dead_disk
+    the_world.cache.facts.clear()
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert result.outcome.failures == (dead_disk,)
+    assert [(reason.code, reason.subject) for reason in result.plan.blocked] == [
+        ("StepFailed", "osd.0")
+    ]
