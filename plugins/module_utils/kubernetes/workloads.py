@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ..shared import pending_pods
 from . import cluster as kubernetes_cluster
 from . import identity as kubernetes_identity
 from .pods import cosi as kubernetes_cosi
@@ -100,21 +101,14 @@ def _problem(deployment: Object, pods: Sequence[Object]) -> str:
         return ""
     selector = deployment["spec"]["selector"]["matchLabels"].items()
     its_pods = (pod for pod in pods if selector <= (pod["metadata"].get("labels") or {}).items())
-    reasons = (reason for pod in its_pods for reason in _pod_problems(pod.get("status") or {}))
-    replica_failures = (
-        condition
-        for condition in status.get("conditions") or ()
-        if condition["type"] == "ReplicaFailure"
-    )
-    if pod_problem := next(reasons, ""):
-        return pod_problem
-    return next((str(condition["message"]) for condition in replica_failures), "it starts")
+    reasons = (reason for pod in its_pods for reason in _pod_problems(pod))
+    return next(reasons, "") or pending_pods.why_not_created(deployment) or "it starts"
 
 
-def _pod_problems(status: Object) -> Iterator[str]:
-    for condition in status.get("conditions") or ():
-        if condition["type"] == "PodScheduled" and condition["status"] == "False":
-            yield str(condition.get("reason") or "Unschedulable")
+def _pod_problems(pod: Object) -> Iterator[str]:
+    if why := pending_pods.why_unscheduled(pod):
+        yield why
+    status = pod.get("status") or {}
     for part in ("initContainerStatuses", "containerStatuses"):
         for condition in status.get(part) or ():
             if waiting := (condition.get("state") or {}).get("waiting"):
