@@ -13,9 +13,17 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
 from orchestrator.model.daemons import overview, roster, supervisor
-from orchestrator.model.derived import grouped
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts, StopAnswer
+from orchestrator.model.facts import (
+    Daemon,
+    DaemonType,
+    Facts,
+    Host,
+    Restarts,
+    StartObstacle,
+    StopAnswer,
+)
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
@@ -397,10 +405,21 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
 
 def start_blocker(facts: Facts, name: str) -> Reason | None:
     """Return why this running daemon could not start again, or None if no cause is known."""
-    if not (obstacle := facts.start_obstacles.get(name)):
+    if not (obstacle := facts.start_obstacles.get(name) or _obstacles_on_hosts(facts).get(name)):
         return None
     why = f"it could not start again: {obstacle.message}"
     return _transient_reason(code=obstacle.code, message=why)
+
+
+@derived
+def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
+    """Return what the hosts report, except where the repair of a file may be the remedy."""
+    return {
+        daemon.name: StartObstacle(message=daemon.cannot_start)
+        for host in facts.hosts.values()
+        for daemon in host.daemons
+        if daemon.cannot_start and not daemon.drifted
+    }
 
 
 def delay(names: Sequence[str], blocker: Reason) -> Reason:

@@ -75,3 +75,13 @@ def test_the_other_mons_go_on():
 )
 def test_kubernetes_is_not_asked(edits):
     assert plan_with(edits, refused=["mgr.a"])[1] == []
+
+
+@pytest.mark.parametrize("name", ["mon.a", "mgr.a", "osd.0"])
+def test_on_hosts_the_facts_have_the_answer(name):
+    masked = cases.daemon(name, cannot_start="its unit is masked")
+    for operation in (cases.restart(name), edited(name)):
+        assert name in stops(plan_with([operation, cases.may_stop(0)])[0])
+        plan, _ = plan_with([operation, cases.may_stop(0), masked])
+        assert name not in stops(plan)
+        assert "could not start again: its unit is masked" in str(plan.blocked)
