@@ -68,7 +68,7 @@ FAULTS = [
         *("upgrade run", "noautoscale is left at rest"),
     ),
     (f"{MOVE}._restore_option", answer(None), GENTLE, "add_host run", "balancer"),
-    (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
+    (f"{MOVE}._addition_edits", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
     (
         *("orchestrator.planning.moves.what_if.LossResult.survives", True, THREE),
         *("host_fails:2 status", "status promises"),

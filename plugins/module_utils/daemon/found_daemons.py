@@ -3,6 +3,8 @@
 It looks in three places: the data directories, the files that we write when we set up a daemon,
 and the systemd units. Each place may be incomplete or out of date. So a daemon is listed if it
 appears in at least one of them.
+
+A daemon's `record` is the hash of the settings with which we set it up, or "" if we never did.
 """
 
 from __future__ import annotations
@@ -132,6 +134,7 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
 
 
 def _needs_record(daemon: Daemon) -> bool:
+    """Return whether daemons of this type are reported only if we have set them up."""
     return daemon_types.by_name(daemon.type).needs_record
 
 
@@ -152,8 +155,9 @@ def _unit_states_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
 
 def _is_starting(name_and_unit: tuple[str, unit_states.Unit]) -> bool:
     """Return whether a systemd unit is a newly started mon that does not answer yet."""
-    kind, daemon_id = layout.parse_unit_name(name_and_unit[0]) or ("", "")
-    if kind != "mon" or not 0 <= name_and_unit[1].running_seconds() < _STARTING_SECONDS:
+    name, unit = name_and_unit
+    kind, daemon_id = layout.parse_unit_name(name) or ("", "")
+    if kind != "mon" or not 0 <= unit.running_seconds() < _STARTING_SECONDS:
         return False
     try:
         monmap.read_from_socket(daemon_id)
@@ -246,7 +250,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         memory_bytes=unit.resident_bytes(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
-    if place.fsid:
+    if place.fsid:  # it runs in a container
         daemon.unit, daemon.image = place.unit, place.image
         daemon.drifted += container_facts.drift(place) if record.text else []
     elif kind == "osd" and host_image.is_ceph_ansible_container(place):

@@ -41,7 +41,7 @@ class Bucket:
         self._known_choices: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)
 
     def choose_again(self, attempts: Attempts, position: int) -> list[int]:
-        """Do the same as `choose`, but remember the choices. Each loss repeats most of them."""
+        """Do the same as `choose`, but cache the choices: simulated failures repeat most."""
         known = self._known_choices[position]
         if new := [attempt for attempt in attempts if attempt not in known]:
             known.update(zip(new, self.choose(new, position)))
@@ -130,6 +130,7 @@ def _winners(
 
 
 def _rows(numbers: Iterable[int], width: int) -> Iterator[tuple[int, ...]]:
+    """Split the numbers into consecutive rows of `width` numbers."""
     return zip(*[iter(numbers)] * width)
 
 

@@ -1,5 +1,6 @@
 """Edits the JSON dump of a CRUSH map as Ceph edits the map. Each function returns a new dump.
 
+An item's id is negative for a bucket, and 0 or more for an OSD.
 A shadow bucket, such as `default~ssd`, is a copy of a bucket with the OSDs of one device class.
 """
 
@@ -33,6 +34,10 @@ def with_item(crush: Json, item: int, weight: int, location: Mapping[str, str]) 
 
 
 def with_classes(crush: Json, changed: Mapping[int, str], order: Sequence[str]) -> Json:
+    """Give the OSDs in `changed` other device classes.
+
+    `order` lists the cluster's classes. It determines the ids of new shadow buckets.
+    """
     tree = _Tree(crush)
     tree.classes.update(changed)
     tree.class_order = list(dict.fromkeys([*order, *tree.class_order, *changed.values()]))
@@ -121,7 +126,9 @@ class _Tree:
     def _parents(self, item: int) -> Iterator[tuple[dict[str, Any], int]]:
         """Yield each bucket that has the item, with the item's index in it."""
         for bucket in self._buckets.values():
-            yield from ((bucket, i) for i, own in enumerate(bucket["items"]) if own["id"] == item)
+            yield from (
+                (bucket, i) for i, child in enumerate(bucket["items"]) if child["id"] == item
+            )
 
     def _contains(self, item: int, bucket: int) -> bool:
         children = self._buckets[item]["items"] if item < 0 else ()
@@ -186,19 +193,26 @@ class _Tree:
 
     def _add_shadow(self, bucket: Json, device_class: str) -> int:
         """Add the shadow of a bucket and of all below it, and return its id."""
-        kept = {}
+        items_by_index = {}
         for index, item in enumerate(bucket["items"]):
             if item["id"] < 0:
                 child = self._add_shadow(self._buckets[item["id"]], device_class)
-                kept[index] = {**item, "id": child}
+                items_by_index[index] = {**item, "id": child}
             elif self.classes.get(item["id"]) == device_class:
-                kept[index] = dict(item)
+                items_by_index[index] = dict(item)
         name = f"{bucket['name']}~{device_class}"
         number = self._id_for(name)
-        self._buckets[number] = {**bucket, "id": number, "name": name, "items": [*kept.values()]}
+        self._buckets[number] = {
+            **bucket,
+            "id": number,
+            "name": name,
+            "items": [*items_by_index.values()],
+        }
         for entries in self._weight_sets.values():
             if bucket["id"] in entries:
-                rows = [[row[i] for i in kept] for row in entries[bucket["id"]]["weight_set"]]
+                rows = [
+                    [row[i] for i in items_by_index] for row in entries[bucket["id"]]["weight_set"]
+                ]
                 entries[number] = {"bucket_id": number, "weight_set": rows}
         self._sum_up(self._buckets[number])
         return number

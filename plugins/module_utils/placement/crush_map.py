@@ -87,9 +87,11 @@ class CrushMap:
         return [parent, *self.above(parent["id"])] if parent else []
 
     def osds_in(self, item: int) -> Iterator[int]:
+        """Yield the OSDs below an item. An item is a bucket if its id is negative, else an OSD."""
         if item >= 0:
             yield item
-        for child in self.buckets[item]["items"] if item < 0 else ():
+            return
+        for child in self.buckets[item]["items"]:
             yield from self.osds_in(child["id"])
 
     def domains(self, kind: str | int) -> dict[int, int]:
@@ -136,11 +138,11 @@ class CrushMap:
         shadow buckets.
         """
         classes = {**self.classes, **changed}
-        rank = [*order, *classes.values()].index
-        devices = "".join(
-            f"device {osd} osd.{osd}{classes[osd] and ' class '}{classes[osd]}\n"
-            for osd in sorted(classes, key=lambda osd: rank(classes[osd]))
-        )
+        class_order = [*order, *classes.values()]
+        devices = ""
+        for osd in sorted(classes, key=lambda osd: class_order.index(classes[osd])):
+            class_suffix = f" class {classes[osd]}" if classes[osd] else ""
+            devices += f"device {osd} osd.{osd}{class_suffix}\n"
         return from_text(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
@@ -184,6 +186,7 @@ def from_text(text: str) -> CrushMap:
 
 
 def _convert(content: bytes, verb: str, *words: str) -> bytes:
+    """Run crushtool on `content`, and return the file that it writes."""
     with tempfile.NamedTemporaryFile() as result:
         _run_crushtool(content, *words, "-o", result.name, verb=verb)
         return Path(result.name).read_bytes() or content  # it writes no map that is unchanged

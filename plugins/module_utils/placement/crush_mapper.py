@@ -126,9 +126,9 @@ class Mapper:
                     room = min(step.count, self._size - len(current))
                     choose = self._first_n if step.is_firstn else self._independent
                     current += yield from choose(step, parent, x, room)
-            elif step is None:
+            elif step is None:  # `emit`
                 osds, current = osds + current, []
-            else:
+            else:  # `take`: the step is the id of an item
                 current = [step]
         return osds[: self._size]
 
@@ -171,7 +171,8 @@ class Mapper:
                     is_usable = False
                 elif item >= 0:
                     is_usable = item not in self._reweights or self._accepts(item, x)
-                    leaves += [item] * is_usable
+                    if is_usable:
+                        leaves.append(item)
                 elif step.wants_leaves:
                     leaf_r = r >> (step.vary_r - 1) if step.vary_r else 0
                     leaf_r += 0 if step.is_stable else len(items)

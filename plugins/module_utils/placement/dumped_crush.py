@@ -80,7 +80,11 @@ class DumpedCrush(CrushMap):
     def _places_in_python(
         self, pool: Json, seeds: range, reweights: Mapping[int, float]
     ) -> list[list[int]]:
-        """Map the PGs. A lower reweight can only move the PGs of its OSD, so only those are."""
+        """Return the OSDs of each PG with the given reweights.
+
+        A lower reweight can only move the PGs of its own OSD. So unless a reweight rises, only
+        those PGs are mapped again, and the others are taken from today's mapping.
+        """
         mapper, inputs, today = self._mapping_today(pool, seeds)
         if any(reweights.get(osd, 1) > weight for osd, weight in self._reweights.items()):
             return mapper.places(inputs, reweights)
@@ -110,10 +114,9 @@ class DumpedCrush(CrushMap):
 
     def _lines(self) -> Iterator[str]:
         yield from (f"tunable {name} {self.dump['tunables'][name]}" for name in _TUNABLES)
-        yield from (
-            f"device {osd} osd.{osd}{kind and ' class '}{kind}"
-            for osd, kind in self.classes.items()
-        )
+        for osd, kind in self.classes.items():
+            class_suffix = f" class {kind}" if kind else ""
+            yield f"device {osd} osd.{osd}{class_suffix}"
         yield from (
             f"type {crush_type['type_id']} {crush_type['name']}"
             for crush_type in self.dump["types"]

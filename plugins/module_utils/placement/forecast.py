@@ -76,6 +76,10 @@ class Forecast:
         self._pools = [self._compare(number, pool) for number, pool in maps.pools.items()]
 
     def _compare(self, number: int, pool: Pool) -> dict[str, Any]:
+        """Return one pool's figures. `short_pgs` counts the PGs that find too few OSDs.
+
+        `lost_places` is the number of replicas that the edits lose, or negative if they gain some.
+        """
         size = self._future.pools[number]["size"]
         moved = copied = read = undersized_pgs = lost_replicas = 0
         for pg, osds in zip(pool.pgs, self.places[number]):
@@ -84,9 +88,9 @@ class Forecast:
             missing = size - len(osds) + osds.count(HOLE)
             undersized_pgs += missing > 0
             copies_before = len(pg.up) - pg.up.count(HOLE)
-            lost_replicas += (size - len(self._future.up_osds(osds))) - (
-                pool.entry["size"] - copies_before
-            )
+            missing_before = pool.entry["size"] - copies_before
+            missing_after = size - len(self._future.up_osds(osds))
+            lost_replicas += missing_after - missing_before
             if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
                 moved, read = moved + 1, read + pg.bytes
                 copied += pg.bytes * len(arrivals) // pool.needed
@@ -118,11 +122,13 @@ class Forecast:
                 pgs = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
                 yield f"{pgs} would find too few OSDs"
         limit = self._maps.dump["backfillfull_ratio"]
-        before, after = (
+        excess_before, excess_after = (
             sum(max(0.0, share - limit) for share in fill.shares.values())
             for fill in (self._before, self._after)
         )
-        for osd in self.overfull()[:1] if after > before and not self._restores_replicas() else ():
+        overfull = self.overfull()
+        if overfull and excess_after > excess_before and not self._restores_replicas():
+            osd = overfull[0]
             share = self._after.shares[osd]
             yield f"osd.{osd} would be {share:.0%} full, and Ceph stops moving data at {limit:.0%}"
 
@@ -172,8 +178,11 @@ def answer(
     after another. So a drain without enough capacity does not block adding a disk. `begun` has the
     edits that throttled rebalancing has not applied yet.
     """
-    forecast, harms = Forecast(maps, [*begun, *edits], sent), {}
-    keys = dict.fromkeys(edit["key"] for edit in edits) if any(forecast.harms()) else {}
+    forecast = Forecast(maps, [*begun, *edits], sent)
+    if not any(forecast.harms()):
+        return {**forecast.figures(), "harms": {}}
+    harms = {}
+    keys = dict.fromkeys(edit["key"] for edit in edits)
     accepted: list[Json] = []
     for key in keys:
         key_edits = [edit for edit in edits if edit["key"] == key]

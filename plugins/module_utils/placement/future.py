@@ -30,14 +30,14 @@ class Future:
         self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
         self.down = {number for number, osd in maps.osds.items() if not osd["up"]}
-        free = (osd for osd in count() if osd not in maps.osds)  # the mons assign the lowest id
+        free_ids = (osd for osd in count() if osd not in maps.osds)  # the mons assign the lowest id
+        # An edit with `size` and without `osd` adds a new OSD.
         edits = [
-            {**edit, "osd": next(free)} if "size" in edit and "osd" not in edit else edit
+            {**edit, "osd": next(free_ids)} if "size" in edit and "osd" not in edit else edit
             for edit in edits
         ]
-        if classes := {
-            edit["osd"]: edit["device_class"] for edit in edits if "device_class" in edit
-        }:
+        classes = {edit["osd"]: edit["device_class"] for edit in edits if "device_class" in edit}
+        if classes:
             self.crush = self.crush.with_classes(classes, maps.class_order)
         for edit in edits:
             if "pool" in edit:
@@ -59,7 +59,7 @@ class Future:
             self.crush = self.crush.with_weight(osd, edit["weight"])
         if "reweight" in edit:
             self.reweights[osd] = edit["reweight"]
-        if osd not in self.sizes:
+        if osd not in self.sizes:  # estimate it: a CRUSH weight of ONE stands for 1 TiB
             self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // ONE
 
     def _edit_pool(self, edit: Json) -> None:
@@ -101,13 +101,12 @@ class Future:
         Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
         entry, raw = self.pools[pool], self._crush_mappings[pool]
+        # While pgp_num is below pg_num, the additional PGs have the OSDs of their parents.
         places = raw + [
             raw[parent_seed(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])
         ]
-        full_upmaps, swaps = (
-            upmaps.pg_upmaps(self.maps.dump, pool),
-            upmaps.pg_upmap_items(self.maps.dump, pool),
-        )
+        full_upmaps = upmaps.pg_upmaps(self.maps.dump, pool)
+        swaps = upmaps.pg_upmap_items(self.maps.dump, pool)
         full_upmaps = {seed: osds for seed, osds in full_upmaps.items() if seed not in without}
         if full_upmaps or swaps:
             out = [osd for osd, weight in self.reweights.items() if not weight]

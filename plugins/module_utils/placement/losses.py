@@ -116,7 +116,8 @@ class Losses:
         backfillfull, fullest, spent = self._maps.dump["backfillfull_ratio"], 0.0, 0
         for item in sorted(peaks, key=peaks.__getitem__, reverse=True):
             osds = set(self._maps.crush.osds_in(item))
-            is_first, spent = not spent, spent + self._cost(osds)
+            is_first = spent == 0
+            spent += self._cost(osds)
             may_overfill = peaks[item] >= backfillfull
             may_be_worst = not only_overfull and peaks[item] >= fullest
             if not (may_overfill or may_be_worst or spent <= _NEGLIGIBLE_COST):
@@ -153,18 +154,21 @@ class Losses:
         return Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in unavailable])
 
     def _damage(self, osds: set[int]) -> dict[str, Any]:
+        """Count, by pool, the PGs that become inactive or lose data if these OSDs fail.
+
+        `may_stop` and `may_lose` name the pools for which that cannot be determined.
+        """
         unavailable = osds | self._down
         inactive: Counter[str] = Counter()
         lost: Counter[str] = Counter()
         may_stop, may_lose = set(), set()
         lost_bytes = recovering = 0
-        sites = {
-            pool: {of[osd] for osd in of.keys() - unavailable} for pool, of in self._sites.items()
+        surviving_sites = {
+            pool: {site_of[osd] for osd in site_of.keys() - unavailable}
+            for pool, site_of in self._sites.items()
         }
-        for number, seed in {
-            *self._undersized,
-            *(pg_id for osd in osds for pg_id in self._pgs_on[osd]),
-        }:
+        pgs_on_lost_osds = (pg_id for osd in osds for pg_id in self._pgs_on[osd])
+        for number, seed in {*self._undersized, *pgs_on_lost_osds}:
             pool, code = self._maps.pools[number], self._codes[number]
             pg = pool.pgs[seed]
             if pg.state == UNKNOWN.state:  # as after a split, or a change of the mgr
@@ -174,9 +178,9 @@ class Losses:
             shards = [shard for shard, osd in enumerate(pg.acting) if osd not in unavailable]
             surviving_osds = [pg.acting[shard] for shard in shards]
             recovering += "recover" in pg.state
-            is_active = self._is_active(pool, surviving_osds, sites.get(number)) and code.can_peer(
-                shards
-            )
+            is_active: bool | None = False
+            if self._is_active(pool, surviving_osds, surviving_sites.get(number)):
+                is_active = code.can_peer(shards)  # None if that cannot be determined
             if is_active is None:
                 may_stop.add(pool.name)
             elif not is_active:
@@ -230,12 +234,12 @@ class Losses:
         }, figures
 
     def _recovery_blockers(self, lost: set[int]) -> Iterator[str]:
+        """Yield the reasons why Ceph would not mark the lost OSDs out, or would not backfill."""
         dump, crush = self._maps.dump, self._maps.crush
         interval, subtree, ratio = (self._options[name] for name in OPTIONS)
         in_osds = {number for number, osd in self._maps.osds.items() if osd["in"]}
-        subtree_limit = {
-            crush_type["name"]: crush_type["type_id"] for crush_type in crush.dump["types"]
-        }.get(subtree)
+        type_ids = {crush_type["name"]: crush_type["type_id"] for crush_type in crush.dump["types"]}
+        subtree_limit = type_ids.get(subtree)
         osds, unavailable = lost & in_osds, lost | self._down
         if not osds:
             return

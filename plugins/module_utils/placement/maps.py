@@ -113,7 +113,7 @@ def read(client: CephClient) -> Maps:
     crush = CrushMap(client.read_bytes("osd getcrushmap"))
     pgs = parse_pgs(client.read_bytes("pg ls", target="mgr").decode())
     nodes = [node for node in client.command("osd df", target="mgr")["nodes"] if node["kb"]]
-    is_counted = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
+    all_osds_count_by_pool = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
     raw = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
     pools = {}
     for entry in dump["pools"]:
@@ -122,7 +122,8 @@ def read(client: CephClient) -> Maps:
         if raw.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
         data_chunks = erasure_codes.of_pool(entry, dump).data
-        pools[number] = Pool(entry, data_chunks, pool_pgs, is_counted * raw.get(number, 0))
+        raw_bytes = raw.get(number, 0) if all_osds_count_by_pool else 0
+        pools[number] = Pool(entry, data_chunks, pool_pgs, raw_bytes)
     return Maps(
         dump=dump,
         crush=crush,
@@ -157,15 +158,10 @@ def parse_pgs(table: str) -> dict[str, Pg]:
     rows = (pick(line.split(None, last)) for line in lines)
     names, objects, data, omap, states, up, acting = zip(*rows)
     sizes = (max(0, int(first) + int(second)) for first, second in zip(data, omap))
-    return dict(
-        zip(
-            names,
-            map(
-                Pg, map(int, objects), sizes, states, _parse_osd_lists(up), _parse_osd_lists(acting)
-            ),
-        )
-    )
+    pgs = map(Pg, map(int, objects), sizes, states, _parse_osd_lists(up), _parse_osd_lists(acting))
+    return dict(zip(names, pgs))
 
 
 def _parse_osd_lists(texts: Iterable[str]) -> list[list[int]]:
+    """Parse texts such as `[1,NONE,3]p1` into lists of OSD ids. `NONE` becomes HOLE."""
     return list(json.loads(f"[{_PRIMARY.sub('', ','.join(texts))}]".replace("NONE", str(HOLE))))

@@ -64,4 +64,6 @@ def is_within(hours: str, now: datetime) -> bool:
     span, __, zone = hours.partition(" ")
     start, __, end = span.partition("-")
     clock = f"{now.astimezone(ZoneInfo(zone) if zone else timezone.utc):%H:%M}"
-    return start <= clock < end if start < end else not end <= clock < start
+    if start < end:
+        return start <= clock < end
+    return clock >= start or clock < end  # the window spans midnight, or `hours` is empty

@@ -41,7 +41,15 @@ class PgRemap:
 
 
 class Pacing:
-    """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`."""
+    """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`.
+
+    By pool, `sent` has the numbers (seeds) of the PGs that have our upmap, and `refused` those
+    whose upmap the mons rejected. The results are:
+
+    - `waiting`: the remaps that are not started yet
+    - `moving`: the number of PGs that we have remapped to their goal, and that still backfill
+    - `bytes`, `recovered_bytes`: what remains to be written, and to be read for that
+    """
 
     def __init__(self, present: Future, end: Future, sent: Seeds, refused: Seeds) -> None:
         self.waiting: list[PgRemap] = []
@@ -65,12 +73,13 @@ class Pacing:
             self._misplaced += pg.objects * copies_in_transit
             must_not_move = seed in refused or _count_osds(goal) < _count_osds(current)
             arrivals = [] if must_not_move else pool.arrivals(current, goal)
-            self.moving += bool(copies_in_transit and not arrivals) and seed in sent
+            if copies_in_transit and not arrivals and seed in sent:
+                self.moving += 1
             if arrivals or (copies_in_transit and seed in sent):
                 self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
                 self.recovered_bytes += pg.bytes
             if arrivals:
-                kept = [
+                harmless_swaps = [
                     swap for swap in swaps.get(seed, ()) if upmaps.swapped(goal, [swap]) == goal
                 ]
                 is_stuck = "degraded" in pg.state and "toofull" in pg.state
@@ -79,7 +88,9 @@ class Pacing:
                     pool=number,
                     seed=seed,
                     osds=None if needs_no_upmap else goal,
-                    swaps=None if needs_no_upmap or kept == swaps.get(seed, []) else kept,
+                    swaps=None
+                    if needs_no_upmap or harmless_swaps == swaps.get(seed, [])
+                    else harmless_swaps,
                     cost=pg.objects * len(arrivals),
                     urgent=is_stuck or len(now.up_osds(goal)) > len(now.up_osds(current)),
                     possible=now.up_osds(arrivals) == arrivals,
@@ -94,7 +105,9 @@ class Pacing:
         """
         chosen = [remap for remap in self.waiting if remap.urgent]
         misplaced = self._misplaced + sum(remap.cost for remap in chosen)
-        for remap in self.waiting if share else ():
+        if not share:
+            return chosen
+        for remap in self.waiting:
             fits = not misplaced or misplaced + remap.cost <= share * self._replicas
             if fits and remap.possible and not remap.urgent:
                 chosen.append(remap)

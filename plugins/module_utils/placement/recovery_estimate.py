@@ -66,7 +66,9 @@ class RecoveryEstimate:
         for usable, group in self._groups.items():
             lost_bytes = sum(group.bytes[osd] for osd in lost)
             squared_bytes = sum(group.squared_bytes[osd] for osd in lost)
-            for osd, share in self._shares(usable, ancestors, lost).items() if lost_bytes else ():
+            if not lost_bytes:
+                continue
+            for osd, share in self._shares(usable, ancestors, lost).items():
                 expected[osd] += share * lost_bytes
                 variance[osd] += share * squared_bytes
                 largest_pg[osd] = max(largest_pg[osd], group.largest_pg)

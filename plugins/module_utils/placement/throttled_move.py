@@ -35,14 +35,23 @@ if TYPE_CHECKING:
 
 _MIN_REWEIGHT = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
 _INITIAL_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
-_FLAG = "norebalance"
+_NOREBALANCE = "norebalance"
 _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
 class Move:
-    """Runs one step of throttled rebalancing. `record` is its stored state (see `MoveState`).
+    """Runs one step of throttled rebalancing, which is called a "move".
 
     With `check`, the commands are only listed in `done`, and not sent.
+
+    `record` is the move's state in the config-key store. Its main fields are:
+
+    - `weights`, `replaced`: the target weights of new OSDs, and the ids of replaced OSDs
+    - `entering`, `entered`: the OSDs that are getting, or have got, their weight
+    - `sent`, `refused`: by pool, the PGs that have our upmap, or whose upmap the mons rejected
+
+    `requested_state` is what the user has asked for, such as `pause` or `undo`. An "edit" is a
+    change of one OSD's `weight` or `reweight`. `Future` simulates the PGs' OSDs after edits.
     """
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
@@ -95,10 +104,9 @@ class Move:
         ]
         marked_out = {str(osd) for osd in self._requests if not osds[osd]["in"]}
         for fields in (record.entering, record.entered):
-            for name in [
-                osd_id for osd_id in fields if int(osd_id) not in weights or osd_id in marked_out
-            ]:
-                del fields[name]
+            for osd_id in list(fields):
+                if int(osd_id) not in weights or osd_id in marked_out:
+                    del fields[osd_id]
         coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
         out = {osd for osd in coming if not osds[osd]["in"]}
         return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
@@ -111,10 +119,10 @@ class Move:
     @property
     def edits(self) -> list[Json]:
         """The edits of the CRUSH map and the OSD map that are still pending."""
-        return [*self._coming, *self._removal_edits]
+        return [*self._addition_edits, *self._removal_edits]
 
     @property
-    def _coming(self) -> list[Json]:
+    def _addition_edits(self) -> list[Json]:
         new = {int(osd): weight for osd, weight in self.record.weights.items()}
         ready = {*new, *self.record.replaced} - self._requests.keys() - self._pending_osds
         return [
@@ -165,7 +173,7 @@ class Move:
     def advance(self) -> dict[str, Any]:
         """Take the next step of the rebalancing, and return the progress."""
         self._require_upmaps()
-        additions, removals = self._coming, self._allowed_removal_edits
+        additions, removals = self._addition_edits, self._allowed_removal_edits
         is_entering = bool(additions or self.record.entering or self.record.has_flag)
         target_edits = (
             _zero_weight_edits(self.record.entered) if self.requested_state == "undo" else additions
@@ -173,15 +181,17 @@ class Move:
         present = Future(self.maps)
         end = Future(self.maps, [*target_edits, *removals]) if target_edits or removals else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
-        is_time = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
+        is_in_time_window = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
         # A remapped PG may have fewer replicas for a while. So pause if a host is about to stop for
         # maintenance, because the PG could not lose another replica.
-        is_paused = not is_time or self.requested_state == "pause" or self._hosts_about_to_stop
+        is_paused = (
+            not is_in_time_window or self.requested_state == "pause" or self._hosts_about_to_stop
+        )
         remaps = pacing.next_remaps(0 if is_paused else self.record.share)
-        taken_in = map(int, (*self.record.entering, *self.record.entered))
+        added_osds = map(int, (*self.record.entering, *self.record.entered))
         progress = {
-            "osds": sorted({*(edit["osd"] for edit in self.edits), *taken_in}),
+            "osds": sorted({*(edit["osd"] for edit in self.edits), *added_osds}),
             "unborn": sorted(self._pending_osds),
             "waiting_pgs": len(pacing.waiting),
             "stuck_pgs": sum(not remap.possible for remap in pacing.waiting),
@@ -190,7 +200,7 @@ class Move:
             "bytes_left": pacing.bytes,
             "most_bytes": self.record.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
-            "is_time": is_time,
+            "is_time": is_in_time_window,
             "maintenances": self._hosts_about_to_stop,
         }
         if remaps or (self.record.sent and (pacing.waiting or pacing.moving)):
@@ -226,17 +236,17 @@ class Move:
             record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
         # The state is complete before the first command. So it need not be written again while
         # the flag is set, and a write that fails cannot leave the flag behind.
-        sets_flag = bool(pins) and _FLAG not in self.maps.dump["flags_set"]
+        sets_flag = bool(pins) and _NOREBALANCE not in self.maps.dump["flags_set"]
         record.has_flag = record.has_flag or sets_flag
         _add_pgs(record.sent, pins)
         if pins:
             self._override_option(_BALANCER)
         if sets_flag:
-            self._send("osd set", key=_FLAG)
+            self._send("osd set", key=_NOREBALANCE)
         self._apply(additions, after)
         self._send_upmaps(pins)
         if record.has_flag:
-            self._send("osd unset", key=_FLAG)
+            self._send("osd unset", key=_NOREBALANCE)
         self._note_refused_upmaps(pins)
         record.entered.update(record.entering)
         record.entering, record.has_flag = {}, False
@@ -275,17 +285,16 @@ class Move:
 
         A step is skipped while it is still needed, for example for OSDs that are not ready yet.
         """
-        if (
-            self.requested_state == "undo" and self.record.entered
-        ):  # the upmaps keep these OSDs empty
+        if self.requested_state == "undo" and self.record.entered:
+            # The upmaps must stay, because they keep these OSDs empty.
             self._save()
             return
-        ours = (
+        our_upmaps = (
             maps.pg_name(pool, seed)
             for pool, seeds in self.sent.items()
             for seed in seeds & upmaps.pg_upmaps(self.maps.dump, pool).keys()
         )
-        self._send_all([_upmap("pg-upmap", name, None) for name in ours])
+        self._send_all([_upmap("pg-upmap", name, None) for name in our_upmaps])
         self.record.sent, self.record.refused, self.record.most_bytes = {}, {}, 0
         self.record.entered = {}
         self._restore_option(_BALANCER)
@@ -351,7 +360,9 @@ class Move:
         if batch:
             self._save()
         self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in batch]
-        for answer in () if self._check else self._client.together(batch):
+        if self._check:
+            return
+        for answer in self._client.together(batch):
             if isinstance(answer, CephError) and answer.errno not in (errno.ENOENT, errno.EINVAL):
                 raise answer
 

@@ -57,18 +57,15 @@ class Validator:
         roots = sorted({step["item"] for step in steps if step["op"] == "take"}, reverse=True)
         taken = {osd for root in roots for osd in crush.osds_in(root)}
         self._usable = {osd for osd in taken if crush.weights[osd] and osd not in out}
-        self._choices = [
-            (
-                step,
-                {
-                    k: v
-                    for root in roots
-                    for k, v in crush.domains_below(root, step["type"]).items()
-                },
-            )
-            for step in steps
-            if "type" in step and "msr" not in step["op"]  # the mons do not check those
-        ]
+        # Each `choose` step of the rule, with a map from each OSD to its failure domain.
+        self._choices: list[tuple[Json, dict[int, int]]] = []
+        for step in steps:
+            if "type" not in step or "msr" in step["op"]:  # the mons do not check MSR steps
+                continue
+            domain_of: dict[int, int] = {}
+            for root in roots:
+                domain_of.update(crush.domains_below(root, step["type"]))
+            self._choices.append((step, domain_of))
         self._size, self._out = pool["size"], frozenset(out)
 
     def places(self, raw: list[int], named: Sequence[int] | None, swaps: Pairs) -> list[int]:
@@ -79,8 +76,8 @@ class Validator:
         """
         if named and (len(named) != self._size or self._out.intersection(named)):
             return raw
-        kept = [(old, new) for old, new in swaps if old in raw and new not in self._out]
-        places = swapped(named or raw, kept)
+        valid_swaps = [(old, new) for old, new in swaps if old in raw and new not in self._out]
+        places = swapped(named or raw, valid_swaps)
         return places if self._allows([osd for osd in places if osd != HOLE]) else raw
 
     def _allows(self, osds: Sequence[int]) -> bool:

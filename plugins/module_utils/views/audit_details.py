@@ -14,15 +14,16 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_OF_MGR = ("device ls", "balancer status", "orch ps")
+_MGR_COMMANDS = ("device ls", "balancer status", "orch ps")
 
 
 def query(client: CephClient) -> dict[str, Any]:
     """Ask a cluster for its report and its mgr's answers, and return the fact `details`."""
     answers = {"report": client.command("report")}
-    for command in _OF_MGR if client.command("mgr stat")["available"] else ():
-        with suppress(CephError):  # the module may be off
-            answers[command] = client.command(command, target="mgr")
+    if client.command("mgr stat")["available"]:
+        for command in _MGR_COMMANDS:
+            with suppress(CephError):  # the module may be off
+                answers[command] = client.command(command, target="mgr")
     return from_answers(answers)
 
 

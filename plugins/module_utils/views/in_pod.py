@@ -38,11 +38,11 @@ def ask(place: Mapping[str, str], script: str, parameters: Mapping[str, Any]) ->
 
 
 def _output(place: Mapping[str, str], script: str, stdin: bytes) -> bytes:
-    ended = pod_commands.run(**place, script=script, stdin=stdin)
-    if ended.code:
-        why = ended.stderr.decode(errors="replace").strip().rpartition("\n")[2]
-        raise api.KubernetesError(f"exit code {ended.code} in the pod {place['pod']}: {why}")
-    return ended.stdout
+    result = pod_commands.run(**place, script=script, stdin=stdin)
+    if result.code:
+        why = result.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+        raise api.KubernetesError(f"exit code {result.code} in the pod {place['pod']}: {why}")
+    return result.stdout
 
 
 def _packed_sources() -> bytes:

@@ -1,4 +1,9 @@
-"""The steps of `orchestrator recover` in Kubernetes. Each of them can be repeated."""
+"""The steps of `orchestrator recover` in Kubernetes. Each of them can be repeated.
+
+`answer` runs the step that `parameters["step"]` names. `given` has the step's arguments:
+`given["kept"]` lists the ids of the daemons that the step spares, and `given["lost"]` the
+addresses of unreachable nodes. `used` lists the names that mons have ever had.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +30,9 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_MONS = "app=rook-ceph-mon"
-_OSDS = "app=rook-ceph-osd"
-_OTHERS = (
+_MON_SELECTOR = "app=rook-ceph-mon"
+_OSD_SELECTOR = "app=rook-ceph-osd"
+_NON_MON_SELECTOR = (
     f"app in ({','.join(f'rook-ceph-{kind}' for kind in daemon_types.TYPES if kind != 'mon')})"
 )
 _OSD_ID = "ceph-osd-id"
@@ -55,7 +60,7 @@ def _read(api: Api, cluster: Cluster, given: Object) -> Object:
         "has_endpoints": endpoints is not None,
         "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
         "addrs": {name: mon.addrs for name, mon in listed.mons.items()},
-        "osds": [_osd(deployment, cluster) for deployment in api.list("Deployment", _OSDS)],
+        "osds": [_osd(deployment, cluster) for deployment in api.list("Deployment", _OSD_SELECTOR)],
         "used": [letters.letter(place) for place in range(listed.highest + 1)],
     }
 
@@ -86,17 +91,17 @@ def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:
 
     Pods on unreachable nodes are not awaited, because they never terminate.
     """
-    chosen = ",".join((_OTHERS, *(f"{_OSD_ID}!={number}" for number in given["kept"])))
+    selector = ",".join((_NON_MON_SELECTOR, *(f"{_OSD_ID}!={number}" for number in given["kept"])))
 
-    def are_gone() -> bool:
-        for body in api.list("Deployment", chosen):
+    def scale_down_and_check() -> bool:
+        for body in api.list("Deployment", selector):
             if replicas := body["spec"]["replicas"]:
                 body["metadata"].setdefault("annotations", {})[_REPLICAS] = str(replicas)
                 _scale(api, body, 0)
-        pods = api.list("Pod", chosen, "status.phase!=Failed,status.phase!=Succeeded")
+        pods = api.list("Pod", selector, "status.phase!=Failed,status.phase!=Succeeded")
         return all(pod["status"].get("hostIP") in given["lost"] for pod in pods)
 
-    if not kubernetes_api.wait_until(are_gone, 2 * _STOP_SECONDS):
+    if not kubernetes_api.wait_until(scale_down_and_check, 2 * _STOP_SECONDS):
         return {"error": f"the pods of the daemons have not ended after {2 * _STOP_SECONDS:g} s"}
     return {}
 
@@ -123,15 +128,19 @@ def _stop_mons(api: Api, _cluster: Cluster, given: Object) -> Object:
     Without its Service, a mon that comes back cannot be reached at its address.
     """
 
-    def are_gone() -> bool:
-        deployments = api.list("Deployment", _MONS)  # the operator's last task may make one
+    def delete_and_check() -> bool:
+        deployments = api.list("Deployment", _MON_SELECTOR)  # the operator's last task may make one
         for deployment in deployments:
             api.delete("Deployment", deployment["metadata"]["name"])
-        return not (deployments or api.list("Pod", f"{_MONS},mon in ({','.join(given['kept'])})"))
+        return not (
+            deployments or api.list("Pod", f"{_MON_SELECTOR},mon in ({','.join(given['kept'])})")
+        )
 
-    if not kubernetes_api.wait_until(are_gone, _STOP_SECONDS):
+    if not kubernetes_api.wait_until(delete_and_check, _STOP_SECONDS):
         return {"error": f"the pods of the mons have not ended after {_STOP_SECONDS:g} s"}
-    for service in api.list("Service", f"{_MONS},mon,mon notin ({','.join(given['kept'])})"):
+    for service in api.list(
+        "Service", f"{_MON_SELECTOR},mon,mon notin ({','.join(given['kept'])})"
+    ):
         api.delete("Service", service["metadata"]["name"])
     return {}
 
@@ -152,7 +161,7 @@ def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
     if given["keys"]:
         for secret in reversed(identity.identity_secrets(cluster, given["fsid"], **given["keys"])):
             api.ensure(secret)
-    for body in api.list("Deployment", _OTHERS):
+    for body in api.list("Deployment", _NON_MON_SELECTOR):
         if replicas := body["metadata"].get("annotations", {}).pop(_REPLICAS, ""):
             # An OSD's pod tries only once to fetch its key from the mons. So leave OSDs stopped:
             # the operator starts them when the mons answer.

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _IMAGE = "image.0"
-_OF_SCHEDULING = ("placement", "priority", "requests", "limits", "network", "port", "shared")
+_SCHEDULING_WORDS = ("placement", "priority", "requests", "limits", "network", "port", "shared")
 """Parts of the names of the settings that decide where a pod may run."""
 
 
@@ -38,15 +38,14 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
         if live is None:
             continue
         template = _with_image(live, cluster.image) if _IMAGE in edited else None
-        if obstacle := next_pods.obstacle(
-            live, template, only_scheduling=bool({*edited} - {_IMAGE})
-        ):
+        has_other_edits = bool({*edited} - {_IMAGE})
+        if obstacle := next_pods.obstacle(live, template, only_scheduling=has_other_edits):
             obstacles[daemon] = obstacle._asdict()
     return {"obstacles": obstacles}
 
 
 def _may_change_scheduling(edited: Sequence[str]) -> bool:
-    return any(part in name.lower() for name in edited for part in _OF_SCHEDULING)
+    return any(part in name.lower() for name in edited for part in _SCHEDULING_WORDS)
 
 
 def _with_image(deployment: Mapping[str, Any], image: str) -> dict[str, Any]:

@@ -33,6 +33,7 @@ _QUORUM_SECONDS = 15.0
 
 
 def look() -> dict[str, Any]:
+    """Describe each readable mon store of this node, and list the mons with a damaged store."""
     readable, damaged = [], []
     for data in sorted(_ROOT.glob("mon-*/data")):
         mon = data.parent.name[len("mon-") :]
@@ -46,9 +47,9 @@ def look() -> dict[str, Any]:
 def _describe(mon: str) -> dict[str, Any]:
     with _scratch_copy(mon) as copy:
         view = stores.extract_monmap(copy, f"{copy}/map")
-        commits, osd_epoch = (
-            view.epoch and stores.version(copy, part) for part in ("paxos", "osdmap")
-        )
+        commits = osd_epoch = 0
+        if view.epoch:  # a mon that was never in quorum has epoch 0
+            commits, osd_epoch = stores.version(copy, "paxos"), stores.version(copy, "osdmap")
     return {
         "mon": mon,
         "fsid": view.fsid,
@@ -81,14 +82,18 @@ def keys(mon: str) -> dict[str, Any]:
     They are read from a temporary mon, which runs on a copy of the store and listens on loopback.
     """
     with _scratch_copy(mon) as copy:
-        stores.reduce_to_one(copy, mon, address := private_mon.free_address())
+        address = private_mon.free_address()
+        stores.reduce_to_one(copy, mon, address)
         with private_mon.running(copy, mon, address) as client:
             by_user = cephx_keys.read_all_keys(client)
     return {"mon_key": by_user["mon."], "admin_key": by_user["client.admin"]}
 
 
 def prepare(mon: str, copy: str, *, alone: bool) -> dict[str, Any]:
-    """Copy the store of a stopped mon. With `alone`, take all other mons out of its monmap."""
+    """Back up the store of a stopped mon into the sibling folder named `copy`.
+
+    With `alone`, then take all other mons out of the original store's monmap.
+    """
     if polling.wait_while(lambda: _is_in_use(mon), _SECONDS, 0.5):
         raise HostError(f"mon.{mon} still runs on its node; stop its process there")
     partial = _data(mon).with_name("unfinished-copy")

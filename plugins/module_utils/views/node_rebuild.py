@@ -58,10 +58,12 @@ def take(start: int, piece: str) -> dict[str, Any]:
 
 
 def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str, Any]:
+    """Build a mon's store from the exported OSD maps. An old store is renamed to `copy`."""
     data = ROOT / f"mon-{mon}" / "data"
     with host_state.scratch_folder(ROOT) as scratch:
         sources = rebuild.sources_from({**given, "mon": mon}, data, scratch)
-        notes = rebuild.complete(_MAPS, new := scratch / "new", mon, addrs, sources)[1]
+        new = scratch / "new"
+        notes = rebuild.complete(_MAPS, new, mon, addrs, sources)[1]
         stores.chown_and_sync(new)
         data.parent.mkdir(exist_ok=True)
         if data.exists():

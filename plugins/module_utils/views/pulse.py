@@ -14,18 +14,27 @@ from ..kubernetes.clients import client_conf
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_RESTLESS = ("epoch", "num_remapped_pgs")
+_IGNORED_OSDMAP_FIELDS = ("epoch", "num_remapped_pgs")
+"""These fields change all the time, and do not affect the budgets."""
 
 
 def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the summary under the key `cluster`. It is None if the mons do not answer."""
+    """Return the summary under the key `cluster`. It is None if the mons do not answer.
+
+    `parameters["stored"]` has the Secrets and the ConfigMap that are needed to connect. In the
+    summary, `hosts` has the stored requests for hosts, such as a maintenance.
+    """
     identity, _mons = client_conf.load_and_write_conf(client_conf.Stored(parameters["stored"]))
     try:
         with ceph_client.CephClient(name=identity.user, timeout=parameters["timeout"]) as client:
             status = client.command("status")
-            hosts = client.command("config-key dump", key=f"{intents.PREFIX}host/")
+            host_requests = client.command("config-key dump", key=f"{intents.PREFIX}host/")
     except ceph_client.CephError:
         return {"cluster": None}
-    osds = {name: value for name, value in status["osdmap"].items() if name not in _RESTLESS}
+    osds = {
+        name: value
+        for name, value in status["osdmap"].items()
+        if name not in _IGNORED_OSDMAP_FIELDS
+    }
     osds["flagged"] = status["health"]["checks"].get("OSD_FLAGS", {}).get("summary")
-    return {"cluster": {"osds": osds, "pgmap": status["pgmap"], "hosts": hosts}}
+    return {"cluster": {"osds": osds, "pgmap": status["pgmap"], "hosts": host_requests}}

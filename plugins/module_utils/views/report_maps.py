@@ -40,13 +40,14 @@ def read(answers: Json, crush: CrushMap) -> Maps:
         for pool in dump["pools"]
     }
     classes = sorted({*crush.classes.values()} - {""})
-    bare = Maps(dump, crush, classes, pools, sizes(answers, crush), {})
+    maps_without_pgs = Maps(dump, crush, classes, pools, sizes(answers, crush), {})
     if listed := maps.parse_pgs(answers.get("pg ls", "")):
         pgs = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
     else:
-        pgs = _computed(bare, report, stats)
+        pgs = _computed(maps_without_pgs, report, stats)
     with_pgs = replace(
-        bare, pools={pool_id: replace(pools[pool_id], pgs=pgs[pool_id]) for pool_id in pools}
+        maps_without_pgs,
+        pools={pool_id: replace(pools[pool_id], pgs=pgs[pool_id]) for pool_id in pools},
     )
     return replace(with_pgs, used=measured(answers) or _estimated(with_pgs, report))
 
@@ -79,8 +80,10 @@ def _raw_bytes_by_pool(report: Json) -> Counter[int]:
         if pool["pool"] in stats
     }
     used, all_nominal = (total.get("kb_used_data") or total["kb_used"]) << 10, sum(nominal.values())
-    most = min(used, _MOST_AMPLIFICATION * all_nominal)
-    return Counter({number: most * size // (all_nominal or 1) for number, size in nominal.items()})
+    bytes_in_pools = min(used, _MOST_AMPLIFICATION * all_nominal)
+    return Counter(
+        {number: bytes_in_pools * size // (all_nominal or 1) for number, size in nominal.items()}
+    )
 
 
 def stored_bytes(stats: Json) -> int:
@@ -92,10 +95,10 @@ def sizes(answers: Json, crush: CrushMap) -> dict[int, int]:
     if nodes := answers.get("osd df", {}).get("nodes"):
         return {node["id"]: node["kb"] << 10 for node in nodes if node["kb"]}
     report = answers["report"]
-    inside = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
-    listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in inside)
+    in_osds = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
+    listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in in_osds)
     known = {osd["id"]: size for osd in listed if (size := _size_of_devices(osd))}
-    weights = {osd: crush.weights[osd] for osd in inside - known.keys() if crush.weights.get(osd)}
+    weights = {osd: crush.weights[osd] for osd in in_osds - known.keys() if crush.weights.get(osd)}
     bytes_per_weight = _bytes_per_weight(report, known, weights)
     return {**known, **{osd: int(weight * bytes_per_weight) for osd, weight in weights.items()}}
 
@@ -127,6 +130,7 @@ def _bytes_per_weight(report: Json, known: Mapping[int, int], weights: Mapping[i
 
 
 def measured(answers: Json) -> dict[int, int]:
+    """Return the used bytes of each OSD from `osd df`, or {} if that output is missing."""
     nodes = answers.get("osd df", {}).get("nodes", ())
     return {node["id"]: node["kb_used"] << 10 for node in nodes if node["kb"]}
 
@@ -136,15 +140,17 @@ def _listed(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
     return (listed.get(name, maps.UNKNOWN) for name in names)
 
 
-def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, list[Pg]]:
+def _computed(
+    maps_without_pgs: Maps, report: Json, stats: Mapping[int, Json]
+) -> dict[int, list[Pg]]:
     """Compute the PGs of each pool, for a report that comes without `pg ls`.
 
     Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
-    future, pgs = Future(bare), {}
-    temporary = {entry["pgid"]: entry["osds"] for entry in bare.dump["pg_temp"]}
+    future, pgs = Future(maps_without_pgs), {}
+    temporary = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
     state = "recovering" if recovering(report) else "active"
-    for number, pool in bare.pools.items():
+    for number, pool in maps_without_pgs.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
         up = [_alive(osds, pool, future) for osds in future.places(number)]
         acting = (temporary.get(maps.pg_name(number, seed)) for seed in range(len(up)))
@@ -160,6 +166,7 @@ def recovering(report: Json) -> int:
 
 
 def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
+    """Drop the OSDs that are down from a PG's list. An erasure-coded pool gets holes there."""
     if future.down.isdisjoint(osds):
         return osds
     shards = [HOLE if osd in future.down else osd for osd in osds]
@@ -191,8 +198,9 @@ def _estimated(maps: Maps, report: Json) -> dict[int, int]:
     totals = report.get("osd_sum_by_class", {})
     osds_by_class: dict[str, list[int]] = defaultdict(list)
     has_all_classes = all(maps.crush.classes.get(osd) in totals for osd in maps.sizes)
-    for osd in (osd for osd in maps.sizes if maps.osds[osd]["up"]):
-        osds_by_class[maps.crush.classes[osd] if has_all_classes else ""].append(osd)
+    for osd in maps.sizes:
+        if maps.osds[osd]["up"]:
+            osds_by_class[maps.crush.classes[osd] if has_all_classes else ""].append(osd)
     for device_class, osds in osds_by_class.items():
         total = totals.get(device_class, report["osd_sum"])
         used = sum(maps.sizes[osd] for osd in osds) * total["kb_used"] / (total["kb"] or 1)

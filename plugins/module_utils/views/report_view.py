@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_OF_AUDIT = ("auth_", "cephx_", "osd_memory_target")
+_AUDITED_OPTION_PREFIXES = ("auth_", "cephx_", "osd_memory_target")
 
 
 class Report:
@@ -69,9 +69,11 @@ class Report:
             if option["section"] == section
         }
         answer = losses.Losses(self._maps, {**losses.OPTIONS, **stored}).answer(question)
-        for loss in () if "pg ls" in self._answers else answer["losses"]:
-            most = report_maps.recovering(self._report)
-            loss["recovering_pgs"] = min(loss["recovering_pgs"], most)
+        if "pg ls" not in self._answers:
+            # Any PG was assumed to be recovering. Cap that at the number in the report.
+            for loss in answer["losses"]:
+                reported = report_maps.recovering(self._report)
+                loss["recovering_pgs"] = min(loss["recovering_pgs"], reported)
         return {**answer, "estimate": self.estimate}
 
     @cached_property
@@ -119,9 +121,9 @@ class Report:
         for osd, kind in crush.classes.items():
             weight = crush.weights.get(osd, 0) / ONE
             yield {"id": osd, "type": "osd", "device_class": kind, "crush_weight": weight}
-        for bucket in (
-            candidate for candidate in crush.buckets.values() if "~" not in candidate["name"]
-        ):
+        for bucket in crush.buckets.values():
+            if "~" in bucket["name"]:  # the shadow bucket of a device class
+                continue
             children = [item["id"] for item in bucket["items"]]
             yield {**bucket, "type": bucket["type_name"], "children": children}
 
@@ -173,7 +175,7 @@ class Report:
             return {
                 option["name"]: option["value"]
                 for option in local
-                if option["name"].startswith(_OF_AUDIT)
+                if option["name"].startswith(_AUDITED_OPTION_PREFIXES)
             }
         return {}
 
