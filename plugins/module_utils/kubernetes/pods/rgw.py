@@ -204,8 +204,10 @@ def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] |
 
 def mounted_certificate_secret(pod: Mapping[str, Any]) -> str:
     """Return the name of the TLS Secret that a gateway's pod has mounted, or ""."""
-    volumes = (volume for volume in pod["spec"].get("volumes") or () if volume["name"] == _TLS)
-    return str((next(volumes, {}).get("secret") or {}).get("secretName", ""))
+    for volume in pod["spec"].get("volumes") or ():
+        if volume["name"] == _TLS and "secret" in volume:
+            return str(volume["secret"]["secretName"])
+    return ""
 
 
 def _tls_secret_name(gateway: Mapping[str, Any]) -> str:
