@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from orchestrator.audit.findings import Finding, Severity
 from orchestrator.model.derived import grouped
 
-_QUANTITY = re.compile(r"(?<![\w./-])\d[\d.,]{0,24}+(?![\w/-])(?: [KMGTPE]?i?B\b| \w{1,20}+)?")
+_QUANTITY = re.compile(r"(?<![\w./-])\d[\d.,]{0,24}(?![\w/-])(?: \w{1,20})?")
 """A number with its unit or noun, such as `1.5 TiB`. The number in `osd.3` is a part of a name."""
 
 

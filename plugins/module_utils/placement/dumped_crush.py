@@ -1,10 +1,11 @@
 """A CRUSH map from its JSON dump, as found in `ceph report`. It needs no program of Ceph.
 
-Only for the steps of MSR rules, the dump is converted to text, compiled and given to crushtool.
+For crushtool, the dump is converted to text. MSR rules need it, and huge pools are faster with it.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -101,9 +102,17 @@ class DumpedCrush(CrushMap):
             replicas_so_far = sum(size * len(mapped) for *__, size, mapped in (*self._mapped, key))
             mapper = Mapper(self.dump, pool, remembers=replicas_so_far <= _REMEMBERED_REPLICAS)
             inputs = _inputs(pool, seeds)
-            self._mapped[key] = _Mapping(mapper, inputs, mapper.places(inputs, self._reweights))
+            places = self._by_crushtool(pool, seeds) or mapper.places(inputs, self._reweights)
+            self._mapped[key] = _Mapping(mapper, inputs, places)
             mapper.remembers = True  # from now on it only maps the PGs of lost OSDs
         return self._mapped[key]
+
+    def _by_crushtool(self, pool: Json, seeds: range) -> list[list[int]] | None:
+        """Map a huge pool with crushtool, if that is installed. The result is the same."""
+        if len(seeds) * pool["size"] > _REMEMBERED_REPLICAS:
+            with suppress(HostError):
+                return super().places(pool, seeds, self._reweights)
+        return None
 
     @cached_property
     def compiled(self) -> bytes:  # type: ignore[override]
