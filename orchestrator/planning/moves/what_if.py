@@ -337,7 +337,8 @@ class LossEvaluator:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
-        damage = replace(damage, doubt=self.rules.damage_today or estimate)
+        doubt = ", and ".join(filter(None, (self.rules.damage_today, estimate)))
+        damage = replace(damage, doubt=doubt)
         return self.verdict(parts, _as_possible(damage) if estimate else damage)
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
