@@ -1,4 +1,10 @@
-"""Plans one Ansible run for all child resources of a CephCluster, such as CephBlockPools."""
+"""Plans one Ansible run for all child resources of a CephCluster, such as CephBlockPools.
+
+Each kind of resource has its own planner, which returns an `ObjectPlan`. This module calls them and
+merges their plans into one step. In a plan, `changes` are made by the next step, `later` has those
+that must wait, and `blocked` says what cannot be done. A change's `loss` describes data that is
+lost, such as the contents of a pool that has to be created again.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -59,12 +65,15 @@ def _without_impossible_pools(
     """Block the resources of a new cluster whose pools need more OSDs than it will have."""
     crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
     checked = first_pools.check(first_pools.described(wanted), crush_map)
-    refused = {reason.object for reason in checked.blocked}
+    refused_resources = {reason.object for reason in checked.blocked}
     return [
         checked,
         *(
             replace(
-                part, changes=tuple(line for line in part.changes if line.object not in refused)
+                part,
+                changes=tuple(
+                    change for change in part.changes if change.object not in refused_resources
+                ),
             )
             for part in planned
         ),
@@ -104,15 +113,16 @@ def _proposal(
     )
 
 
-def _loss_notices(work: ObjectStep | None, wanted: Objects, facts: Facts) -> tuple[Reason, ...]:
-    recorded = losses.recorded(facts.cluster)
-    owners = dict.fromkeys(
-        kind.label(child)
-        for kind in (CHILDREN if recorded else ())
-        for child in wanted.of(kind.name)
-    )
-    earlier = (loss for owner in owners for loss in recorded.get(owner, ()))
-    return losses.notices(losses.planned(work.changes if work else ()), earlier)
+def _loss_notices(step: ObjectStep | None, wanted: Objects, facts: Facts) -> tuple[Reason, ...]:
+    """Warn about the data losses of this step, and about those that earlier runs recorded."""
+    recorded_by_owner = losses.recorded(facts.cluster)
+    earlier_losses = []
+    if recorded_by_owner:
+        owners = dict.fromkeys(
+            kind.label(child) for kind in CHILDREN for child in wanted.of(kind.name)
+        )
+        earlier_losses = [loss for owner in owners for loss in recorded_by_owner.get(owner, ())]
+    return losses.notices(losses.planned(step.changes if step else ()), earlier_losses)
 
 
 def placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
@@ -136,7 +146,10 @@ def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:
 
 
 def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
-    """Plan one kind, and note which resource causes each data loss. The default is the first."""
+    """Plan one kind, and add to each data loss the resource that it belongs to.
+
+    A change that names no resource counts for the first resource of the kind.
+    """
     planned, children = kind.plan(wanted, view), wanted.of(kind.name)
     if not losses.planned(planned.changes):
         return planned

@@ -36,9 +36,10 @@ def notices(kind: Kind, child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
 
 
 def _of_filesystem(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
-    files = _files(facts)
-    if (tree := files.trees.get(name)) and tree.sender:
-        yield f"the cluster {tree.sender} that mirrors into it (first remove the peer there)"
+    """Yield the mirroring clusters, NFS exports and Ceph users that need the filesystem."""
+    files = _filesystem_facts(facts)
+    if (contents := files.trees.get(name)) and contents.sender:
+        yield f"the cluster {contents.sender} that mirrors into it (first remove the peer there)"
     elif name in files.tree_errors:
         yield f"any cluster that mirrors into it (unknown: {files.tree_errors[name]})"
     yield from _peers(Target(FILESYSTEM, name), facts)
@@ -54,15 +55,20 @@ def _of_group(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
 
 def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     pool, _, namespace = name.partition("/")
-    if Target(POOL, pool, namespace).record(facts):
-        yield f"the clusters that take part in the {Target(POOL, pool, namespace).subject}"
-    yield from _users(facts, f"pool={pool}", *([f"namespace={namespace}"] if namespace else []))
+    mirroring = Target(POOL, pool, namespace)
+    if mirroring.record(facts):  # we have turned mirroring on
+        yield f"the clusters that take part in the {mirroring.subject}"
+    restrictions = [f"pool={pool}"]
+    if namespace:
+        restrictions.append(f"namespace={namespace}")
+    yield from _users(facts, *restrictions)
 
 
 def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
-    ours = exports.records(name, facts)
+    """Yield the exports of a CephNFS that we did not create, even if we took them over."""
+    our_export_markers = exports.records(name, facts)
     for path in NfsState(name, facts).exports:
-        if path not in ours or ours[path].startswith(TAKEN_PREFIX):
+        if path not in our_export_markers or our_export_markers[path].startswith(TAKEN_PREFIX):
             yield f"export {path} of {name}"
 
 
@@ -73,6 +79,7 @@ def _of_mirror_daemons(kind: str, _name: str, _child: Child[Any], facts: Facts) 
 
 
 def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
+    """Yield the other claims with access to the claim's bucket, and its notifications."""
     binding = bindings.existing(claim, facts)
     if binding is None or binding.retain or binding.granted:
         return  # the bucket is not deleted
@@ -85,13 +92,14 @@ def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
 
 
 def _of_zone(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    """Yield the other zones of the zone's group. `realm.members` maps each zone to its group."""
     for realm in facts.cluster.realms.values() if facts.cluster else ():
         for peer, group in sorted(realm.members.items()):
             if name in realm.zones and peer != name and group == realm.members[name]:
                 yield f"the peer zone {peer}"
 
 
-def _files(facts: Facts) -> Files:
+def _filesystem_facts(facts: Facts) -> Files:
     return facts.cluster.files if facts.cluster else Files()
 
 
@@ -99,22 +107,25 @@ def _peers(target: Target, facts: Facts) -> Iterator[str]:
     return (f"the mirror peer {peer.secret}" for peer in target.record(facts).peers)
 
 
-def _exports(filesystem: str, below: str, facts: Facts) -> Iterator[str]:
-    if why := _files(facts).nfs_error:
+def _exports(filesystem: str, directory: str, facts: Facts) -> Iterator[str]:
+    """Yield the NFS exports of a filesystem at or below `directory`. "" stands for its root."""
+    if why := _filesystem_facts(facts).nfs_error:
         yield f"any NFS export of it (unknown: {why})"
-    for name, nfs in _files(facts).nfs.items():
+    for name, nfs in _filesystem_facts(facts).nfs.items():
         for path, export in nfs.exports.items():
-            if export.filesystem == filesystem and f"{export.path}/".startswith(f"{below}/"):
+            if export.filesystem == filesystem and f"{export.path}/".startswith(f"{directory}/"):
                 yield f"export {path} of {name}"
 
 
 def _users(facts: Facts, *restrictions: str) -> Iterator[str]:
     """Yield the users whose caps contain all these words, except the users of NFS exports."""
-    listed = (export for nfs in _files(facts).nfs.values() for export in nfs.exports.values())
-    of_exports = {export.user for export in listed}
+    all_exports = (
+        export for nfs in _filesystem_facts(facts).nfs.values() for export in nfs.exports.values()
+    )
+    export_users = {export.user for export in all_exports}
     for user in facts.cluster.auth if facts.cluster else ():
         words = re.split(r"[\s,;]", re.sub("[\"']", "", " ".join(user.caps.values())))
-        if user.entity not in of_exports and set(restrictions) <= set(words):
+        if user.entity not in export_users and set(restrictions) <= set(words):
             yield f"user {user.entity}"
 
 

@@ -2,6 +2,10 @@
 
 If a manifest sets any other field, the user gets a warning. So a new field cannot be ignored
 silently. The field paths are relative to `spec`, and `[]` stands for any element of a list.
+
+The fields in `everywhere` work on hosts and in Kubernetes, and those in `in_pods` only in
+Kubernetes. For a field in `in_plan`, the planner reports itself if it has no effect. `given` maps a
+field to the one value that causes no warning, because we always behave that way.
 """
 
 from orchestrator.model.manifest.support import FieldEffects

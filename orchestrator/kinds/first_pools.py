@@ -46,11 +46,15 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
         if (wanted := device.wanted)
         for _ in range(wanted.osds_per_device)
     ]
-    return [
-        Osd(id=OsdId(number), uuid="", up=True, in_=True, host=host, device_class=device_class)
-        for number, (host, given, rotational) in enumerate(disks)
-        for device_class in ([given] if given else ["hdd"] if rotational else ["ssd", "nvme"])
-    ]
+    osds = []
+    for number, (host, manifest_class, rotational) in enumerate(disks):
+        default_classes = ["hdd"] if rotational else ["ssd", "nvme"]
+        classes = [manifest_class] if manifest_class else default_classes
+        osds += [
+            Osd(id=OsdId(number), uuid="", up=True, in_=True, host=host, device_class=device_class)
+            for device_class in classes
+        ]
+    return osds
 
 
 def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:

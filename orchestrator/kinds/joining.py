@@ -31,9 +31,12 @@ def merge_variables(
     If several plans set the same list variable, the lists are concatenated.
     """
     joined: dict[Name, dict[str, Any]] = {}
-    for name, given in (pair for variable_set in variable_sets for pair in variable_set.items()):
-        merged = joined.setdefault(name, {})
-        for variable, value in given.items():
-            more = isinstance(value, list) and variable in merged
-            merged[variable] = [*merged[variable], *value] if more else value
+    for variable_set in variable_sets:
+        for name, variables in variable_set.items():
+            merged = joined.setdefault(name, {})
+            for variable, value in variables.items():
+                if isinstance(value, list) and variable in merged:
+                    merged[variable] = [*merged[variable], *value]
+                else:
+                    merged[variable] = value
     return joined

@@ -13,7 +13,10 @@ from orchestrator.model.facts import AuthEntity, Cluster, Facts, Filesystem, Poo
 
 @derived
 def secrets(facts: Facts) -> Mapping[str, Mapping[str, str]]:
-    """Return the digests of the values in `ceph_secrets`, by the Secret's name and key."""
+    """Return the digests of the values in users' Secrets, by the Secret's name and key.
+
+    On hosts, the Secrets are in the inventory variable `ceph_secrets`.
+    """
     return {name: keys for host in facts.hosts.values() for name, keys in host.secrets.items()}
 
 
@@ -62,9 +65,9 @@ def _sorted_records(cluster: Cluster | None) -> Sequence[str]:
     return sorted(cluster.made or ()) if cluster else ()
 
 
-def _with_prefix(prefix: str, in_order: Sequence[str]) -> Sequence[str]:
-    end = bisect_right(in_order, prefix, key=lambda name: name[: len(prefix)])
-    return in_order[bisect_left(in_order, prefix) : end]
+def _with_prefix(prefix: str, sorted_names: Sequence[str]) -> Sequence[str]:
+    end = bisect_right(sorted_names, prefix, key=lambda name: name[: len(prefix)])
+    return sorted_names[bisect_left(sorted_names, prefix) : end]
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:

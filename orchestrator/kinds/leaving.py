@@ -4,6 +4,10 @@ The user must list each resource in the command. We delete only resources that w
 
 Removing a resource from the manifest does not delete it, because an editing mistake must never
 destroy data. The plan then only shows the delete command in a notice.
+
+Each `Kind` supplies the functions that are used here: `made` lists the resources that we created,
+`remove` plans the removal of one, and `called` gives its name in Ceph. `needed_by` maps each
+dependent kind to its field that refers to this kind.
 """
 
 from collections.abc import Iterator, Sequence
@@ -48,10 +52,12 @@ def deletable_resources(wanted: Objects, facts: Facts) -> Children:
     These are the resources in the manifest and those that we created earlier. Kinds that cannot be
     deleted are left out.
     """
-    listed = {kind_and_ceph_name(child): child for child in created_resources(facts)}
-    names = {kind.name for kind in DELETABLE}
-    described = (child for child in wanted.children if child.key.kind in names)
-    return tuple({**listed, **{kind_and_ceph_name(child): child for child in described}}.values())
+    resources = {kind_and_ceph_name(child): child for child in created_resources(facts)}
+    deletable_kinds = {kind.name for kind in DELETABLE}
+    for child in wanted.children:
+        if child.key.kind in deletable_kinds:
+            resources[kind_and_ceph_name(child)] = child  # the manifest's version wins
+    return tuple(resources.values())
 
 
 def report_unlisted(inputs: Inputs) -> Proposal:
@@ -73,7 +79,7 @@ def report_unlisted(inputs: Inputs) -> Proposal:
 def _unlisted_notice(labels: Sequence[str]) -> Reason:
     text = (
         f"{len(labels)} resources are no longer in the manifest, and stay in Ceph. To delete them"
-        if labels[1:]
+        if len(labels) > 1
         else f"{labels[0]} is no longer in the manifest, and stays in Ceph. To delete it"
     )
     text += f", run `orchestrator delete {' '.join(labels)}` with the same -f and -i"
@@ -119,8 +125,10 @@ def _deletion_rank(name: str) -> int:
     The result is 0 if nothing depends on the kind. Otherwise it is higher than the numbers of all
     dependent kinds. For example, a CephObjectStore is deleted before its CephObjectZone.
     """
-    others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
-    return max((1 + _deletion_rank(other) for other in others), default=0)
+    dependent_kinds = (
+        dependent for kind in CHILDREN if kind.name == name for dependent in kind.needed_by
+    )
+    return max((1 + _deletion_rank(dependent) for dependent in dependent_kinds), default=0)
 
 
 def _removal_plan(child: Child[Any], facts: Facts) -> ObjectPlan:
@@ -168,6 +176,6 @@ def _refuse_if_depended_on(
 
 
 def _still_in_manifest_notice(labels: Sequence[str]) -> Reason:
-    verb, it = ("are", "them") if labels[1:] else ("is", "it")
+    verb, it = ("are", "them") if len(labels) > 1 else ("is", "it")
     text = f"{', '.join(labels)} {verb} still in the manifest: the next run makes {it} again, "
     return Reason(code="StillInManifest", message=f"{text}and empty. Remove {it} there too")

@@ -15,6 +15,7 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 
 OWNER = "bucketOwner"
 OF_USER = ("maxObjects", "maxSize")
+"""The keys that set the quotas of the claim's S3 user. `OF_BUCKET` has those for its bucket."""
 OF_BUCKET = (
     "bucketMaxObjects",
     "bucketMaxSize",
@@ -61,7 +62,7 @@ def _owner(text: str) -> str:
     return text
 
 
-def _place(text: str) -> str:
+def _placement_name(text: str) -> str:
     if text and not re.fullmatch(placements.NAME, text):
         raise ValueError("it may only have letters, digits, and any of . _ -")
     return text
@@ -74,6 +75,7 @@ def _one_of(choices: tuple[str, ...], text: str) -> str:
 
 
 def _retention(text: str) -> str:
+    """Convert a text such as "GOVERNANCE 30d" to the XML of S3's default retention."""
     parts = _RETENTION.fullmatch(text)
     if not parts or int(parts[2]) > _PERIODS[parts[3]][1]:
         raise ValueError(
@@ -93,7 +95,7 @@ _CONVERTERS: Mapping[str, Callable[[str], int | str]] = {
     "bucketPolicy": _policy,
     "bucketLifecycle": _lifecycle,
     OWNER: _owner,
-    **dict.fromkeys(OF_PLACE, _place),
+    **dict.fromkeys(OF_PLACE, _placement_name),
     BUCKET_VERSIONING: partial(_one_of, (ENABLED, "Suspended")),
     BUCKET_LOCK: partial(_one_of, (ENABLED,)),
     BUCKET_RETENTION: _retention,

@@ -98,6 +98,7 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def _asks_for(claim: Claim, binding: Binding) -> bool:
+    """Return whether a re-created claim asks for the bucket of its predecessor's binding."""
     spec = claim.spec
     if spec.bucket_name or claim.deleting:  # deleting an unbound claim must destroy nothing
         return spec.bucket_name == binding.bucket
@@ -113,22 +114,30 @@ def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
             yield namespace, name, binding
 
 
-def new(claim: Claim, asked: BucketClass, facts: Facts) -> Binding:
+def new(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
     """Choose the bucket and the user for a claim that is not bound yet."""
     owner = claim.spec.additional_config.get(additional_config.OWNER, "")
     generated = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
-    bucket = asked.bucket or claim.spec.bucket_name or generated
-    earlier = None if asked.bucket else retained(claim, asked.store, bucket, facts)
+    bucket = storage_class.bucket or claim.spec.bucket_name or generated
+    retained_binding = (
+        None if storage_class.bucket else retained(claim, storage_class.store, bucket, facts)
+    )
+    if owner:
+        user = owner
+    elif retained_binding and retained_binding.own_user:
+        user = retained_binding.user  # the user of a deleted claim still owns this bucket
+    else:
+        user = names.user_name(claim)
     return Binding(
-        store=asked.store,
+        store=storage_class.store,
         bucket=bucket,
-        user=owner or (earlier.user if earlier and earlier.own_user else names.user_name(claim)),
-        storage_class=asked.name,
-        granted=bool(asked.bucket),
+        user=user,
+        storage_class=storage_class.name,
+        granted=bool(storage_class.bucket),
         own_user=not owner,
-        retain=asked.reclaim_policy != "Delete",
-        region=asked.region,
-        config=earlier.config if earlier else {},
+        retain=storage_class.reclaim_policy != "Delete",
+        region=storage_class.region,
+        config=retained_binding.config if retained_binding else {},
     )
 
 
@@ -164,13 +173,12 @@ def _of_object_bucket(object_bucket: ObjectBucket, storage_class: BucketClass | 
        only if this user owns it.
     """
     user = object_bucket.state["cephUser"]
-    own_user = user.startswith(OBC_USER_PREFIXES) and not object_bucket.state.get(
-        additional_config.OWNER
-    )
+    has_bucket_owner = bool(object_bucket.state.get(additional_config.OWNER))
+    own_user = user.startswith(OBC_USER_PREFIXES) and not has_bucket_owner
     guessed = storage_class.bucket == object_bucket.bucket if storage_class else not own_user
+    store_of_class = storage_class.store if storage_class else ""
     return Binding(
-        store=object_bucket.state.get("objectStoreName")
-        or (storage_class.store if storage_class else ""),
+        store=object_bucket.state.get("objectStoreName") or store_of_class,
         bucket=object_bucket.bucket,
         user=user,
         storage_class=object_bucket.storage_class,

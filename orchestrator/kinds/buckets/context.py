@@ -3,6 +3,9 @@
 Once a claim is bound, we read its bucket and its user only from the StorageClass and the
 ObjectBucket. We trust these two objects because only an admin can edit them. A tenant can edit the
 claim, the Secret and the ConfigMap.
+
+`Raw` is a Kubernetes object as a dict. `Surroundings` has the operator's settings, and looks up
+other objects: in Kubernetes, or else in the manifest file.
 """
 
 import hashlib
@@ -87,14 +90,13 @@ def cluster_namespace(claim: Raw, surroundings: Surroundings) -> str:
         return ""
     named = _named_object_bucket(claim, surroundings)
     object_bucket = named if named and is_bound_to(named, claim) else None
-    if bound := text_at(object_bucket, "spec", "additionalState", "objectStoreNamespace"):
-        return bound
+    if store_namespace := text_at(object_bucket, "spec", "additionalState", "objectStoreNamespace"):
+        return store_namespace
     storage_class = _storage_class(claim, surroundings)
     if storage_class is None or not storage_class.is_for_ceph:
         return ""
-    return storage_class.namespace or storage_class.provisioner.removesuffix(
-        names.PROVISIONER
-    ).rstrip(".")
+    provisioner_prefix = storage_class.provisioner.removesuffix(names.PROVISIONER).rstrip(".")
+    return storage_class.namespace or provisioner_prefix
 
 
 def is_new_and_unserved(claim: Raw, surroundings: Surroundings) -> bool:
@@ -114,8 +116,10 @@ def read(claim: Raw, surroundings: Surroundings) -> Context:
     storage_class = _storage_class(claim, surroundings)
     if not surroundings.platform.stores_objects:
         return Context(settings=surroundings.settings, storage_class=storage_class)
-    place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    existing = {kind: surroundings.get(kind, *place) for kind in ("Secret", "ConfigMap")}
+    namespace_and_name = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
+    existing = {
+        kind: surroundings.get(kind, *namespace_and_name) for kind in ("Secret", "ConfigMap")
+    }
     owned = {kind: raw for kind, raw in existing.items() if raw and is_owned(raw, claim)}
     existing["ObjectBucket"] = named = _named_object_bucket(claim, surroundings)
     if named and is_bound_to(named, claim):
@@ -145,24 +149,33 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
     the bucket that it asks for.
     """
     reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
-    same = {name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)}
+    matching_fields = {
+        name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)
+    }
     bucket = text_at(object_bucket, "spec", "endpoint", "bucketName")
     spec = texts_at(claim, "spec")
-    restored = bool(bucket) and bucket == spec.get("bucketName")
+    asks_for_bucket = bool(bucket) and bucket == spec.get("bucketName")
     if not (spec.get("bucketName") or meta.get("deletionTimestamp")):
-        granted = text_at(object_bucket, "spec", "additionalState", "granted") == "true"
+        bucket_preexisted = text_at(object_bucket, "spec", "additionalState", "granted") == "true"
         generated = names.could_be_generated(bucket, spec.get("generateBucketName", ""))
         storage_class = text_at(object_bucket, "spec", "storageClassName")
-        restored = storage_class == spec.get("storageClassName") and (granted or generated)
-    of_ceph = text_at(object_bucket, "spec", "additionalState", "cephUser")
-    return bool(of_ceph) and {"namespace", "name"} <= same and ("uid" in same or restored)
+        asks_for_bucket = storage_class == spec.get("storageClassName") and (
+            bucket_preexisted or generated
+        )
+    ceph_user = text_at(object_bucket, "spec", "additionalState", "cephUser")
+    return (
+        bool(ceph_user)
+        and {"namespace", "name"} <= matching_fields
+        and ("uid" in matching_fields or asks_for_bucket)
+    )
 
 
 def _named_object_bucket(claim: Raw, surroundings: Surroundings) -> Raw | None:
+    """Return the ObjectBucket that is named after the claim. It may belong to another claim."""
     if not surroundings.platform.stores_objects:
         return None
-    place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    return surroundings.get("ObjectBucket", "", names.object_bucket_name(*place))
+    namespace_and_name = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
+    return surroundings.get("ObjectBucket", "", names.object_bucket_name(*namespace_and_name))
 
 
 def _storage_class(claim: Raw, surroundings: Surroundings) -> BucketClass | None:
@@ -216,6 +229,10 @@ def _variables(data: Mapping[str, str]) -> dict[str, str]:
 
 
 def _has_keys(secret: Raw | None) -> bool:
+    """Return whether the Secret has both S3 keys, and they match its digest if it has one."""
     values = [_data(secret).get(name, "") for name in KEYS]
-    written = text_at(secret, "metadata", "annotations", DIGEST_ANNOTATION)
-    return all(values) and written in {"", hashlib.sha256(json.dumps(values).encode()).hexdigest()}
+    stored_digest = text_at(secret, "metadata", "annotations", DIGEST_ANNOTATION)
+    return all(values) and stored_digest in {
+        "",
+        hashlib.sha256(json.dumps(values).encode()).hexdigest(),
+    }

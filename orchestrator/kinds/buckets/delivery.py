@@ -2,6 +2,8 @@
 
 Applications get these values as seven variables. In Kubernetes, a Secret and a
 ConfigMap hold the variables. On hosts, a file holds them.
+
+A `Binding` is what we have stored about the claim: its store, bucket, S3 user and address.
 """
 
 import re
@@ -82,25 +84,26 @@ def _plan_objects(
 
 
 def _outdated_kinds(claim: Claim, binding: Binding, *, new_keys: bool) -> Iterator[str]:
+    """Yield the kinds of the objects to write. "spec" is the claim's own `objectBucketName`."""
     context = context_of(claim)
     if new_keys or not context.has_keys:
         yield "Secret"
     wanted = variables(binding)
-    if any(context.config_map.get(f"BUCKET_{n}") != wanted[f"BUCKET_{n}"] for n in _COMPARED):
+    if any(context.config_map.get(name) != wanted[name] for name in _COMPARED):
         yield "ConfigMap"
     object_bucket = context.object_bucket
-    expected = (binding.host, binding.port, dict(claim.spec.additional_config), "Bound")
     if (
         not object_bucket
-        or (object_bucket.host, object_bucket.port, object_bucket.config, object_bucket.phase)
-        != expected
+        or (object_bucket.host, object_bucket.port) != (binding.host, binding.port)
+        or object_bucket.config != dict(claim.spec.additional_config)
+        or object_bucket.phase != "Bound"
     ):
         yield "ObjectBucket"
     elif not claim.spec.object_bucket_name:
         yield "spec"
 
 
-_COMPARED = ("HOST", "NAME", "PORT")
+_COMPARED = ("BUCKET_HOST", "BUCKET_NAME", "BUCKET_PORT")
 """The `BUCKET_*` variables that are compared to detect a change.
 
 The region is left out, because different releases of Rook write different regions.
@@ -110,9 +113,12 @@ The region is left out, because different releases of Rook write different regio
 def _object_input(
     claim: Claim, binding: Binding, facts: Facts, outdated: list[str]
 ) -> dict[str, Any]:
+    """Return the input with which Ansible writes the claim's Kubernetes objects."""
     context = context_of(claim)
-    usual = f"{facts.namespace}.{names.PROVISIONER}"
-    provisioner = context.storage_class.provisioner if context.storage_class else usual
+    default_provisioner = f"{facts.namespace}.{names.PROVISIONER}"
+    provisioner = (
+        context.storage_class.provisioner if context.storage_class else default_provisioner
+    )
     return {
         "claim": names.qualified(claim),
         "uid": claim.uid,
@@ -132,15 +138,17 @@ def _object_input(
 
 
 def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool) -> Delivery:
-    wanted, key = _file_hosts(claim, facts), names.qualified(claim)
-    usable = [name for name in wanted if name in facts.hosts and facts.hosts[name].reachable]
-    file_digests = {name: facts.hosts[name].bucket_files.get(key) for name in usable}
+    wanted_hosts, key = _file_hosts(claim, facts), names.qualified(claim)
+    reachable_hosts = [
+        name for name in wanted_hosts if name in facts.hosts and facts.hosts[name].reachable
+    ]
+    file_digests = {name: facts.hosts[name].bucket_files.get(key) for name in reachable_hosts}
     outdated = [
         name for name, digest in file_digests.items() if not digest or digest != binding.file
     ]
     reason = f"applications read there how to reach bucket {binding.bucket}"
-    removals = _file_removals(claim, facts, wanted)
-    written = (
+    removals = _file_removals(claim, facts, wanted_hosts)
+    writes = (
         Change(
             action=Action.CREATE if file_digests[name] is None else Action.UPDATE,
             subject=_path(claim),
@@ -150,9 +158,14 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bo
         for name in outdated
     )
     return Delivery(
-        changes=(*written, *removals.changes),
-        blocked=tuple(_not_written(claim, name, facts) for name in wanted if name not in usable),
-        files={**dict.fromkeys(usable if is_changing else outdated, True), **removals.files},
+        changes=(*writes, *removals.changes),
+        blocked=tuple(
+            _not_written(claim, name, facts) for name in wanted_hosts if name not in reachable_hosts
+        ),
+        files={
+            **dict.fromkeys(reachable_hosts if is_changing else outdated, True),
+            **removals.files,
+        },
     )
 
 
@@ -168,11 +181,12 @@ def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
     return tuple(dict.fromkeys(mons))
 
 
-def _file_removals(claim: Claim, facts: Facts, wanted: tuple[HostName, ...]) -> Delivery:
+def _file_removals(claim: Claim, facts: Facts, wanted_hosts: tuple[HostName, ...]) -> Delivery:
+    """Plan to remove the claim's file from the reachable hosts outside `wanted_hosts`."""
     with_file = (
         host for host in facts.hosts.values() if names.qualified(claim) in host.bucket_files
     )
-    hosts = [host.name for host in with_file if host.reachable and host.name not in wanted]
+    hosts = [host.name for host in with_file if host.reachable and host.name not in wanted_hosts]
     reason = "the OBC does not ask for it there"
     return Delivery(
         changes=tuple(

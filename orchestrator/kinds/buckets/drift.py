@@ -2,6 +2,9 @@
 
 Only the settings in the claim are compared, because its application may set its own policy or
 lifecycle. A `Binding` is what we have stored about the claim: its store, bucket and user.
+
+If `binding.granted` is set, the claim only got access to an existing bucket of another owner. That
+access is a statement in the bucket's policy, which we call a grant.
 """
 
 import json
@@ -36,8 +39,13 @@ class Drift:
 
     @property
     def fields(self) -> list[str]:
-        lost = {"keys": self.lost_keys, "the access to the bucket": self.lost_grant}
-        return [*self.config, *filter(lost.get, lost)]
+        """The names of the settings that differ, for messages."""
+        changed = list(self.config)
+        if self.lost_keys:
+            changed.append("keys")
+        if self.lost_grant:
+            changed.append("the access to the bucket")
+        return changed
 
 
 def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
@@ -46,43 +54,35 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
     store = contents.of_store(binding.store, facts)
     user, bucket = store.users.get(binding.user), store.buckets.get(binding.bucket)
     bucket_is_gone = contents.is_gone(binding.bucket, store.buckets)
-    delivered_key = bindings.context_of(claim).key_digest
-    revoked = (
-        user and delivered_key not in user.keys
-        if delivered_key
-        else names.qualified(claim) in store.revoked
-    )
+    delivered_key_digest = bindings.context_of(claim).key_digest
+    if delivered_key_digest:  # the claim has a Secret
+        key_is_revoked = user is not None and delivered_key_digest not in user.keys
+    else:
+        key_is_revoked = names.qualified(claim) in store.revoked
+    lost_grant, foreign_owner = False, ""
+    if binding.granted:
+        lost_grant = bucket_is_gone or bool(bucket and _lacks_access(bucket, binding.user))
+    elif bucket and bucket.owner != binding.user:
+        foreign_owner = bucket.owner
     return Drift(
         lost_bucket=bucket_is_gone and not binding.granted,
-        lost_keys=bool(revoked) or contents.is_gone(binding.user, store.users),
-        lost_grant=binding.granted
-        and (bucket_is_gone or bool(bucket and _lacks_access(bucket, binding.user))),
+        lost_keys=key_is_revoked or contents.is_gone(binding.user, store.users),
+        lost_grant=lost_grant,
         config=tuple(_changed_keys(claim, binding, user, bucket, facts)),
-        foreign_owner=bucket.owner
-        if bucket and not binding.granted and bucket.owner != binding.user
-        else "",
+        foreign_owner=foreign_owner,
     )
 
 
 def _changed_keys(
     claim: Claim, binding: Binding, user: User | None, bucket: Bucket | None, facts: Facts
 ) -> Iterator[str]:
+    """Yield the keys of `additionalConfig` whose values differ from those in Ceph."""
     wanted = additional_config.converted(claim.spec.additional_config)
-    user, bucket = user if binding.own_user else None, None if binding.granted else bucket
-    for holder, size, objects in (
-        (user, "maxSize", "maxObjects"),
-        (bucket, "bucketMaxSize", "bucketMaxObjects"),
-    ):
-        if (
-            holder
-            and size in wanted
-            and not contents.is_same_size(holder.max_size, int(wanted[size]))
-        ):
-            yield size
-        if holder and objects in wanted and holder.max_objects != wanted[objects]:
-            yield objects
-    if bucket is None:
+    if user and binding.own_user:  # a user from `bucketOwner` has its own quotas
+        yield from _changed_quota_keys(user, wanted, "maxSize", "maxObjects")
+    if bucket is None or binding.granted:
         return
+    yield from _changed_quota_keys(bucket, wanted, "bucketMaxSize", "bucketMaxObjects")
     if policy := wanted.get("bucketPolicy"):
         grantees = [
             grantee.user
@@ -101,6 +101,15 @@ def _changed_keys(
     }
     asked = claim.spec.additional_config
     yield from (key for key, text in present.items() if key in wanted and asked[key] != text)
+
+
+def _changed_quota_keys(
+    holder: User | Bucket, wanted: Mapping[str, int | str], size_key: str, objects_key: str
+) -> Iterator[str]:
+    if size_key in wanted and not contents.is_same_size(holder.max_size, int(wanted[size_key])):
+        yield size_key
+    if objects_key in wanted and holder.max_objects != wanted[objects_key]:
+        yield objects_key
 
 
 def _is_same_policy(present: str, wanted: str, grantees: Sequence[str]) -> bool:

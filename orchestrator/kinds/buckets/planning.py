@@ -1,8 +1,10 @@
 """Plans the work for ObjectBucketClaims. A problem with one claim does not block the others.
 
-A claim's `Binding` names its store, bucket and S3 user. It is saved in the mons' config-key store;
-`cluster.made` has our entries there, or is None if they could not be read. A `Delivery` is the plan
-for giving applications the bucket's address and keys.
+A claim's `Binding` names its store, bucket and S3 user. `granted` in it means that the claim only
+got access to an existing bucket. The binding is saved in the mons' config-key store; `cluster.made`
+has our entries there, or is None if they could not be read. A `Delivery` is the plan for giving
+applications the bucket's address and keys. `about(key, ...)` attributes changes or reasons to the
+resource with that key. A `dangling` reason is about a reference to something that does not exist.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -58,19 +60,21 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     claims = [claim for claim in wanted.of(names.KIND) if not claim.deleting]
     if view.cluster is not None and view.cluster.made is None and claims:
         return ObjectPlan(blocked=(UNKNOWN,))
-    work = _plan_claims(wanted, view)
+    claim_plans = _plan_claims(wanted, view)
     changes = tuple(
         change
-        for claim_plan in work
+        for claim_plan in claim_plans
         for change in about(claim_plan.claim.key, claim_plan.changes, claim_plan.delivered.changes)
     )
     return ObjectPlan(
         changes=changes,
-        roles={ROLE: _role_variables(work, view)} if changes else {},
-        hosts=file_variables([(claim_plan.claim, claim_plan.delivered) for claim_plan in work]),
+        roles={ROLE: _role_variables(claim_plans, view)} if changes else {},
+        hosts=file_variables(
+            [(claim_plan.claim, claim_plan.delivered) for claim_plan in claim_plans]
+        ),
         blocked=tuple(
             reason
-            for claim_plan in work
+            for claim_plan in claim_plans
             for reason in about(
                 claim_plan.claim.key, claim_plan.blocked, claim_plan.delivered.blocked
             )
@@ -82,35 +86,45 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
 
 def _plan_claims(wanted: Objects, view: View) -> list[_ClaimPlan]:
-    usable = stores.usability_by_store(wanted, view)
+    usability = stores.usability_by_store(wanted, view)
     stores_by_name = {
-        store.key.name: store for store in wanted.of(stores.KIND) if store.key.name in usable
+        store.key.name: store for store in wanted.of(stores.KIND) if store.key.name in usability
     }
     claims = (claim for claim in wanted.of(names.KIND) if not claim.deleting)
-    work = (_plan_claim(claim, stores_by_name, usable, view) for claim in claims)
+    claim_plans = (_plan_claim(claim, stores_by_name, usability, view) for claim in claims)
     locations = {name: foreign_gateways.realm_input(name, view, wanted) for name in stores_by_name}
-    return [_with_location(claim_plan, locations) for claim_plan in work]
+    return [_with_location(claim_plan, locations) for claim_plan in claim_plans]
 
 
-def _with_location(work: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]) -> _ClaimPlan:
-    if work.entry is None or work.binding is None:
-        return work
-    return replace(work, entry={**work.entry, "location": locations[work.binding.store]})
+def _with_location(
+    claim_plan: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]
+) -> _ClaimPlan:
+    """Add the realm, zone group and zone of the claim's store to the module's input."""
+    if claim_plan.entry is None or claim_plan.binding is None:
+        return claim_plan
+    return replace(
+        claim_plan, entry={**claim_plan.entry, "location": locations[claim_plan.binding.store]}
+    )
 
 
-def _role_variables(work: Sequence[_ClaimPlan], facts: Facts) -> dict[str, Any]:
+def _role_variables(claim_plans: Sequence[_ClaimPlan], facts: Facts) -> dict[str, Any]:
     return {
         "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
-        "buckets_wanted": [claim_plan.entry for claim_plan in work if claim_plan.entry],
+        "buckets_wanted": [claim_plan.entry for claim_plan in claim_plans if claim_plan.entry],
         "buckets_objects": [
-            claim_plan.delivered.objects for claim_plan in work if claim_plan.delivered.objects
+            claim_plan.delivered.objects
+            for claim_plan in claim_plans
+            if claim_plan.delivered.objects
         ],
     }
 
 
-def file_variables(work: Sequence[tuple[Claim, Delivery]]) -> dict[HostName, dict[str, list[str]]]:
+def file_variables(
+    deliveries: Sequence[tuple[Claim, Delivery]],
+) -> dict[HostName, dict[str, list[str]]]:
+    """Return for each host the claims whose credentials file is written or removed there."""
     variables: dict[HostName, dict[str, list[str]]] = {}
-    for claim, delivered in work:
+    for claim, delivered in deliveries:
         for host, present in delivered.files.items():
             variable = "buckets_files" if present else "buckets_files_removed"
             variables.setdefault(host, {}).setdefault(variable, []).append(names.qualified(claim))
@@ -125,15 +139,15 @@ def _plan_claim(
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
         return _ClaimPlan(claim=claim, blocked=(replace(_impossible(claim, text), dangling=True),))
     binding = before or bindings.new(claim, storage_class, facts)
-    texts = (*_validation_errors(claim, binding, before), *_bucket_errors(claim, binding, facts))
-    if refused := tuple(_impossible(claim, text) for text in texts):
-        return _ClaimPlan(claim=claim, blocked=refused)
+    errors = (*_validation_errors(claim, binding, before), *_bucket_errors(claim, binding, facts))
+    if errors:
+        return _ClaimPlan(claim=claim, blocked=tuple(_impossible(claim, text) for text in errors))
     store = stores_by_name.get(binding.store)
-    work = _compare(claim, _updated(claim, binding, store, facts), before, facts)
-    blockers = (
-        tuple(_store_blockers(claim, binding.store, store, usable, facts)) if work.entry else ()
-    )
-    return _ClaimPlan(claim=claim, blocked=blockers) if blockers else work
+    claim_plan = _compare(claim, _updated(claim, binding, store, facts), before, facts)
+    if not claim_plan.entry:  # nothing is to be done in the store, so its state does not matter
+        return claim_plan
+    blockers = tuple(_store_blockers(claim, binding.store, store, usable, facts))
+    return _ClaimPlan(claim=claim, blocked=blockers) if blockers else claim_plan
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
@@ -153,6 +167,11 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
 
 
 def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Facts) -> _ClaimPlan:
+    """Plan the changes from the stored binding `before` to the wanted `binding`.
+
+    `before` is None for a new claim. Manual changes in Ceph (drift) are reverted, but a bucket that
+    was given to another user blocks the claim.
+    """
     digests = additional_config.digests(claim.spec.additional_config)
     keys = sorted({*digests, *binding.config})
     changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
@@ -166,6 +185,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     changes = tuple(_changes(claim, binding, before, changed, drifted))
     changes = changes or tuple(_save_binding_changes(claim, binding, facts))
+    # The module applies a setting again if its stored digest is cleared.
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
     delivered = delivery.plan(
         claim, binding, facts, is_changing=bool(changes), new_keys=drifted.lost_keys
@@ -208,18 +228,19 @@ def _changes(
         yield Change(action=Action.CREATE, subject=subject, reason="; ".join((reason, *effects)))
         return
     if drifted.lost_bucket:
-        again = Change(action=Action.CREATE, subject=subject, reason=f"{bucket} is gone from Ceph")
-        cost = f"the objects of bucket {binding.bucket} are lost"
-        yield losses.mark(again, cost)
+        recreation = Change(
+            action=Action.CREATE, subject=subject, reason=f"{bucket} is gone from Ceph"
+        )
+        loss_text = f"the objects of bucket {binding.bucket} are lost"
+        yield losses.mark(recreation, loss_text)
         return
-    moved = (before.host, before.port) != (binding.host, binding.port)
-    parts = [
-        *changed_keys,
-        *(["the endpoint"] if moved else []),
-        *(["reclaimPolicy"] if before.retain != binding.retain else []),
-    ]
-    reasons = [f"{', '.join(parts)} changed"] if parts else []
-    if changed_by_hand := [name for name in drifted.fields if name not in parts]:
+    edited = list(changed_keys)
+    if (before.host, before.port) != (binding.host, binding.port):
+        edited.append("the endpoint")
+    if before.retain != binding.retain:
+        edited.append("reclaimPolicy")
+    reasons = [f"{', '.join(edited)} changed"] if edited else []
+    if changed_by_hand := [name for name in drifted.fields if name not in edited]:
         reasons.append(contents.differs(changed_by_hand))
     reasons += lasting.effects(claim, changed_keys)
     if reasons:
@@ -251,8 +272,10 @@ def _validation_errors(claim: Claim, binding: Binding, before: Binding | None) -
             undo = f"set it back to {value}" if value else "remove it"
             yield f"{name} cannot change after the bucket is chosen: {undo}, or make another OBC"
     digests = additional_config.digests(claim.spec.additional_config)
-    for key in additional_config.OF_BUCKET if binding.granted else ():
-        if digests.get(key) not in {None, binding.config.get(key)}:
+    if not binding.granted:
+        return
+    for key in additional_config.OF_BUCKET:
+        if key in digests and digests[key] != binding.config.get(key):
             yield f"{key} would change bucket {binding.bucket}, which others own: remove it"
 
 

@@ -69,12 +69,13 @@ def _file_says_retain(claim: Claim, facts: Facts) -> bool:
 
 
 def _change(claim: Claim, binding: Binding, bucket: Bucket | None) -> Change:
-    fate = "stays" if binding.retain or binding.granted else _deletion(bucket)
+    only_had_access = binding.granted  # the bucket existed before the claim
+    fate = "stays" if binding.retain or only_had_access else _deletion_text(bucket)
     reason = f"bucket {binding.bucket} {fate}"
     return Change(action=Action.REMOVE, subject=names.subject(claim), reason=reason)
 
 
-def _deletion(bucket: Bucket | None) -> str:
+def _deletion_text(bucket: Bucket | None) -> str:
     if bucket is None:  # the bucket's facts were not gathered
         return "is deleted with all its objects and versions, unless it has object lock"
     if bucket.object_lock:
@@ -83,6 +84,7 @@ def _deletion(bucket: Bucket | None) -> str:
 
 
 def created_claims(facts: Facts) -> Iterator[Claim]:
+    """Yield an ObjectBucketClaim, rebuilt from its binding, for each binding in the mons."""
     for namespace, name, binding in bindings.all_recorded(facts):
         storage_class = BucketClass(
             name=binding.storage_class,

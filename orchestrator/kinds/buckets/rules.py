@@ -66,6 +66,7 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
 def _storage_class_errors(
     storage_class: BucketClass, context: Context
 ) -> Iterator[tuple[str, str]]:
+    """Yield (message, remedy) for each mistake in the claim's StorageClass."""
     accepts_any_prefix = not context.platform.has_tenants and storage_class.is_for_ceph
     accepted = _provisioners(storage_class.namespace or "NAMESPACE", context.settings)
     if not (storage_class.store and storage_class.namespace):
@@ -84,12 +85,13 @@ def _storage_class_errors(
 
 
 def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) -> list[str]:
+    """Return the provisioner names that the operator serves, with the preferred one first."""
     if settings.provisioner_prefix:
         return [f"{settings.provisioner_prefix}.{names.PROVISIONER}"]
-    forms = {True: f"{namespace}.{names.PROVISIONER}", False: names.PROVISIONER}
-    return [
-        name for form, name in forms.items() if settings.provisioner_by_namespace in {form, None}
-    ]
+    with_namespace = f"{namespace}.{names.PROVISIONER}"
+    if settings.provisioner_by_namespace is None:
+        return [with_namespace, names.PROVISIONER]
+    return [with_namespace if settings.provisioner_by_namespace else names.PROVISIONER]
 
 
 def _check_bucket_name(claim: Child[ClaimSpec], storage_class: BucketClass) -> Iterator[Finding]:
@@ -111,8 +113,8 @@ def _check_config(key: str, text: str, claim: Child[ClaimSpec]) -> Iterator[Find
     context: Context = claim.context
     path, allowed = ("spec", "additionalConfig", key), context.settings.claim_config
     if key not in additional_config.KEYS:
-        near = suggest_name(key, additional_config.KEYS, claim.spec.additional_config)
-        yield Finding(path, "is not known", near or "remove it")
+        suggestion = suggest_name(key, additional_config.KEYS, claim.spec.additional_config)
+        yield Finding(path, "is not known", suggestion or "remove it")
     elif allowed is not None and key not in allowed:
         remedy = f"remove it, or ask an admin to add it to {operator_settings.CLAIM_CONFIG}"
         yield Finding(path, "is not allowed", remedy)

@@ -2,6 +2,9 @@
 
 Caps are set as the manifest says, even if somebody else has changed them. Applications find the
 key in files on hosts, or in a Secret in Kubernetes.
+
+A Ceph user that somebody else created is taken over if it matches the manifest, or if the
+CephClient allows the takeover. A marker in the mons' config-key store records that.
 """
 
 from collections import Counter
@@ -54,27 +57,29 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
-    named = _name_counts(wanted)
-    listed = wanted.cluster.spec.security.cephx.allowed_ciphers or ()
-    refused = {
-        client.key: _validation_error(client, named, listed, facts.cluster) for client in clients
+    name_counts = _name_counts(wanted)
+    ciphers = wanted.cluster.spec.security.cephx.allowed_ciphers or ()
+    errors = {
+        client.key: _validation_error(client, name_counts, ciphers, facts.cluster)
+        for client in clients
     }
     users = known.users_by_name(facts.cluster)
-    allowed = (client for client in clients if not refused[client.key])
-    planned = {client.key: _plan_client(client, users, facts) for client in allowed}.items()
+    valid_clients = (client for client in clients if not errors[client.key])
+    planned = {client.key: _plan_client(client, users, facts) for client in valid_clients}.items()
     changed = [user for _, user in planned if user.changes]
     files = _keyrings_by_host(changed)
+    roles = {}
+    if changed:
+        roles["clients"] = _variables(changed) | _ciphers(changed, ciphers, facts.cluster)
     return ObjectPlan(
         changes=tuple(change for key, user in planned for change in about(key, user.changes)),
-        roles={"clients": _variables(changed) | _ciphers(changed, listed, facts.cluster)}
-        if changed
-        else {},
+        roles=roles,
         hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
         blocked=(
             *(
-                replace(_refused_reason(client, refused[client.key]), object=client.key)
+                replace(_refused_reason(client, errors[client.key]), object=client.key)
                 for client in clients
-                if refused[client.key]
+                if errors[client.key]
             ),
             *(why for key, user in planned for why in about(key, user.blocked, user.files.blocked)),
         ),
@@ -99,7 +104,7 @@ def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     return user.entity in _created_users(cluster) or record == f"{TAKEN_PREFIX}{user.key_digest}"
 
 
-def _was_ours(entity: str, cluster: Cluster | None) -> bool:
+def _was_managed_before(entity: str, cluster: Cluster | None) -> bool:
     created = cluster is not None and entity in _created_users(cluster)
     return created or takeover.was_taken_over(f"{access.KIND}/{entity}", cluster)
 
@@ -116,19 +121,20 @@ def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
 
 
 def _ciphers(
-    changed_clients: list[_Client], listed: Collection[str], cluster: Cluster | None
+    changed_clients: list[_Client], manifest_ciphers: Collection[str], cluster: Cluster | None
 ) -> dict[str, list[str]]:
     """Return the key types that the mons must accept, if a new key needs an additional type.
 
     A weaker type is allowed only once a client needs it, because Ceph raises a health warning.
     """
     accepted = cluster.ciphers if cluster else ()
-    missing_types = {client.entry.get("key_type") for client in changed_clients}.intersection(
-        listed
-    ).difference(accepted)
-    if not missing_types or (cluster and not accepted):
+    if cluster and not accepted:  # the mons do not say which types they accept
         return {}
-    return {"clients_ciphers": sorted({*listed, *accepted})}
+    needed_types = {client.entry.get("key_type") for client in changed_clients}
+    missing_types = needed_types.intersection(manifest_ciphers).difference(accepted)
+    if not missing_types:
+        return {}
+    return {"clients_ciphers": sorted({*manifest_ciphers, *accepted})}
 
 
 def _validation_error(
@@ -162,7 +168,7 @@ def _plan_client(
     entity, spec = access.ceph_user_name(client), client.spec
     existing_user = users.get(entity)
     user_changes = tuple(_changes(spec, entity, existing_user))
-    if existing_user is None and _was_ours(entity, facts.cluster):
+    if existing_user is None and _was_managed_before(entity, facts.cluster):
         user_changes = tuple(losses.mark(change, NEW_KEY) for change in user_changes)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if existing_user and facts.cluster and not is_managed(existing_user, facts.cluster):
@@ -175,15 +181,16 @@ def _plan_client(
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
-    key = rotation.plan(
-        client, facts, managed=existing_user is not None and "taken_over" not in entry
-    )
-    if key.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
+    is_already_managed = existing_user is not None and "taken_over" not in entry
+    key_rotation = rotation.plan(client, facts, managed=is_already_managed)
+    if key_rotation.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
         entry["taken_over"] = True  # store the new key's digest in the takeover marker
     user = _Client(
-        entry={**entry, **key.options}, changes=(*user_changes, *key.changes), blocked=key.blocked
+        entry={**entry, **key_rotation.options},
+        changes=(*user_changes, *key_rotation.changes),
+        blocked=key_rotation.blocked,
     )
-    return _with_key_copies(user, client, None if key.changes else existing_user, facts)
+    return _with_key_copies(user, client, None if key_rotation.changes else existing_user, facts)
 
 
 def _with_key_copies(
@@ -197,12 +204,10 @@ def _with_key_copies(
     - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
     if facts.platform.has_secrets:
-        work, notices = (
-            secrets.plan_secret(client, existing_user, facts).after(user.changes),
-            tuple(secrets.ignored_annotation_notices(client)),
-        )
-        changes = (*user.changes, *work.changes)
-        return replace(user, changes=changes, secrets=work.entries, notices=notices)
+        secret_plan = secrets.plan_secret(client, existing_user, facts).after(user.changes)
+        notices = tuple(secrets.ignored_annotation_notices(client))
+        changes = (*user.changes, *secret_plan.changes)
+        return replace(user, changes=changes, secrets=secret_plan.entries, notices=notices)
     files = keyrings.plan_files(client, access.ceph_user_name(client), existing_user, facts)
     return replace(user, changes=(*user.changes, *files.changes), files=files)
 

@@ -1,4 +1,8 @@
-"""Plans the removal of a CephClient: its user in Ceph, and the keyrings that we wrote for it."""
+"""Plans the removal of a CephClient: its user in Ceph, and the keyrings that we wrote for it.
+
+In Kubernetes (`deletes_like_rook`), a user that we neither created nor took over stays in Ceph. Our
+takeover markers are in `cluster.made`, which is None if they could not be read from the mons.
+"""
 
 from collections.abc import Iterator
 

@@ -33,10 +33,9 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     `managed` is False if we are only now creating or adopting the Ceph user. Then we just store
     the manifest's number, and do not rotate the key.
     """
-    entity, wanted = (
-        access.ceph_user_name(client),
-        key_generations.wanted_generation(client.spec.security.cephx),
-    )
+    entity = access.ceph_user_name(client)
+    wanted = key_generations.wanted_generation(client.spec.security.cephx)
+    # If the mons store no generation for this key, the CephClient's status may have one.
     present = (record(client, facts) or KeyRecord.parse(client.cephx_status)).generation
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
@@ -51,10 +50,12 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
 
 
 def record(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
+    """Return what the mons store about the client's key, such as its generation."""
     return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
 
 
 def _blocker(client: Child[ClientSpec], facts: Facts) -> str:
+    """Return why the key cannot be rotated now, or "" if it can."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return "Ceph did not tell which generation the key has"
     if (

@@ -16,9 +16,9 @@ _LONGEST_NAME = 63
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    instead = "COSI is an interface of Kubernetes. An ObjectBucketClaim gives a bucket here"
+    advice_on_hosts = "COSI is an interface of Kubernetes. An ObjectBucketClaim gives a bucket here"
     return workloads.plan_each(
-        wanted.of(KIND), facts, lambda child: _plan_driver(child, wanted, facts), instead
+        wanted.of(KIND), facts, lambda child: _plan_driver(child, wanted, facts), advice_on_hosts
     )
 
 
@@ -53,9 +53,10 @@ def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str
     if len(child.key.name) > _LONGEST_NAME:
         return f"its name has more than {_LONGEST_NAME} characters; shorten it"
     drivers = wanted.of(KIND)
-    first = min(
+    # Prefer the driver that already has a Deployment, then the first by name.
+    chosen_driver = min(
         (driver for driver in drivers if driver.spec.deployment_strategy != "Never"),
         key=lambda driver: (not workloads.existing(driver, facts), driver.key.name),
     )
-    text = f"only one driver may run, and that is {first.key.name}; delete one of them"
-    return "" if first.key == child.key else text
+    text = f"only one driver may run, and that is {chosen_driver.key.name}; delete one of them"
+    return "" if chosen_driver.key == child.key else text

@@ -84,8 +84,8 @@ class HostSet:
     @cached_property
     def plan(self) -> SetPlan:
         wanted = self.wanted
-        members = [self._member(host, daemon) for host, daemon in self._kept]
-        creations = [self._creation(daemon_id, host) for daemon_id, host in self._new.items()]
+        members = [self._member(host, daemon) for host, daemon in self._not_surplus]
+        creations = [self._creation(daemon_id, host) for daemon_id, host in self._new_hosts.items()]
         # A key alone does not prove that a daemon is missing: keys of former daemons remain, for
         # example after a host was reinstalled.
         absent = self._unseen if len(members) < wanted.count else ()
@@ -93,7 +93,9 @@ class HostSet:
         ordered = self._with_removals_gated(
             rollout.plan(wanted, members, creations, removals, absent)
         )
-        lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
+        lacking = max(
+            0, wanted.count - len(self._well_placed) - len(self._unseen) - len(self._new_hosts)
+        )
         absences = tuple(self._absences(members, absent))
         served = any(member.serves for member in members)
         return replace(
@@ -104,7 +106,7 @@ class HostSet:
                 *(() if served else absences),
             ),
             notices=(*self._port_notices(), *(absences if served else ())),
-            new=self._new,
+            new=self._new_hosts,
             lacking=lacking,
             rejected_host_reasons=tuple(self._placement_problems()) if lacking else (),
             unseen=self._unseen,
@@ -114,9 +116,11 @@ class HostSet:
     @property
     def view_with_ports(self) -> View:
         """The view for planning the next set, in which this set's ports count as taken."""
-        kept = () if self._port_conflicts else self._with_our_ports
+        kept = () if self._port_conflicts else self._not_adopted
         daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
-        daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
+        daemons += [
+            (host.name, f"{self.wanted.type}.{name}") for name, host in self._new_hosts.items()
+        ]
         return ports.with_reserved_ports(self.view, daemons, self.ports)
 
     # Which daemons remain, and which are removed
@@ -132,7 +136,7 @@ class HostSet:
         return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
 
     @cached_property
-    def _staying(self) -> Mapping[str, Host]:
+    def _well_placed(self) -> Mapping[str, Host]:
         """The hosts of the daemons that need no replacement, by id."""
         ids = self.wanted.ids
         return {
@@ -158,12 +162,12 @@ class HostSet:
                 (host, daemon)
                 for host, daemon in wanted.present
                 if daemon.id not in wanted.ids
-                or (self.moves and self._staying.get(daemon.id, host) is not host)
+                or (self.moves and self._well_placed.get(daemon.id, host) is not host)
             ]
 
         def rank(placed: Placed) -> tuple[bool, bool, int, str]:
             daemon = placed[1]
-            return daemon.id not in self._staying, _is_down(daemon), len(daemon.id), daemon.id
+            return daemon.id not in self._well_placed, _is_down(daemon), len(daemon.id), daemon.id
 
         not_adopted = (placed for placed in wanted.present if placed[1].id not in self.adopted)
         return sorted(not_adopted, key=rank, reverse=True)[
@@ -171,7 +175,7 @@ class HostSet:
         ]
 
     @cached_property
-    def _kept(self) -> Sequence[Placed]:
+    def _not_surplus(self) -> Sequence[Placed]:
         return [placed for placed in self.wanted.present if placed not in self._surplus]
 
     def _removals(self) -> Iterator[DaemonChange]:
@@ -187,8 +191,8 @@ class HostSet:
     # Where to create new daemons
 
     @cached_property
-    def _new(self) -> Mapping[str, Host]:
-        wanted, placed = self.wanted, {*self._staying, *self._unseen}
+    def _new_hosts(self) -> Mapping[str, Host]:
+        wanted, placed = self.wanted, {*self._well_placed, *self._unseen}
         missing = [name for name in wanted.ids if name not in placed and name not in self.adopted]
         used = [host.name for host, _ in wanted.present]
         hosts = host_choice.choose(
@@ -222,11 +226,11 @@ class HostSet:
 
     def _creation(self, daemon_id: str, host: Host) -> DaemonChange:
         change = self._change(Action.CREATE, daemon_id, host, self.wanted.reason)
-        return self._work(replace(change, ports=tuple(self.ports)), daemon_id, host)
+        return self._daemon_change(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
     def _placement_problems(self) -> Iterator[Reason]:
         yield from filter(None, map(self._why_unsuitable, self._candidates))
-        chosen = tuple(self._new.values())
+        chosen = tuple(self._new_hosts.values())
         fit = [
             host
             for host in self._candidates
@@ -273,12 +277,16 @@ class HostSet:
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:
                 return member  # wait, or clients would see a mix of old and new ports
-            work = self._work(repair.change, daemon.id, host)
+            work = self._daemon_change(repair.change, daemon.id, host)
             blocker = self._gate.blocker(daemon.name) if repair.restarts else None
             return replace(member, work=work, restarts=repair.restarts, blocker=blocker)
         closed = () if daemon.id in self.adopted else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
-        return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
+        return (
+            replace(member, work=self._daemon_change(opening, daemon.id, host))
+            if opening
+            else member
+        )
 
     def _absences(
         self, members: Sequence[rollout.Member], unseen: Sequence[str]
@@ -289,7 +297,7 @@ class HostSet:
         in_maintenance = {request.host for request in decommissioning.maintenances(self.view)}
         unavailable = [
             f"{daemon.name} is on {host.name}, which is in maintenance"
-            for host, daemon in self._kept
+            for host, daemon in self._not_surplus
             if host.name in in_maintenance
         ]
         unavailable += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
@@ -332,20 +340,20 @@ class HostSet:
         subject = Subject(self.wanted.type, daemon_id)
         return Change(action=action, subject=subject, host=host.name, reason=reason)
 
-    def _work(self, change: Change, daemon_id: str, host: Host) -> DaemonChange:
+    def _daemon_change(self, change: Change, daemon_id: str, host: Host) -> DaemonChange:
         return DaemonChange(change=change, host=host.name, entry=self.wanted.describe(daemon_id))
 
     # Ports
 
     @property
-    def _with_our_ports(self) -> Sequence[Placed]:
-        return [placed for placed in self._kept if placed[1].id not in self.adopted]
+    def _not_adopted(self) -> Sequence[Placed]:
+        return [placed for placed in self._not_surplus if placed[1].id not in self.adopted]
 
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
         return {
             daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", conflict)
-            for host, daemon in self._with_our_ports
+            for host, daemon in self._not_adopted
             if (conflict := ports.blocking_port(host, daemon.name, self.ports))
         }
 
@@ -358,11 +366,11 @@ class HostSet:
         )
 
     def _port_notices(self) -> Iterator[Reason]:
-        for host, daemon in () if self._port_conflicts else self._with_our_ports:
+        for host, daemon in () if self._port_conflicts else self._not_adopted:
             conflicts = ports.rivals(host, daemon.name, self.ports)
             if conflict := next((other for other in conflicts if not other.listens), None):
                 yield ports.contested(host, daemon.name, conflict)
-        for host in (*(host for host, _ in self._with_our_ports), *self._new.values()):
+        for host in (*(host for host, _ in self._not_adopted), *self._new_hosts.values()):
             if not host.firewall_managed and (closed := self._closed_ports(host)):
                 yield firewall.closed_ports_notice(host, closed, f"{self.wanted.owner} is served")
 

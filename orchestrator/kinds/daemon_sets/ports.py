@@ -61,6 +61,7 @@ def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort
 
 
 def _overlap(first: HeldPort, second: HeldPort) -> bool:
+    """Return whether two ports conflict. An empty address stands for all addresses."""
     return first.port == second.port and len({first.address, second.address} - {""}) <= 1
 
 

@@ -94,10 +94,10 @@ def _awaited(
     We do not wait for a daemon that itself needs a restart: it is first in the queue. We wait for a
     suspended or unreachable daemon only if no other daemon would serve in the meantime.
     """
-    idle = [member for member in members if not member.serves and member not in queue]
-    failed = [str(member.daemon.name) for member in idle if not member.rest]
-    covered = any(member.serves for member in members if member not in queue[:1])
-    return failed if covered else [*(member.daemon.name for member in idle), *unseen]
+    not_serving = [member for member in members if not member.serves and member not in queue]
+    failed = [str(member.daemon.name) for member in not_serving if not member.rest]
+    another_serves = any(member.serves for member in members if member not in queue[:1])
+    return failed if another_serves else [*(member.daemon.name for member in not_serving), *unseen]
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:

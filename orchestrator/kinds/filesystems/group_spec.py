@@ -26,9 +26,9 @@ class Pinning(Section):
 
     @property
     def chosen(self) -> tuple[tuple[str, float], ...]:
-        given = (("export", self.export), ("distributed", self.distributed))
-        all_ways = (*given, ("random", self.random))
-        return tuple((way, value) for way, value in all_ways if value is not None)
+        """The fields that are set, as (pin type, value)."""
+        pins = (("export", self.export), ("distributed", self.distributed), ("random", self.random))
+        return tuple((pin_type, value) for pin_type, value in pins if value is not None)
 
 
 class GroupSpec(Section):

@@ -71,8 +71,8 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
 
 def mgr_module_blockers(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...]:
-    work = f"group {group_name(child)} of filesystem {child.spec.filesystem_name}"
-    return failed_modules.blocking_reasons(facts, "volumes", work)
+    subject = f"group {group_name(child)} of filesystem {child.spec.filesystem_name}"
+    return failed_modules.blocking_reasons(facts, "volumes", subject)
 
 
 @derived
@@ -246,14 +246,14 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
 
     These options say what the module does if the group exists already.
     """
-    ours = group_name(child) == CSI and not planning.was_created_by_others(
+    created_with_filesystem = group_name(child) == CSI and not planning.was_created_by_others(
         child.spec.filesystem_name, facts.cluster
     )
     return {
         **module_input(child),
         **_reset_options(child, facts),
         **takeover.module_option(child),
-        **({"ours": True} if ours else {}),
+        **({"ours": True} if created_with_filesystem else {}),
     }
 
 
@@ -261,7 +261,7 @@ def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
     """Return the subvolume group as input for the Ansible module `ceph_subvolume_group`."""
     spec = child.spec
     pin_type, value = (spec.pinning.chosen or SPREAD)[0]
-    given = {
+    settings = {
         "filesystem": spec.filesystem_name,
         "name": group_name(child),
         "size": _quota_bytes(spec),
@@ -269,4 +269,4 @@ def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
         "pinning": pin_type,
         "pinned": f"{value:g}",
     }
-    return {**given, "record": config_hash(**given)}
+    return {**settings, "record": config_hash(**settings)}

@@ -1,6 +1,9 @@
 """Describes the MDS of a filesystem as a set of daemons, and plans their options.
 
 An MDS is named after its filesystem, plus a letter: `files-a`, `files-b`.
+
+A daemon's `record` is the hash of the configuration that we deployed it with; it is empty for a
+daemon that we did not set up. Its `directive` is what an operation, such as an upgrade, asks of it.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -23,7 +26,7 @@ from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.config_hashes import describe
 from orchestrator.planning.placement import pods
 
-AT_WORK = frozenset({"up:active", "up:standby", "up:standby-replay"})
+WORKING_STATES = frozenset({"up:active", "up:standby", "up:standby-replay"})
 LIMIT_SHARE, REQUEST_SHARE = 0.5, 0.8
 """The default size of the MDS cache, as a fraction of the daemon's memory.
 
@@ -58,6 +61,7 @@ class Daemons:
 
     @cached_property
     def wanted(self) -> tuple[str, ...]:
+        """The ids of the wanted MDS: all adopted ones, then as many of our own as are needed."""
         count = self.spec.metadata_server.daemons
         usual = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
         return tuple(dict.fromkeys((*self.adopted, *usual)))[: max(count, len(self.adopted))]
@@ -65,10 +69,12 @@ class Daemons:
     @cached_property
     def present(self) -> Mapping[str, tuple[Host, Daemon]]:
         """The filesystem's existing MDS daemons by id, including any that we did not set up."""
-        named = by_resource(DaemonType.MDS, "-", self.view).get(self.name, ())
+        same_prefix = by_resource(DaemonType.MDS, "-", self.view).get(self.name, ())
+        # An adopted MDS may have any name.
+        candidates = self.view.daemons(DaemonType.MDS) if self.adopted else same_prefix
         return {
             daemon.id: (host, daemon)
-            for host, daemon in (self.view.daemons(DaemonType.MDS) if self.adopted else named)
+            for host, daemon in candidates
             if (belongs_to_filesystem(self.name, daemon.id) or daemon.id in self.adopted)
             and (daemon.data or daemon.running or daemon.record)
         }
@@ -76,7 +82,7 @@ class Daemons:
     @cached_property
     def plan(self) -> SetPlan:
         return HostSet(
-            wanted=self._set,
+            wanted=self._daemon_set,
             view=self.view,
             cluster=self.cluster,
             placement=self.spec.metadata_server.placement,
@@ -87,7 +93,7 @@ class Daemons:
         ).plan
 
     @property
-    def _set(self) -> DaemonSet:
+    def _daemon_set(self) -> DaemonSet:
         """The MDS as a daemon set. Active ones restart last, so each rank fails over only once."""
         return DaemonSet(
             type=DaemonType.MDS,
@@ -111,7 +117,7 @@ class Daemons:
 
     def _why_not_working(self, mds: Daemon) -> str:
         states = self._filesystem.mds_states if self._filesystem else None
-        if states is None or states.get(mds.id) in AT_WORK:
+        if states is None or states.get(mds.id) in WORKING_STATES:
             return ""
         return f"its state is {states[mds.id]}" if mds.id in states else "the mons do not list it"
 
@@ -164,6 +170,7 @@ class Daemons:
                 yield section, "mds_cache_memory_limit", str(cache)
 
     def differing(self) -> Iterator[tuple[str, str, str]]:
+        """Yield the `settings` that have another value in Ceph's config database."""
         config = self.view.cluster.config if self.view.cluster else ()
         stored = {
             (option.section, option.name): option.value for option in config if not option.mask
@@ -210,10 +217,13 @@ class Daemons:
 
     def _delayed_restarts(self) -> Iterator[Reason]:
         waiting = ", ".join(change.subject for change in self.plan.later)
-        for host, daemon in self.present.values() if waiting else ():
-            if daemon.id not in self.wanted or not did_not_come_back(
-                daemon, self._entry(daemon.id)["record"], self.view.directive(host, daemon)
-            ):
+        if not waiting:
+            return
+        for host, daemon in self.present.values():
+            if daemon.id not in self.wanted:
+                continue
+            wanted_hash = self._entry(daemon.id)["record"]
+            if not did_not_come_back(daemon, wanted_hash, self.view.directive(host, daemon)):
                 continue
             text = f"{daemon.name} is not running with its new configuration; the restart of "
             text += f"{waiting} waits until it is"

@@ -25,20 +25,19 @@ class PodDaemons(Daemons):
     @cached_property
     def waits(self) -> bool:
         """Whether the MDS daemons must keep their version until an upgrade reaches them."""
-        per_mds = [self.view.directive(host, mds) for host, mds in self.present.values()]
-        pinned = any(directive.held for directive in per_mds) and not any(
-            directive.upgrade_to for directive in per_mds
-        )
-        return pinned or directives.is_image_ahead(self.view)
+        mds_directives = [self.view.directive(host, mds) for host, mds in self.present.values()]
+        any_pinned = any(directive.held for directive in mds_directives)
+        any_upgrading = any(directive.upgrade_to for directive in mds_directives)
+        return (any_pinned and not any_upgrading) or directives.is_image_ahead(self.view)
 
     @cached_property
     def plan(self) -> SetPlan:
-        return SetPlan() if self.waits else in_pods.plan(self._set, self.view)
+        return SetPlan() if self.waits else in_pods.plan(self._daemon_set, self.view)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         server = self.spec.metadata_server
-        staying = server.active_count - (0 if server.active_standby else 1)
-        owner = pod_daemons.describe_owner(self.child, server, staying)
+        min_available = server.active_count - (0 if server.active_standby else 1)
+        owner = pod_daemons.describe_owner(self.child, server, min_available)
         return pod_daemons.describe_daemon(DaemonType.MDS, daemon_id, object=owner)
 
     def notices(self) -> Iterator[Reason]:

@@ -40,14 +40,14 @@ def plan(child: Filesystem, wanted: Objects, facts: Facts) -> ObjectPlan:
     section, target = child.spec.mirroring, target_of(child)
     if section and section.enabled:
         return _turn_on(child, section, wanted, facts)
-    asked = section is not None and "enabled" in section.model_fields_set
+    explicitly_disabled = section is not None and "enabled" in section.model_fields_set
     text = f"{child.key}: {DIRECTORIES} has no effect without spec.mirroring.enabled"
-    unused = (Reason(code="FilesystemIncomplete", message=text),) if _directories(child) else ()
+    notices = (Reason(code="FilesystemIncomplete", message=text),) if _directories(child) else ()
     return changes.join(
         (
-            changes.turn_off(target, facts, asked=asked),
+            changes.turn_off(target, facts, asked=explicitly_disabled),
             tokens.plan_secret_removal(child, facts),
-            ObjectPlan(notices=unused),
+            ObjectPlan(notices=notices),
         )
     )
 
@@ -91,6 +91,7 @@ def _directory_problems(child: Filesystem) -> Iterator[str]:
 
 
 def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
+    """Warn if the filesystem has mirror peers, but no directory is chosen for mirroring."""
     target = target_of(child)
     daemons = target.state(facts).daemons
     mirrored = (
@@ -110,10 +111,8 @@ def _known_modules(facts: Facts) -> MgrModules:
 
 
 def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Iterator[str]:
-    available, states = (
-        _known_modules(facts).available,
-        mgr_modules.desired_states(wanted.cluster.spec),
-    )
+    available = _known_modules(facts).available
+    states = mgr_modules.desired_states(wanted.cluster.spec)
     for name in names:
         if states.get(name) is False:
             yield f"it needs the mgr module {name}, which spec.mgr.modules turns off"
@@ -124,22 +123,20 @@ def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Ite
 
 
 def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
-    known = _known_modules(facts)
-    unknown = facts.cluster is not None and "mgr_modules" in facts.cluster.unanswered
-    off = (
-        []
-        if unknown
-        else [name for name in names if name not in (*known.enabled, *known.always_on)]
-    )
+    """Plan to enable these mgr modules. The plan is empty if Ceph did not list its modules."""
+    if facts.cluster is not None and "mgr_modules" in facts.cluster.unanswered:
+        return ObjectPlan()
+    modules = _known_modules(facts)
+    disabled = [name for name in names if name not in (*modules.enabled, *modules.always_on)]
+    if not disabled:
+        return ObjectPlan()
     reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"
     return ObjectPlan(
         changes=tuple(
             Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, name), reason=reason)
-            for name in off
+            for name in disabled
         ),
-        roles={changes.ROLE: {"mirroring_modules": [{"name": name} for name in off]}}
-        if off
-        else {},
+        roles={changes.ROLE: {"mirroring_modules": [{"name": name} for name in disabled]}},
     )
 
 

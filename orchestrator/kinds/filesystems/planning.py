@@ -1,6 +1,10 @@
 """Plans the work for CephFilesystems.
 
 One run creates the pools, then the MDS daemons, and then the filesystem itself.
+
+A filesystem `is_ours` if we created it or took it over. In the plan of its MDS daemons, `work` has
+those to set up or restart now, and `surplus` those to remove. `about(key, ...)` attributes changes
+or reasons to the resource with that key.
 """
 
 from collections.abc import Iterator
@@ -104,7 +108,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
 def usable_filesystem_names(wanted: Objects, view: View) -> frozenset[str]:
     """Return the names of filesystems that exist already, or will exist after this run."""
-    existing = view.cluster.filesystems or () if view.cluster else ()
+    existing = (view.cluster.filesystems or ()) if view.cluster else ()
     compared = (
         _ComparedFilesystem(child, wanted, view) for child in wanted.of(KIND) if not child.deleting
     )
@@ -172,7 +176,9 @@ class _ComparedFilesystem:
         self.is_ours = bool(
             self.existing and view.cluster and is_managed(self.existing, view.cluster)
         )
-        self.renamed = PoolNameComparison(self.name, self.pools, self.existing, view.cluster)
+        self.name_comparison = PoolNameComparison(
+            self.name, self.pools, self.existing, view.cluster
+        )
         self.pool_plan = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
         self.mds = _mds(child, wanted, view)
         self.ranks = RankChange(
@@ -182,7 +188,7 @@ class _ComparedFilesystem:
             cluster=view.cluster,
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
         )
-        self._refused = () if takeover.is_allowed(child) else self._takeover_blockers()
+        self._takeover_errors = () if takeover.is_allowed(child) else self._takeover_blockers()
         self._outages = tuple(
             outages.closed(self.existing)
             if self.existing
@@ -195,15 +201,17 @@ class _ComparedFilesystem:
         self.settings = tuple(self.mds.differing())
         self.differences = () if self.is_blocked else tuple(self._differences())
 
-    def _pool_plan(self, cluster: Cluster | None, root: str) -> ObjectPlan:
-        moved = (
-            refuse_if_reordered(self.pools[1:], self.existing, cluster, root)
-            if self.existing and cluster
-            else ()
+    def _pool_plan(self, cluster: Cluster | None, crush_root: str) -> ObjectPlan:
+        reordering_errors: tuple[Reason, ...] = ()
+        if self.existing and cluster:
+            reordering_errors = refuse_if_reordered(
+                self.pools[1:], self.existing, cluster, crush_root
+            )
+        if reordering_errors:
+            return ObjectPlan(blocked=self.name_comparison.blocked or reordering_errors)
+        return pools.plan_pools(
+            self.name_comparison.pools_to_apply(self.pools), cluster, crush_root
         )
-        if moved:
-            return ObjectPlan(blocked=self.renamed.blocked or moved)
-        return pools.plan_pools(self.renamed.made(self.pools), cluster, root)
 
     def _takeover_blockers(self) -> tuple[Reason, ...]:
         """Return why we cannot take over an existing filesystem. Empty if it matches the manifest.
@@ -214,8 +222,8 @@ class _ComparedFilesystem:
         if self.existing is None or self.is_ours:
             return ()
         changed = self._setting_changes(self.existing, "max_mds", "standby_replay")
-        kept = _metadata_pool_notices(self.name, self.pools, self.existing)
-        return takeover.refuse_if_different(self.subject, changed, kept)
+        metadata_pool_notices = _metadata_pool_notices(self.name, self.pools, self.existing)
+        return takeover.refuse_if_different(self.subject, changed, metadata_pool_notices)
 
     @property
     def _has_enough_active_mds(self) -> bool:
@@ -246,9 +254,9 @@ class _ComparedFilesystem:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        yield from self._refused
+        yield from self._takeover_errors
         yield from self._outages
-        yield from self.renamed.blocked
+        yield from self.name_comparison.blocked
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
         placed = len(self.mds.wanted) - self.mds.plan.lacking
@@ -329,26 +337,25 @@ class _ComparedFilesystem:
         }
 
     @property
-    def reduced(self) -> dict[str, Any]:
+    def single_mds_entry(self) -> dict[str, Any]:
         """The temporary filesystem settings for an MDS upgrade: one active MDS, no standby-replay.
 
         Empty if there is no upgrade, or if the filesystem already has these settings. A later
         run restores the manifest's settings, when all MDS daemons have the new version.
         """
         existing = self.existing
-        several = existing and (
-            max(existing.max_mds, existing.ranks) > 1 or existing.standby_replay
-        )
-        if not (
-            existing and several and any(work.change.action is Action.UPGRADE for work in self.work)
-        ):
+        if not existing:
+            return {}
+        has_several_mds = max(existing.max_mds, existing.ranks) > 1 or existing.standby_replay
+        upgrades_mds = any(work.change.action is Action.UPGRADE for work in self.work)
+        if not (has_several_mds and upgrades_mds):
             return {}
         return {**self.entry, **SINGLE_MDS, "data_pools": list(existing.data_pools)}
 
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self.pool_plan.notices
-        yield from self.renamed.notices
+        yield from self.name_comparison.notices
         yield from self.mds.notices()
         if not self.is_blocked:
             yield from self.ranks.notices()
@@ -382,11 +389,13 @@ def wanted_pools(name: str, spec: FilesystemSpec, *, take_over: bool = False) ->
             for index, pool in enumerate(spec.data_pools)
         ),
     ]
-    stays = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
-    note = owners.build_tag(KIND, name, stays=stays)
+    preserved = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
+    owner_tag = owners.build_tag(KIND, name, stays=preserved)
     return [
-        WantedPool(name=full, application=APPLICATION, spec=pool, owner=note, take_over=take_over)
-        for full, pool in named
+        WantedPool(
+            name=pool_name, application=APPLICATION, spec=pool, owner=owner_tag, take_over=take_over
+        )
+        for pool_name, pool in named
     ]
 
 
@@ -411,12 +420,14 @@ def _roles(filesystems: list[_ComparedFilesystem]) -> dict[str, dict[str, Any]]:
         for filesystem in filesystems
         if filesystem.differences or filesystem.surplus or filesystem.interrupts_mds
     ]
-    stored = [pool for filesystem in filesystems for pool in _pool_entries(filesystem)]
+    pool_entries = [pool for filesystem in filesystems for pool in _pool_entries(filesystem)]
     roles: dict[str, dict[str, Any]] = {}
-    if stored:
-        roles[pools.ROLE] = {pools.VARIABLE: stored}
+    if pool_entries:
+        roles[pools.ROLE] = {pools.VARIABLE: pool_entries}
     if settings or any(filesystem.work for filesystem in filesystems):
-        single_mds = [filesystem.reduced for filesystem in filesystems if filesystem.reduced]
+        single_mds = [
+            filesystem.single_mds_entry for filesystem in filesystems if filesystem.single_mds_entry
+        ]
         roles["mds"] = {
             "mds_settings": settings,
             **({"mds_alone": single_mds} if single_mds else {}),

@@ -20,7 +20,7 @@ class PoolNameComparison:
     """Compares a filesystem's pool names in the manifest with its pool names in Ceph.
 
     - `left`: data pools that are only in Ceph
-    - `new`: data pools that are only in the manifest
+    - `new`: data pools that are only in the manifest; empty unless `left` has entries
 
     If both lists have entries, the user may have renamed a pool in the manifest.
     """
@@ -40,17 +40,19 @@ class PoolNameComparison:
             if cluster
             else ()
         )
-        ours = [pool for pool in attached if pool in tagged or pool.startswith(f"{name}-")]
-        self.left = [pool for pool in ours if pool not in names]
-        self.new = (
-            [pool for pool in names[1:] if pool not in attached] if filesystem and self.left else []
-        )
-        self._first = attached[0] if attached else ""
+        our_pools = [pool for pool in attached if pool in tagged or pool.startswith(f"{name}-")]
+        self.left = [pool for pool in our_pools if pool not in names]
+        self.new: list[str] = []
+        if filesystem and self.left:
+            self.new = [pool for pool in names[1:] if pool not in attached]
+        self._first_data_pool = attached[0] if attached else ""
+        # Without a new name there was no rename: the user has dropped these from the manifest.
         self._dropped = [] if self.new else [pool for pool in self.left if pool in tagged]
-        other_metadata = bool(filesystem and names and filesystem.metadata_pool != names[0])
-        self._skipped = {*self.new, *(names[:1] if other_metadata else ())}
+        self._skipped = set(self.new)
+        if filesystem and names and filesystem.metadata_pool != names[0]:
+            self._skipped.add(names[0])  # Ceph cannot move the metadata to another pool
 
-    def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
+    def pools_to_apply(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
         """Return the manifest's pools to create or update.
 
         Pools that seem to be renamed are skipped.
@@ -62,7 +64,7 @@ class PoolNameComparison:
         for pool in self._dropped:
             remedy = (
                 "Ceph can never detach the first data pool, so name it in dataPools again"
-                if pool == self._first
+                if pool == self._first_data_pool
                 else "To remove it, first move all files out of it, or they are lost. Then run "
                 f"`ceph fs rm_data_pool {self._name} {quote(pool)}`, and delete it with "
                 "`ceph osd pool rm`"

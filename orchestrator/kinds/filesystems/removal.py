@@ -1,6 +1,9 @@
 """Plans what must be removed after a CephFilesystem was deleted.
 
 The plan removes the filesystem, its pools, and its MDS daemons with their users and options.
+
+Each pool has an owner tag that says which resource created it or took it over. In Kubernetes
+(`deletes_like_rook`), a filesystem that we do not manage stays in Ceph.
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,7 +17,7 @@ from orchestrator.kinds.pools.removal import data_loss_message
 from orchestrator.kinds.pools.spec import Replicated
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
-from orchestrator.model.names import ObjectKey
+from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
@@ -39,43 +42,40 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     if cluster is None or cluster.filesystems is None or cluster.pools is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     name, spec = child.key.name, child.spec
-    asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
-    is_preserved = asked or not spec.data_pools
-    data = () if is_preserved else tuple(_storage_to_delete(child, facts, cluster))
+    asks_to_preserve = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
+    is_preserved = asks_to_preserve or not spec.data_pools
+    storage = () if is_preserved else tuple(_storage_to_delete(child, facts, cluster))
     existing = known.filesystems(cluster).get(name)
-    work = f"the search for subvolumes before filesystem {name} is deleted"
-    if (
-        existing
-        and existing.active
-        and (blockers := failed_modules.blocking_reasons(facts, "volumes", work))
-    ):
-        return ObjectPlan(blocked=blockers)
+    if existing and existing.active:
+        purpose = f"the search for subvolumes before filesystem {name} is deleted"
+        if blockers := failed_modules.blocking_reasons(facts, "volumes", purpose):
+            return ObjectPlan(blocked=blockers)
     if facts.platform.deletes_like_rook and existing and not planning.is_managed(existing, cluster):
         return _leave_in_ceph(existing, facts, cluster)
     entry: dict[str, Any] = {
-        "name": name if data or existing else "",
+        "name": name if storage or existing else "",
         "preserve": is_preserved,
-        "pools": [subject.name for subject in data if subject.noun is Noun.POOL],
-        **({"mirrored": True} if data and mirroring.target_of(child).record(facts) else {}),
+        "pools": [subject.name for subject in storage if subject.noun is Noun.POOL],
+        **({"mirrored": True} if storage and mirroring.target_of(child).record(facts) else {}),
         **_mds_leftovers(name, facts, cluster),
     }
     entities = (*entry["users"], *(option["section"] for option in entry["settings"]))
     daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in entry["mds"])
-    subjects = (*data, *daemons, *(Subject(Noun.PART, entity) for entity in entities))
+    subjects = (*storage, *daemons, *(Subject(Noun.PART, entity) for entity in entities))
     changes = tuple(
         Change(action=Action.REMOVE, subject=subject, reason=_reason(subject, child, cluster))
         for subject in dict.fromkeys(subjects)
     )
-    hosts = () if facts.platform.places_daemons else facts.daemons(DaemonType.MDS)
+    mds_hosts: dict[HostName, dict[str, Any]] = {}  # the role runs there, without extra variables
+    if changes and not facts.platform.places_daemons:
+        for host, daemon in facts.daemons(DaemonType.MDS):
+            if mds.belongs_to_filesystem(name, daemon.id):
+                mds_hosts[host.name] = {}
     return ObjectPlan(
         changes=changes,
         checked=mirroring.target_of(child).subject.lineage,
         roles={ROLE: {VARIABLE: [entry]}} if changes else {},
-        hosts={
-            host.name: {} for host, daemon in hosts if mds.belongs_to_filesystem(name, daemon.id)
-        }
-        if changes
-        else {},
+        hosts=mds_hosts,
     )
 
 
@@ -108,8 +108,10 @@ def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
 
     The owner tags of the pools show which filesystems these are.
     """
-    for name in owners.creator_names(planning.KIND, facts.cluster) if facts.cluster else ():
-        created = owners.created_pools(planning.KIND, name, facts.cluster) if facts.cluster else ()
+    if facts.cluster is None:
+        return
+    for name in owners.creator_names(planning.KIND, facts.cluster):
+        created = owners.created_pools(planning.KIND, name, facts.cluster)
         if planning.was_created_by_others(name, facts.cluster):
             continue
         copies = Replicated(size=1)
@@ -142,15 +144,20 @@ def _storage_to_delete(
     existing = known.filesystems(cluster).get(name)
     if existing:
         yield Subject(Noun.FILESYSTEM, name)
-    named = {*(pool.name for pool in planning.wanted_pools(name, spec)), *_pools(existing)}
-    owned = owners.managed_pools if facts.platform.deletes_like_rook else owners.created_pools
-    for pool in owned(planning.KIND, name, cluster):
-        safe = pool.name in _pools(existing) or owners.is_disposable(pool, cluster)
-        of_others = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}
+    candidate_names = {
+        *(pool.name for pool in planning.wanted_pools(name, spec)),
+        *_pools(existing),
+    }
+    list_our_pools = (
+        owners.managed_pools if facts.platform.deletes_like_rook else owners.created_pools
+    )
+    for pool in list_our_pools(planning.KIND, name, cluster):
+        hides_no_data = pool.name in _pools(existing) or owners.is_disposable(pool, cluster)
+        other_filesystems = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}
         if (
-            safe
-            and pool.name in named
-            and not of_others
+            hides_no_data
+            and pool.name in candidate_names
+            and not other_filesystems
             and set(pool.applications) <= {planning.APPLICATION}
         ):
             yield Subject(Noun.POOL, pool.name)
@@ -177,8 +184,8 @@ def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[
         for _, daemon in facts.daemons(DaemonType.MDS)
         if mds.belongs_to_filesystem(name, daemon.id)
     ]
-    alike = known.users(f"{prefix}{name}-", cluster)
-    users = [entity for entity in alike if _is_mds_entity(name, entity, prefix)]
+    users_with_prefix = known.users(f"{prefix}{name}-", cluster)
+    users = [entity for entity in users_with_prefix if _is_mds_entity(name, entity, prefix)]
     settings = [
         {"section": option.section, "name": option.name}
         for option in cluster.config

@@ -2,6 +2,9 @@
 
 To move a daemon, we first start a second daemon with the same id on the new host. This
 works because two mirror daemons may use the same key at the same time.
+
+A daemon's `record` is the hash of the configuration that we deployed it with. It is empty for a
+foreign daemon, which somebody else has set up.
 """
 
 from collections.abc import Mapping
@@ -63,8 +66,8 @@ def plan_hosts(
         f"{pluralize(plan.lacking, 'of them has', 'of them have')} no host. A host "
         "gets at most one. Add hosts, or ask for fewer daemons"
     )
-    lack = Reason(code="MirrorPlacement", message=text)
-    return replace(plan, blocked=(lack, *plan.rejected_host_reasons, *plan.blocked))
+    too_few_hosts = Reason(code="MirrorPlacement", message=text)
+    return replace(plan, blocked=(too_few_hosts, *plan.rejected_host_reasons, *plan.blocked))
 
 
 def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:

@@ -1,4 +1,8 @@
-"""Plans the daemons of a CephRBDMirror or CephFilesystemMirror, and their removal."""
+"""Plans the daemons of a CephRBDMirror or CephFilesystemMirror, and their removal.
+
+A `SetPlan` is the plan for a set of daemons: `work` has those to set up or restart now, and
+`surplus` those to remove.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -23,8 +27,7 @@ def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
     A cluster can have only one resource of each kind. Additional resources are refused.
     """
     children = [child for child in wanted.of(KINDS[kind]) if not child.deleting]
-    candidates = (child for child in wanted.of(KINDS[kind]) if not child.deleting)
-    first = min((child.key.name for child in candidates), default="")
+    first = min((child.key.name for child in children), default="")
     refused = tuple(
         replace(_second_mirror_reason(other, first), object=other.key)
         for other in children
@@ -37,11 +40,11 @@ def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
         set_plan = daemons.plan_pods(kind, child, view)
     else:
         set_plan = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
-    object_plan = _object_plan(kind, set_plan, daemons.daemon_ids(kind, child.spec.daemons)).about(
-        child.key
-    )
-    unused = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
-    return replace(object_plan, blocked=(*refused, *object_plan.blocked, *about(child.key, unused)))
+    wanted_ids = daemons.daemon_ids(kind, child.spec.daemons)
+    object_plan = _object_plan(kind, set_plan, wanted_ids).about(child.key)
+    peer_errors = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
+    blocked = (*refused, *object_plan.blocked, *about(child.key, peer_errors))
+    return replace(object_plan, blocked=blocked)
 
 
 def _second_mirror_reason(child: Child[MirrorSpec], first: str) -> Reason:
@@ -55,19 +58,26 @@ def _second_mirror_reason(child: Child[MirrorSpec], first: str) -> Reason:
 def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] = ()) -> ObjectPlan:
     """Convert the daemons' plan into input for the role. A moved daemon keeps its Ceph user."""
 
-    def typed(listed: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
-        return (replace(work, entry={"type": str(kind), **work.entry}) for work in listed)
+    def with_type(daemon_changes: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
+        return (
+            replace(daemon_change, entry={"type": str(kind), **daemon_change.entry})
+            for daemon_change in daemon_changes
+        )
 
     users = sorted(
-        {kind.about.entity(work.id) for work in set_plan.surplus if work.id not in wanted_ids}
+        {
+            kind.about.entity(daemon_change.id)
+            for daemon_change in set_plan.surplus
+            if daemon_change.id not in wanted_ids
+        }
     )
     variables = {"mirror_daemons_removed_users": users} if set_plan.surplus else {}
     return ObjectPlan(
         changes=set_plan.changes,
         roles={ROLE: variables} if set_plan.changes else {},
         hosts=host_variables(
-            mirror_daemons_present=typed(set_plan.work),
-            mirror_daemons_removed=typed(set_plan.surplus),
+            mirror_daemons_present=with_type(set_plan.work),
+            mirror_daemons_removed=with_type(set_plan.surplus),
         ),
         later=set_plan.later,
         blocked=set_plan.blocked,

@@ -1,7 +1,8 @@
 """Compares the mirroring settings in a manifest with the stored settings and with Ceph's state.
 
-`target.record` returns the settings that we last applied, from the mons' config-key store.
-`target.state` returns what Ceph reports now.
+A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.record` returns the settings
+that we last applied, from the mons' config-key store. `target.state` returns what Ceph reports now.
+To "release" something means that we stop managing it, and leave it as it is in Ceph.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -55,21 +56,21 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
     """
     if facts.cluster and not facts.cluster.requests.are_known:
         return ObjectPlan(blocked=(UNKNOWN,))
-    work = f"a snapshot schedule for the {target.subject}"
-    blockers = failed_modules.blocking_reasons(facts, "rbd_support", work)
+    purpose = f"a snapshot schedule for the {target.subject}"
+    blockers = failed_modules.blocking_reasons(facts, "rbd_support", purpose)
     if blockers and target.kind == POOL and entry.get("schedules"):
         return ObjectPlan(blocked=blockers)
-    if _interrupts(target.record(facts), entry) and (
-        image_blockers := _mirrored_image_blockers(target, facts)
-    ):
-        return ObjectPlan(blocked=image_blockers)
+    if _interrupts(target.record(facts), entry):
+        image_blockers = _mirrored_image_blockers(target, facts)
+        if image_blockers:
+            return ObjectPlan(blocked=image_blockers)
     changes = (
         *_setting_changes(target, entry, facts),
         *_item_changes(target, entry, facts),
         *_peer_changes(target, entry.get("peers", ()), facts),
     )
     return replace(
-        _run(target, entry, changes),
+        _plan_role(target, entry, changes),
         blocked=tuple(peers.missing_tokens(target, entry.get("peers", ()), facts)),
     )
 
@@ -85,14 +86,14 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
     if record.is_taken and not asked:
         reason = "somebody else turned it on, so it stays as it is"
         change = Change(action=Action.RELEASE, subject=target.subject, reason=reason)
-        return _run(target, {"state": "released"}, (change,))
+        return _plan_role(target, {"state": "released"}, (change,))
     if blockers := _mirrored_image_blockers(target, facts):
         return ObjectPlan(blocked=blockers)
     reason = (
         "the manifest no longer asks for it; its peers and schedules go too, and all data stays"
     )
     change = Change(action=Action.DISABLE, subject=target.subject, reason=reason)
-    return _run(target, {"state": "absent"}, (change,))
+    return _plan_role(target, {"state": "absent"}, (change,))
 
 
 def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
@@ -110,7 +111,8 @@ def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
     return replace(plan, changes=tuple(dict.fromkeys(plan.changes)))
 
 
-def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPlan:
+def _plan_role(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPlan:
+    """Return the plan that runs the role `mirroring` with `entry`. Empty without changes."""
     roles = {ROLE: {VARIABLE: [{"name": target.key, **entry}]}}
     return ObjectPlan(changes=changes, roles=roles) if changes else ObjectPlan()
 
@@ -143,9 +145,12 @@ def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Cha
         reason = f"{how}; if it is on already, it is taken over {taken}"
         yield Change(action=Action.ENABLE, subject=subject, reason=reason)
         return
-    lost = ("the user of its token is missing",) if state.checked and not state.token else ()
-    unfinished = ("the last run did not finish it",) if record.is_unfinished else ()
-    if problems := unfinished or (*state.drifted, *lost):
+    problems = list(state.drifted)
+    if record.is_unfinished:
+        problems = ["the last run did not finish it"]
+    elif state.checked and not state.token:
+        problems.append("the user of its token is missing")
+    if problems:
         yield Change(action=Action.REPAIR, subject=subject, reason=", ".join(problems))
     for name, stored in (("mode", record.mode), ("remote_namespace", record.remote_namespace)):
         if name in entry and stored is not None and stored != entry[name]:
@@ -160,27 +165,25 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
         "schedules": record.schedules,
         "retention": record.retention,
     }
-    for part, (name, consequence) in _ITEMS.items():
+    for part, (label, consequence) in _ITEMS.items():
         old, new = stored[part], entry.get(part, ())
-        for action, items, reason in (
-            (
-                Action.REMOVE,
-                [setting for setting in old if setting not in new],
-                f"it has left the manifest; {consequence}",
-            ),
-            (
-                Action.CREATE,
-                [setting for setting in new if setting not in old],
-                "the manifest names it",
-            ),
-        ):
-            subjects = (target.subject.part(name(setting), "in the") for setting in items)
-            yield from (
-                Change(action=action, subject=subject, reason=reason) for subject in subjects
-            )
+        for setting in old:
+            if setting not in new:
+                subject = target.subject.part(label(setting), "in the")
+                reason = f"it has left the manifest; {consequence}"
+                yield Change(action=Action.REMOVE, subject=subject, reason=reason)
+        for setting in new:
+            if setting not in old:
+                subject = target.subject.part(label(setting), "in the")
+                yield Change(action=Action.CREATE, subject=subject, reason="the manifest names it")
 
 
 def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator[Change]:
+    """Yield the changes that import, update and remove peers.
+
+    A peer's `digest` is empty if its token is missing; no peer is removed in that case. `kept`
+    marks a peer that a CephRBDMirror names. Such a peer is released instead of removed.
+    """
     old = {peer.secret: peer for peer in target.record(facts).peers}
     lost = target.state(facts).lost_peers
 
@@ -191,15 +194,15 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
 
     for peer in wanted:
         before = old.pop(peer["secret"], None)
-        if peer["digest"] and (before is None or peer["secret"] in lost):
+        if not peer["digest"]:
+            continue
+        if before is None or peer["secret"] in lost:
             yield change(Action.CREATE, peer["secret"], "its token is imported")
-        elif (
-            peer["digest"]
-            and before
-            and (before.digest, before.kept) != (peer["digest"], peer["kept"])
-        ):
+        elif (before.digest, before.kept) != (peer["digest"], peer["kept"]):
             yield change(Action.UPDATE, peer["secret"], "its token is imported again")
-    for secret, before in old.items() if all(peer["digest"] for peer in wanted) else ():
+    if not all(peer["digest"] for peer in wanted):
+        return
+    for secret, before in old.items():
         if before.kept:
             yield change(Action.RELEASE, secret, "no CephRBDMirror names it; it stays in Ceph")
         else:

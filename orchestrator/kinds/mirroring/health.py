@@ -2,6 +2,10 @@
 
 `target.record` returns the mirroring settings that we last applied, and `target.state` what Ceph
 reports now. Each check yields a `_Result`, and the worst result is reported.
+
+An `ImageGroup` stands for all images with the same pair of mirror states: `here` in this cluster,
+and `there` in the peer. `Copies` is one cluster's answer about its copies. Its `problem` says why
+the answer is unusable, and `copied` is the time of the last copy.
 """
 
 from collections.abc import Iterable, Iterator
@@ -57,15 +61,15 @@ def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[
         # If the peer's daemon reports to us, the link works: only the host that ran the query
         # cannot reach the peer.
         if not (answer.problem == "unreachable" and peer_reports):
-            yield _of_answer(answer)
+            yield _answer_health(answer)
     details = f"See `rbd mirror pool status {target.key.partition('/')[2]} --verbose`"
     for group in sorted(state.copies.groups, key=lambda group: (not group.error, group.name)):
-        yield _of_group(group, details, peer_reports=peer_reports)
+        yield _group_health(group, details, peer_reports=peer_reports)
     if state.summary.get("daemon_health") == "ERROR":
         yield _Result(Health.STUCK, f"rbd-mirror reports an error. {details}")
 
 
-def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Result:
+def _group_health(group: ImageGroup, details: str, *, peer_reports: bool) -> _Result:
     """Return the health of a group of images that have the same states here and at the peer.
 
     rbd-mirror reports its primary image as `stopped`, and `unknown` if no image is primary.
@@ -109,7 +113,7 @@ def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[
     if state.lost_peers:
         yield _LOST_PEER
     for uuid, peer in state.peers.items():
-        if peer.problem == "unmarked":
+        if peer.problem == "unmarked":  # the peer's filesystem is no longer marked as our target
             remedy = (
                 f"To overwrite its directories, run `ceph fs mirror peer_remove {filesystem} "
                 f"{uuid}` and restart cephfs-mirror. The next run adds the peer again"
@@ -117,8 +121,8 @@ def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[
             yield _Result(Health.STUCK, f"{peer.message}. {remedy}")
         if peer.problem == "refused":
             yield _Result(Health.STUCK, f"{peer.message}. {_AFTER_FAILOVER}")
-        yield _of_answer(peer)
-        yield _of_copy(path, peer, state.checked, fails=_has_failures(uuid, state))
+        yield _answer_health(peer)
+        yield _directory_copy_health(path, peer, state.checked, fails=_has_failures(uuid, state))
     if not state.daemons:
         yield _Result(Health.STUCK, "no cephfs-mirror runs. Add or repair a CephFilesystemMirror")
     copies = (copy for peer in state.peers.values() for copy in peer.directories)
@@ -126,7 +130,11 @@ def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[
         yield _Result(Health.STUCK, "there is no such directory. Create it, or correct its path")
 
 
-def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Result:
+def _directory_copy_health(path: str, peer: Copies, checked: str, *, fails: bool) -> _Result:
+    """Return the health of one directory at one peer. `checked` is the time of the query.
+
+    `copy.waiting` is the time since which a snapshot waits to be copied.
+    """
     copy = next((copy for copy in peer.directories if copy.path == path), None)
     if copy is None:
         return _FINE
@@ -158,7 +166,7 @@ def _has_failures(uuid: str, state: Mirrored) -> bool:
     return any(count.get("failure_count", 0) > count.get("recovery_count", 0) for count in counts)
 
 
-def _of_answer(answer: Copies) -> _Result:
+def _answer_health(answer: Copies) -> _Result:
     health = Health.UNKNOWN if answer.problem == "silent" else Health.STUCK
     return _Result(health, answer.message) if answer.problem else _FINE
 

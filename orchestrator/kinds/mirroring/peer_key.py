@@ -23,13 +23,16 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
     """
     policy, cluster = wanted.cluster.spec.security.cephx.rbd_mirror_peer, facts.cluster
     generation = key_generations.wanted_generation(policy)
-    typed = {"mirroring_peer_key_type": policy.key_type or ""}
-    roles = {ROLE: {"mirroring_peer_key_generation": generation, **typed}}
+    type_only = {"mirroring_peer_key_type": policy.key_type or ""}
+    roles = {ROLE: {"mirroring_peer_key_generation": generation, **type_only}}
     if cluster and (not cluster.requests.are_known or not cluster.auth):
-        return ObjectPlan(roles={ROLE: typed} if needed else {})
+        # Ceph did not report its users or the stored generation, so we must not rotate.
+        return ObjectPlan(roles={ROLE: type_only} if needed else {})
     if cluster is None or RBD_PEER_USER not in known.users(RBD_PEER_USER, cluster):
-        first = generation == key_generations.FIRST
-        return ObjectPlan(roles=({ROLE: typed} if first else roles) if needed else {})
+        if not needed:
+            return ObjectPlan()
+        is_first_generation = generation == key_generations.FIRST
+        return ObjectPlan(roles={ROLE: type_only} if is_first_generation else roles)
     if generation <= key_generations.peer_status(facts).generation:
         return ObjectPlan()
     if why := releases.why_too_old(cluster):

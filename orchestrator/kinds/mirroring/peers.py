@@ -35,13 +35,17 @@ def daemon_secrets(child: Child[Any]) -> tuple[str, ...]:
 def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[dict[str, Any]]:
     """Return the peers as input for the Ansible module `ceph_mirroring`.
 
-    A peer's digest is empty if its token is missing.
+    A peer's digest is empty if its token is missing. With `kept`, a peer stays in Ceph when the
+    manifest no longer names it.
     """
     return [{"secret": name, "digest": _digest(name, facts), "kept": kept} for name in names]
 
 
 def from_daemons(pool: Target, wanted: Objects, facts: Facts) -> list[str]:
-    """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
+    """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors.
+
+    An unreadable Secret still counts if we have imported its token for this pool before.
+    """
     imported = {peer.secret for peer in pool.record(facts).peers}
     return [
         name
@@ -101,16 +105,16 @@ def _missing(subject: str, name: str, facts: Facts) -> Reason:
     )
 
 
-def _values(name: str, facts: Facts) -> Mapping[str, str]:
+def _secret_digests(name: str, facts: Facts) -> Mapping[str, str]:
     return next((host.secrets[name] for host in facts.hosts.values() if name in host.secrets), {})
 
 
 def _digest(name: str, facts: Facts) -> str:
-    values = _values(name, facts)
+    values = _secret_digests(name, facts)
     token, direction = values.get("token"), values.get("direction")
     return config_hashes.config_hash(token=token, direction=direction) if token else ""
 
 
 def _is_for_pool(name: str, pool: str, facts: Facts) -> bool:
-    pool_digest = _values(name, facts).get("pool")
+    pool_digest = _secret_digests(name, facts).get("pool")
     return bool(pool_digest) and option_values.are_equivalent(str(pool_digest), pool)

@@ -1,4 +1,8 @@
-"""Converts Ceph's mirroring status into Rook's status fields and into notices."""
+"""Converts Ceph's mirroring status into Rook's status fields and into notices.
+
+A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.record` returns the
+mirroring settings that we last applied, and `target.state` what Ceph reports now.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -12,11 +16,11 @@ from orchestrator.model.spec.health import DaemonCheck
 
 FIELDS = ("mirroringInfo", "mirroringStatus", "snapshotScheduleStatus")
 _SHORTEST_SECONDS = 10.0
-_USUAL = DaemonCheck()
+_DEFAULT_CHECK = DaemonCheck()
 
 
-def poll_seconds(check: DaemonCheck = _USUAL) -> float | None:
-    seconds = float(durations.seconds(check.interval) or durations.seconds(_USUAL.interval))
+def poll_seconds(check: DaemonCheck = _DEFAULT_CHECK) -> float | None:
+    seconds = float(durations.seconds(check.interval) or durations.seconds(_DEFAULT_CHECK.interval))
     return None if check.disabled else max(_SHORTEST_SECONDS, seconds)
 
 

@@ -1,7 +1,7 @@
 """Provides the peer tokens that other clusters need to mirror with this cluster.
 
-Users get the tokens from the same Secrets as in Rook, or from `orchestrator
-credentials`.
+Users get the tokens from the same Secrets as in Rook, or from `orchestrator credentials`. A
+`Target` is the mirrored pool or filesystem.
 """
 
 from typing import Any
@@ -16,11 +16,11 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.shared.stored import FS_MIRROR_USER, RBD_PEER_USER
 
-_SHORT = {"CephBlockPool": "pool", "CephFilesystem": "fs", "CephCluster": "cluster"}
+_SHORT_KIND_NAMES = {"CephBlockPool": "pool", "CephFilesystem": "fs", "CephCluster": "cluster"}
 
 
 def secret_name(child: Child[Any]) -> str:
-    return f"{_SHORT[child.key.kind]}-peer-token-{child.key.name}"
+    return f"{_SHORT_KIND_NAMES[child.key.kind]}-peer-token-{child.key.name}"
 
 
 def has_secret(child: Child[Any], facts: Facts) -> bool:
@@ -44,23 +44,27 @@ def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: boo
     source = f"{target.key}/token"
     wanted = user_secrets.Wanted(
         name=secret_name(child),
-        texts={_SHORT[child.key.kind]: child.key.name},
+        texts={_SHORT_KIND_NAMES[child.key.kind]: child.key.name},
         keys={"token": source},
         digests={source: target.state(facts).token},
         purpose="a peer needs its token",
         keeps_other_secrets=True,
     )
-    work = user_secrets.plan_secret(child, wanted, facts, renewed=renewed)
-    asked = [{"name": target.key, **_request(target, child)}]
-    variables = {"mirroring_secrets": list(work.entries), "mirroring_tokens": asked}
-    return ObjectPlan(changes=work.changes, roles={ROLE: variables} if work.entries else {})
+    secret_plan = user_secrets.plan_secret(child, wanted, facts, renewed=renewed)
+    token_requests = [{"name": target.key, **_request(target, child)}]
+    variables = {"mirroring_secrets": list(secret_plan.entries), "mirroring_tokens": token_requests}
+    return ObjectPlan(
+        changes=secret_plan.changes, roles={ROLE: variables} if secret_plan.entries else {}
+    )
 
 
 def plan_secret_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
     if not has_secret(child, facts):
         return ObjectPlan()
-    work = user_secrets.plan_removal(child, facts, only=secret_name(child))
-    return ObjectPlan(changes=work.changes, roles={ROLE: {"mirroring_secrets": list(work.entries)}})
+    secret_plan = user_secrets.plan_removal(child, facts, only=secret_name(child))
+    return ObjectPlan(
+        changes=secret_plan.changes, roles={ROLE: {"mirroring_secrets": list(secret_plan.entries)}}
+    )
 
 
 def access(child: Child[Any], target: Target, facts: Facts) -> Access:
@@ -69,7 +73,7 @@ def access(child: Child[Any], target: Target, facts: Facts) -> Access:
         return Access(problem=text)
     return Access(
         user=RBD_PEER_USER if target.kind == POOL else FS_MIRROR_USER,
-        values={_SHORT[child.key.kind]: target.name},
+        values={_SHORT_KIND_NAMES[child.key.kind]: target.name},
         peer=_request(target, child),
     )
 

@@ -2,6 +2,10 @@
 
 It checks the RADOS objects in the pool `.nfs`, the exports' cephx keys, their directories, and
 whether the servers have mounted them.
+
+A `Tree` is what an MDS reports about one filesystem: its directories, and the number of mounts of
+each Ceph user. A `Root` is our entry in the mons' config-key store about an export's directory: its
+filesystem id and inode at the time of the export, and whether we created it.
 """
 
 from collections.abc import Collection, Iterator
@@ -35,8 +39,12 @@ class NfsState:
             return ""
         if not self._objects.is_whole:
             return "its list of exports is damaged, so no server could start"
-        lost = ", ".join(sorted(set(servers) - set(self._objects.servers)))
-        return lost and f"the grace database lacks {lost}, which could not start"
+        missing_servers = ", ".join(sorted(set(servers) - set(self._objects.servers)))
+        return (
+            f"the grace database lacks {missing_servers}, which could not start"
+            if missing_servers
+            else ""
+        )
 
     def difference(self, export: Export, serving: int) -> str:
         """Return why an export of ours must be rewritten, or "".
@@ -102,17 +110,18 @@ class NfsState:
             return f"its filesystem {stored.filesystem} is gone"
         if self._tree(stored.filesystem).lacks(stored.path):
             return f"its directory {stored.path} is gone"
-        above = self.exports.get(stored.parent)
-        if above and self._tree(above.filesystem).lacks(stored.mount_point):
+        parent_export = self.exports.get(stored.parent)
+        if parent_export and self._tree(parent_export.filesystem).lacks(stored.mount_point):
             return (
                 f"it is below the export {stored.parent}, so no server could start without the "
-                f"directory {stored.mount_point} of filesystem {above.filesystem}"
+                f"directory {stored.mount_point} of filesystem {parent_export.filesystem}"
             )
         if not stored.has_caps:
             return f"its user {stored.user} has lost caps, and the repair needs a restart"
         return "" if stored.has_key else f"Ceph no longer has its key of {stored.user}"
 
     def _replaced_root_reason(self, export: Export) -> str:
+        """Return a text if the export's filesystem or directory was re-created, or else ""."""
         root, name = self._root(export), export.filesystem_name
         if root and root.filesystem_id != known.filesystems(self._cluster)[name].id:
             return f"filesystem {name} was made again, so the servers restart afterwards"
@@ -122,6 +131,7 @@ class NfsState:
         return ""
 
     def _is_unused(self, export: Export) -> bool:
+        """Return whether we created the export's directory, and it is still empty."""
         root = self._root(export)
         directory = self._tree(export.filesystem_name).directories.get(export.path)
         return bool(root and root.is_made_here and directory and directory.is_empty)

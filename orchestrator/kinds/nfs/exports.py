@@ -43,7 +43,8 @@ def to_write(
 ) -> Iterator[ExportChange]:
     """Yield the changes for new, edited and damaged exports.
 
-    `serving` is the number of servers that must load them.
+    Exports are skipped unless their filesystem is one of the usable `filesystems`. `serving` is the
+    number of servers that must load them.
     """
     name = child.key.name
     stored, in_ceph = records(name, facts), NfsState(name, facts)
@@ -51,24 +52,28 @@ def to_write(
         if export.filesystem_name not in filesystems:
             continue
         entry = _entry(name, export)
-        record, recorded = config_hash(**entry), stored.get(export.pseudo_path, "")
-        is_current = recorded.removeprefix(TAKEN_PREFIX) == shared_pool.record(record, facts)
+        settings_hash, stored_hash = config_hash(**entry), stored.get(export.pseudo_path, "")
+        is_current = stored_hash.removeprefix(TAKEN_PREFIX) == shared_pool.record(
+            settings_hash, facts
+        )
         reason = in_ceph.difference(export, serving) if is_current else _content(export)
         if not reason:
             continue
         is_missing = in_ceph.lacks(export)
-        if not recorded and not is_missing:
+        if not stored_hash and not is_missing:
             reason += f"; {takeover.if_exists_message(child)}"
         if in_ceph.would_hide_others(export):
             reason += "; the servers restart afterwards, for the exports below it"
-        action = Action.UPDATE if recorded and not is_missing else Action.CREATE
+        action = Action.UPDATE if stored_hash and not is_missing else Action.CREATE
         change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
         if is_current and in_ceph.has_lost_directory(export):
-            cost = f"its directory {export.path} was removed or renamed"
-            change = losses.mark(change, cost)
-        more = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
-        entry |= {option: value for option, value in more.items() if value}
-        yield ExportChange(change, {**entry, "record": record, **takeover.module_option(child)})
+            loss_text = f"its directory {export.path} was removed or renamed"
+            change = losses.mark(change, loss_text)
+        extra_options = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
+        entry |= {option: value for option, value in extra_options.items() if value}
+        yield ExportChange(
+            change, {**entry, "record": settings_hash, **takeover.module_option(child)}
+        )
 
 
 def _content(export: Export) -> str:
@@ -90,9 +95,11 @@ def has_export_waiting_for_filesystem(
     )
 
 
-def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[ExportChange]:
+def to_remove(
+    name: str, wanted_exports: Collection[Export], facts: Facts
+) -> Iterator[ExportChange]:
     """Yield a change for each export that was removed from the manifest."""
-    wanted = {export.pseudo_path for export in kept}
+    wanted = {export.pseudo_path for export in wanted_exports}
     for path, record in records(name, facts).items():
         if path not in wanted:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"
@@ -105,6 +112,7 @@ def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Exp
 def without_filesystem(
     child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]
 ) -> Iterator[Reason]:
+    """Yield a blocker for each export whose filesystem is not among the usable ones."""
     for export in child.spec.exports:
         if export.filesystem_name not in filesystems:
             text = f"{_subject(child.key.name, export.pseudo_path)} needs the filesystem "

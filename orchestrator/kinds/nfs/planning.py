@@ -1,6 +1,10 @@
 """Plans the work for CephNFS resources.
 
 The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers.
+
+`servers` is the plan for the daemons of one CephNFS: `work` has those to set up or restart now,
+`surplus` those to remove, and `unseen` the ids of those that may be on an unreachable host.
+`lacking` counts the servers for which no host was found.
 """
 
 import re
@@ -53,19 +57,21 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     if pool.blocked:
         return pool
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    refused = [child for child in children if not _NAME.fullmatch(child.key.name)]
-    compared = list(_compare([child for child in children if child not in refused], wanted, view))
-    possible = [nfs for nfs in compared if nfs.is_possible]
-    module = tuple(_module_changes(wanted, view)) if possible else ()
-    nfs_changes = (change for nfs in possible for change in about(nfs.key, nfs.changes))
-    changes = (*(pool.changes if possible else ()), *module, *nfs_changes)
+    badly_named = [child for child in children if not _NAME.fullmatch(child.key.name)]
+    compared = list(
+        _compare([child for child in children if child not in badly_named], wanted, view)
+    )
+    placeable = [nfs for nfs in compared if nfs.has_servers]
+    module_changes = tuple(_module_changes(wanted, view)) if placeable else ()
+    nfs_changes = (change for nfs in placeable for change in about(nfs.key, nfs.changes))
+    changes = (*(pool.changes if placeable else ()), *module_changes, *nfs_changes)
     variables = {
         "nfs_create_pool": bool(pool.changes),
-        "nfs_enable_module": bool(module),
-        "nfs_clusters": [nfs.entry for nfs in possible if nfs.changes],
-        "nfs_exports": [dict(work.entry) for nfs in possible for work in nfs.exports],
-        "nfs_former_servers": [name for nfs in possible for name in nfs.former],
-        "nfs_evict_dead_sessions": [nfs.key.name for nfs in possible if nfs.may_evict_sessions],
+        "nfs_enable_module": bool(module_changes),
+        "nfs_clusters": [nfs.entry for nfs in placeable if nfs.changes],
+        "nfs_exports": [dict(work.entry) for nfs in placeable for work in nfs.exports],
+        "nfs_former_servers": [name for nfs in placeable for name in nfs.former_server_ids],
+        "nfs_evict_dead_sessions": [nfs.key.name for nfs in placeable if nfs.may_evict_sessions],
     }
     return ObjectPlan(
         changes=changes,
@@ -73,15 +79,15 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if changes
         else {},
         hosts=host_variables(
-            nfs_servers=(work for nfs in possible for work in nfs.servers.work),
-            nfs_removed=(work for nfs in possible for work in nfs.servers.surplus),
+            nfs_servers=(work for nfs in placeable for work in nfs.servers.work),
+            nfs_removed=(work for nfs in placeable for work in nfs.servers.surplus),
         ),
         blocked=(
-            *(replace(_invalid_name_reason(child), object=child.key) for child in refused),
+            *(replace(_invalid_name_reason(child), object=child.key) for child in badly_named),
             *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
         ),
         notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
-        later=tuple(change for nfs in possible for change in about(nfs.key, nfs.servers.later)),
+        later=tuple(change for nfs in placeable for change in about(nfs.key, nfs.servers.later)),
     )
 
 
@@ -139,7 +145,7 @@ class _Nfs:
     ) -> None:
         self._child, self._name, self._facts = child, child.key.name, facts
         self.key, self.servers, self._filesystems = child.key, server_plan, filesystems
-        self._forbidden = _is_module_forbidden(wanted)
+        self._module_is_forbidden = _is_module_forbidden(wanted)
         self._in_ceph = NfsState(self._name, facts)
         # Count the servers that should have loaded the exports only if no server is about to start
         # or stop.
@@ -147,29 +153,31 @@ class _Nfs:
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
         is_settled = has_pool and not server_plan.changes and not server_plan.later
         serving = servers.count_serving(child, facts) if is_settled else 0
-        self._pending = tuple(exports.to_write(child, facts, filesystems, serving))
+        self._export_changes = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
-            self._pending += tuple(exports.to_remove(self._name, child.spec.exports, facts))
-        work = f"each export of CephNFS {self._name}"
-        self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, work)
-        self.exports = () if self._forbidden or self._module_blockers else self._pending
+            self._export_changes += tuple(exports.to_remove(self._name, child.spec.exports, facts))
+        purpose = f"each export of CephNFS {self._name}"
+        self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, purpose)
+        self.exports = (
+            () if self._module_is_forbidden or self._module_blockers else self._export_changes
+        )
         leaving = [removal.id for removal in server_plan.surplus]
         ids = {*servers.existing(self._name, facts), *(server.id for server in server_plan.work)}
-        self._members = sorted(ids - set(leaving))
+        self._remaining_ids = sorted(ids - set(leaving))
         placed = {*ids, *server_plan.unseen}
-        self.is_possible = bool(placed)
+        self.has_servers = bool(placed)
         self._vanished_ids = [
             server_id
             for server_id in servers.recorded(self._name, facts)
             if server_id not in placed
         ]
-        self.former = [*leaving, *self._vanished_ids]
+        self.former_server_ids = [*leaving, *self._vanished_ids]
 
     @property
     def entry(self) -> dict[str, Any]:
         """The CephNFS as input for the module `ceph_nfs`."""
         principal = self._child.spec.principal
-        fields = {"name": self._name, "servers": self._members, "principal": principal}
+        fields = {"name": self._name, "servers": self._remaining_ids, "principal": principal}
         return {**fields, "record": config_hash(principal=principal)}
 
     @property
@@ -189,19 +197,19 @@ class _Nfs:
         }
         if self._facts.platform.places_daemons:
             down |= changed  # a run does not wait for the new pod
-        awaited = {*down, *self.servers.unseen} - set(self.former)
-        return bool(changed or self.former) and not awaited
+        not_running = {*down, *self.servers.unseen} - set(self.former_server_ids)
+        return bool(changed or self.former_server_ids) and not not_running
 
     @property
     def changes(self) -> tuple[Change, ...]:
         return (
-            *self._object_changes(),
+            *self._rados_object_changes(),
             *(export.change for export in self.exports),
             *self.servers.changes,
             *map(user_removal, self._vanished_ids),
         )
 
-    def _object_changes(self) -> Iterator[Change]:
+    def _rados_object_changes(self) -> Iterator[Change]:
         subject = Subject(Noun.NFS_CLUSTER, self._name)
         present = servers.existing(self._name, self._facts)
         stored = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
@@ -209,7 +217,7 @@ class _Nfs:
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
             action = Action.UPDATE if stored else Action.CREATE
             yield Change(action=action, subject=subject, reason=reason)
-        elif why := self._in_ceph.damage(present.keys() & self._members):
+        elif why := self._in_ceph.damage(present.keys() & self._remaining_ids):
             yield Change(action=Action.REPAIR, subject=subject, reason=why)
 
     def _placement_problems(self) -> Iterator[Reason]:
@@ -234,8 +242,8 @@ class _Nfs:
             yield from self._placement_problems()
         yield from self.servers.blocked
         yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
-        if self._pending:
+        if self._export_changes:
             yield from self._module_blockers
-        if self._forbidden and self._pending:
+        if self._module_is_forbidden and self._export_changes:
             text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, but "
             yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules turns it off")

@@ -26,27 +26,36 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
         return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
     present = servers.existing(name, facts)
-    work = [servers.removal(server_id, host, reason) for server_id, (host, _) in present.items()]
+    server_removals = [
+        servers.removal(server_id, host, reason) for server_id, (host, _) in present.items()
+    ]
     if facts.platform.places_daemons:
-        work = [replace(removal, host=pod_daemons.ansible_host(facts)) for removal in work]
-    former = [server_id for server_id in servers.recorded(name, facts) if server_id not in present]
-    exported = list(exports.to_remove(name, (), facts))
-    changes = [*(export.change for export in exported), *(removal.change for removal in work)]
-    changes += map(planning.user_removal, former)
-    if takeover.stored_record(f"{KIND}/{name}", facts.cluster):
-        stays = "Ceph keeps the exports that were created with `ceph nfs export`"
+        server_removals = [
+            replace(removal, host=pod_daemons.ansible_host(facts)) for removal in server_removals
+        ]
+    leftover_user_ids = [
+        server_id for server_id in servers.recorded(name, facts) if server_id not in present
+    ]
+    export_removals = list(exports.to_remove(name, (), facts))
+    changes = [
+        *(export.change for export in export_removals),
+        *(removal.change for removal in server_removals),
+    ]
+    changes += map(planning.user_removal, leftover_user_ids)
+    if takeover.stored_record(f"{KIND}/{name}", facts.cluster):  # we have set up this NFS cluster
+        remark = "Ceph keeps the exports that were created with `ceph nfs export`"
         subject = Subject(Noun.NFS_CLUSTER, name)
-        changes.append(Change(action=Action.REMOVE, subject=subject, reason=stays))
+        changes.append(Change(action=Action.REMOVE, subject=subject, reason=remark))
     variables = {
-        "nfs_exports": [dict(export.entry) for export in exported],
-        "nfs_former_servers": [*present, *former],
+        "nfs_exports": [dict(export.entry) for export in export_removals],
+        "nfs_former_servers": [*present, *leftover_user_ids],
         "nfs_former_clusters": [name],
         "nfs_evict_dead_sessions": [name],
     }
     return ObjectPlan(
         changes=tuple(changes),
         roles={planning.ROLE: variables} if changes else {},
-        hosts=host_variables(nfs_removed=work),
+        hosts=host_variables(nfs_removed=server_removals),
     )
 
 

@@ -36,9 +36,9 @@ def _check_clients(spec: NfsSpec) -> Iterator[Finding]:
     message = "is not an address, a network or a host name"
     remedy = "write one such as 192.0.2.7, 192.0.2.0/24 or *.example.com"
     for index, export in enumerate(spec.exports):
-        for place, client in enumerate(export.clients):
+        for position, client in enumerate(export.clients):
             if not _is_network(client) and not _HOST_NAME.fullmatch(client):
-                yield Finding(("exports", index, "clients", place), message, remedy, client)
+                yield Finding(("exports", index, "clients", position), message, remedy, client)
 
 
 def _is_network(text: str) -> bool:
@@ -50,10 +50,12 @@ def _is_network(text: str) -> bool:
 
 
 def _check_security_types(spec: NfsSpec) -> Iterator[Finding]:
-    for index, export in enumerate(() if spec.security.kerberos else spec.exports):
-        for place, name in enumerate(export.security_types):
+    if spec.security.kerberos:
+        return
+    for index, export in enumerate(spec.exports):
+        for position, name in enumerate(export.security_types):
             if name.startswith("krb5"):
-                path = ("exports", index, "securityTypes", place)
+                path = ("exports", index, "securityTypes", position)
                 yield Finding(path, "needs Kerberos", "add spec.security.kerberos", name)
 
 

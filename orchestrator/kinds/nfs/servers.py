@@ -92,9 +92,9 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
 
 
 def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
-    place = None if host.platform.places_daemons else host.name
+    host_name = None if host.platform.places_daemons else host.name
     subject = Subject(NFS, server_id)
-    change = Change(action=Action.REMOVE, subject=subject, host=place, reason=reason)
+    change = Change(action=Action.REMOVE, subject=subject, host=host_name, reason=reason)
     return DaemonChange(change=change, host=host.name, entry={"id": server_id})
 
 
@@ -128,6 +128,7 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 
 
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
+    """Return one server on a host as input for the role. `record` is its config hash."""
     given, start_settings = child.spec.server.resources, settings(child.key.name, child.spec, facts)
     if _has_failover(child, facts):
         start_settings["mode"] = "failover"
@@ -166,5 +167,5 @@ def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str,
         "image_pull_policy": spec.server.image_pull_policy,
         "security": spec.security.model_dump(mode="json", by_alias=True, exclude_unset=True),
     }
-    owner = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
-    return pod_daemons.describe_daemon(NFS, server_id, object=owner, **start_settings)
+    owner_and_pod = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
+    return pod_daemons.describe_daemon(NFS, server_id, object=owner_and_pod, **start_settings)

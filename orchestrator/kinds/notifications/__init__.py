@@ -16,8 +16,8 @@ from orchestrator.model.manifest.kind import RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.manifest.surroundings import Surroundings
 
-_USUAL_CLUSTER = "rook-ceph"
-_OF_ENDPOINTS = {
+_DEFAULT_CLUSTER_NAMESPACE = "rook-ceph"
+_ENDPOINT_FIELDS = {
     "amqp": ("ackLevel", "exchange"),
     "http": ("sendCloudEvents",),
     "kafka": ("ackLevel", "mechanism", "passwordSecretRef", "useSSL", "userSecretRef"),
@@ -36,8 +36,8 @@ def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     cluster_namespace = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
-    new = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
-    return cluster_namespace or (_USUAL_CLUSTER if new else "")
+    is_unhandled = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
+    return cluster_namespace or (_DEFAULT_CLUSTER_NAMESPACE if is_unhandled else "")
 
 
 TOPIC = Kind(
@@ -53,7 +53,7 @@ TOPIC = Kind(
             *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
             *(
                 f"endpoint.{section}.{name}"
-                for section, own_fields in _OF_ENDPOINTS.items()
+                for section, own_fields in _ENDPOINT_FIELDS.items()
                 for name in ("disableVerifySSL", "uri", *own_fields)
             ),
         )

@@ -2,6 +2,10 @@
 
 An ObjectBucketClaim (OBC) selects a notification with a label. Both must be in the same namespace.
 `records` reads our entries in the mons' config-key store, which say what we have set up so far.
+
+A claim's `Binding` names its store, bucket and S3 user; `granted` means that it only has access to
+another owner's bucket. The module `work` builds single changes, attributes them to their resource
+(`work.of`), and joins them into a plan.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -29,7 +33,11 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     notifications = [
-        _Notification(child=child, neighbours=_neighbours(wanted)[child.key.namespace], facts=facts)
+        _Notification(
+            child=child,
+            namespace_resources=_resources_by_namespace(wanted)[child.key.namespace],
+            facts=facts,
+        )
         for child in wanted.of(NOTIFICATION)
         if not child.deleting
     ]
@@ -76,7 +84,7 @@ class _NamespaceResources:
 
 
 @derived
-def _neighbours(wanted: Objects) -> Mapping[str, _NamespaceResources]:
+def _resources_by_namespace(wanted: Objects) -> Mapping[str, _NamespaceResources]:
     present = (child for child in wanted.children if not child.deleting)
     by_namespace = grouped(present, lambda child: child.key.namespace)
     return {
@@ -85,17 +93,21 @@ def _neighbours(wanted: Objects) -> Mapping[str, _NamespaceResources]:
 
 
 @derived
-def _described_buckets(neighbours: _NamespaceResources, facts: Facts) -> frozenset[tuple[str, str]]:
-    return frozenset(_buckets(neighbours.claims, facts))
+def _described_buckets(
+    namespace_resources: _NamespaceResources, facts: Facts
+) -> frozenset[tuple[str, str]]:
+    """Return (store, bucket) for each bound claim of the namespace that has a valid manifest."""
+    return frozenset(_bound_buckets(namespace_resources.claims, facts))
 
 
-def _buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
+def _bound_buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
     bound = (bindings.bound(claim, facts) for claim in claims)
     return {(binding.store, binding.bucket) for binding in bound if binding}
 
 
 @derived
 def _claimed_buckets(facts: Facts) -> frozenset[tuple[str, str]]:
+    """Return (store, bucket) for each claim that is stored in the mons."""
     return frozenset(
         (binding.store, binding.bucket) for _, _, binding in bindings.all_recorded(facts)
     )
@@ -106,7 +118,7 @@ class _Notification:
     """Compares one CephBucketNotification with the notifications that we set up on buckets."""
 
     child: Child[NotificationSpec]
-    neighbours: _NamespaceResources
+    namespace_resources: _NamespaceResources
     facts: Facts
 
     @property
@@ -119,18 +131,20 @@ class _Notification:
         return {(record.store, record.topic, record.bucket): record for record in stored}
 
     @property
-    def _labelled(self) -> Sequence[Claim]:
-        return self.neighbours.claims_by_label.get(self._label, ())
+    def _labelled_claims(self) -> Sequence[Claim]:
+        return self.namespace_resources.claims_by_label.get(self._label, ())
 
     @cached_property
     def _subscribed_claims(self) -> list[Claim]:
         return [
-            claim for claim in self._labelled if claim.labels[self._label] == self.child.key.name
+            claim
+            for claim in self._labelled_claims
+            if claim.labels[self._label] == self.child.key.name
         ]
 
     @cached_property
     def _topic(self) -> topics.Topic | None:
-        return self.neighbours.topics.get(self.child.spec.topic)
+        return self.namespace_resources.topics.get(self.child.spec.topic)
 
     @cached_property
     def _ready_topic(self) -> NotificationRecord | None:
@@ -142,6 +156,7 @@ class _Notification:
         return stored if stored and stored.settings == settings else None
 
     def additions(self) -> Iterator[NotificationChange | Reason]:
+        """Yield the changes that write this notification to buckets, and what blocks them."""
         name = self.child.spec.topic
         if self._topic is None:
             text = f"its namespace has no valid topic {name}; correct spec.topic"
@@ -176,11 +191,12 @@ class _Notification:
         """
         name, storage_class = claim.key.name, claim.context.storage_class
         if bound := bindings.bound(claim, self.facts):
-            store, foreign_bucket = bound.store, bound.bucket if bound.granted else ""
+            store = bound.store
+            foreign_bucket = bound.bucket if bound.granted else ""
+        elif storage_class:
+            store, foreign_bucket = storage_class.store, storage_class.bucket
         else:
-            store, foreign_bucket = (
-                (storage_class.store, storage_class.bucket) if storage_class else (topic_store, "")
-            )
+            return
         if store != topic_store:
             stores = f"is in object store {store}, and the topic is in {topic_store}"
             yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
@@ -230,24 +246,26 @@ class _Notification:
         exists but its manifest is missing or invalid, we cannot read the labels. In that case the
         bucket keeps the notification.
         """
-        subscribed, claimed = (
-            _buckets(self._subscribed_claims, self.facts),
-            _claimed_buckets(self.facts),
-        )
+        subscribed = _bound_buckets(self._subscribed_claims, self.facts)
+        claimed = _claimed_buckets(self.facts)
         for record in self._records.values():
-            place = (record.store, record.bucket)
-            if place in subscribed:
-                new = self._ready_topic
-                if new and new.store == record.store and new.name != record.topic:
+            store_and_bucket = (record.store, record.bucket)
+            if store_and_bucket in subscribed:
+                ready_topic = self._ready_topic
+                if (
+                    ready_topic
+                    and ready_topic.store == record.store
+                    and ready_topic.name != record.topic
+                ):
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
-            elif place in _described_buckets(self.neighbours, self.facts):
+            elif store_and_bucket in _described_buckets(self.namespace_resources, self.facts):
                 yield work.removal(record, f"the OBC lacks the label {self._label}", self.facts)
-            elif place not in claimed:
+            elif store_and_bucket not in claimed:
                 yield work.removal(record, "the bucket's OBC is deleted", self.facts)
 
     def notices(self) -> Iterator[Reason]:
         name = self.child.key.name
-        for claim in self._labelled:
+        for claim in self._labelled_claims:
             if claim.labels[self._label] != name:
                 text = f"{self._subject}: OBC {claim.key.name} does not join, because its label "
                 text += f"{self._label} has another value than {name}"

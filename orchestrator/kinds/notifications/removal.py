@@ -1,4 +1,8 @@
-"""Plans the removal of a deleted CephBucketTopic or CephBucketNotification from Ceph."""
+"""Plans the removal of a deleted CephBucketTopic or CephBucketNotification from Ceph.
+
+`records` reads our entries in the mons' config-key store, which say what we have set up. A topic
+without such an entry stays in Ceph. `taken` marks one that somebody else created and we took over.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -28,12 +32,14 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
     stored_topic = topics.recorded(topic, facts)
     if stored_topic is None:
         return takeover.leave_in_ceph(Subject(Noun.TOPIC, topic.key.name))
-    users = (
+    notification_removals = (
         work.removal(notification, _NO_EVENTS, facts)
         for notification in records.read(NOTIFICATION, facts)
         if (notification.store, notification.topic) == (stored_topic.store, stored_topic.name)
     )
-    return work.to_plan((*users, work.removal(stored_topic, "events in its queue are lost", facts)))
+    return work.to_plan(
+        (*notification_removals, work.removal(stored_topic, "events in its queue are lost", facts))
+    )
 
 
 def plan_notification(child: Child[NotificationSpec], facts: Facts) -> ObjectPlan:

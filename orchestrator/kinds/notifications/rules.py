@@ -20,6 +20,7 @@ _METADATA = re.compile(r"x-amz-[^A-Z]+")
 _LITERAL = re.compile(r"\\.|\[(?:\\.|[^\\\]])*\]?|\{\d+(?:,\d*)?\}", re.DOTALL)
 _CODE_POINT = re.compile(r"\\u(?:00([0-9a-fA-F]{2})|[0-9a-fA-F]{4})")
 _PYTHON_ONLY = re.compile(r"\(\?[^:=!]|\{")
+"""Syntax that Python accepts and ECMAScript refuses, once `_LITERAL` matches are taken out."""
 
 
 def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
@@ -31,8 +32,10 @@ def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
             forms = " or ".join(f"{scheme}://HOST:PORT" for scheme in _SCHEMES[name])
             yield Finding(path, f"is not a URI for {name}", f"write {forms}")
             continue
-        given = logins.references(spec)
-        if bool(parts.username or "user" in given) != bool(parts.password or "password" in given):
+        secret_references = logins.references(spec)
+        has_user = bool(parts.username) or "user" in secret_references
+        has_password = bool(parts.password) or "password" in secret_references
+        if has_user != has_password:
             yield Finding(path, "has only one of user and password", "give both, or none")
 
 
@@ -88,10 +91,10 @@ def _is_ecmascript(pattern: str) -> bool:
     It is compiled as bytes, as in the gateway. That also avoids slow Unicode ranges, each of which
     takes Python milliseconds.
     """
-    narrow = _CODE_POINT.sub(lambda code: rf"\x{code[1] or 'ff'}", pattern)
+    with_byte_escapes = _CODE_POINT.sub(lambda code: rf"\x{code[1] or 'ff'}", pattern)
     try:
         with warnings.catch_warnings(action="ignore"):
-            re.compile(narrow.encode())
+            re.compile(with_byte_escapes.encode())
     except (re.error, OverflowError, RecursionError, ValueError):
         return False
     return not _PYTHON_ONLY.search(_LITERAL.sub("x", pattern))

@@ -2,6 +2,9 @@
 
 A `NotificationRecord` is our entry for a topic in the mons' config-key store. It has a hash of the
 settings that we last applied.
+
+The module `work` builds single changes, attributes them to their resource (`work.of`), and joins
+them into a plan.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -83,6 +86,7 @@ def _drift(topic: Topic, facts: Facts) -> list[str]:
 
 
 def identity(topic: Topic) -> NotificationRecord:
+    """Return a record with only the fields that identify the topic: store, namespace, name."""
     store = topic.spec.object_store_name
     return NotificationRecord(store=store, namespace=topic.key.namespace, name=topic.key.name)
 
@@ -184,16 +188,15 @@ def _name_conflicts(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Rea
     would be one topic, so one namespace would receive the events of the other.
     """
     this_topic = identity(topic)
-    stored, described = (
-        records.named(TOPIC, this_topic.name, facts),
-        wanted.named(TOPIC, this_topic.name),
-    )
-    for candidates in (stored, map(identity, described)):
-        same = [other.namespace for other in candidates if other.store == this_topic.store]
-        if same:
-            if min(same) != this_topic.namespace:
-                yield _impossible(topic, "another namespace has this name; choose another name")
-            return
+    stored = records.named(TOPIC, this_topic.name, facts)
+    described = map(identity, wanted.named(TOPIC, this_topic.name))
+    stored_namespaces = [other.namespace for other in stored if other.store == this_topic.store]
+    # A topic that is already set up keeps the name. Among new ones, the first namespace gets it.
+    namespaces = stored_namespaces or [
+        other.namespace for other in described if other.store == this_topic.store
+    ]
+    if namespaces and min(namespaces) != this_topic.namespace:
+        yield _impossible(topic, "another namespace has this name; choose another name")
 
 
 def _impossible(topic: Topic, text: str) -> Reason:

@@ -21,6 +21,7 @@ class NotificationChange:
     entry: Mapping[str, Any]
 
     def because(self, action: Action, reason: str) -> "NotificationChange":
+        """Return a copy with another action and another text for the plan."""
         return replace(self, change=replace(self.change, action=action, reason=reason))
 
 
@@ -31,11 +32,16 @@ def writing(
     entry: Mapping[str, Any],
     purpose: str,
 ) -> NotificationChange:
-    known = before is not None and before.settings != NEW_MARK
+    """Return the change that creates or updates a topic or a notification.
+
+    `before` is our entry for it in the mons' config-key store, and `after` the wanted entry.
+    `NEW_MARK` in an entry means that the creation was interrupted. `purpose` is the plan's text.
+    """
+    exists = before is not None and before.settings != NEW_MARK
     change = Change(
-        action=Action.UPDATE if known else Action.CREATE,
+        action=Action.UPDATE if exists else Action.CREATE,
         subject=after.subject,
-        reason=purpose if known else f"{purpose}; {takeover.if_exists_message(child)}",
+        reason=purpose if exists else f"{purpose}; {takeover.if_exists_message(child)}",
     )
     return NotificationChange(
         change, {**entry, "record": after.settings, **takeover.module_option(child)}
@@ -61,6 +67,7 @@ def of(
 def to_plan(
     changes_and_reasons: Iterable[NotificationChange | Reason], notices: Iterable[Reason] = ()
 ) -> ObjectPlan:
+    """Return one plan from a mix of changes and blocking reasons."""
     listed = list(changes_and_reasons)
     pending = [step for step in listed if isinstance(step, NotificationChange)]
     variables = {

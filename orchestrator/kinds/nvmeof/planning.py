@@ -20,18 +20,18 @@ _LONGEST_SERVICE = 63
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    instead = "the gateway exists only as a container. Clients can map RBD images directly"
+    advice_on_hosts = "the gateway exists only as a container. Clients can map RBD images directly"
     return workloads.plan_each(
-        wanted.of(KIND), facts, lambda child: _plan_gateways(child, wanted, facts), instead
+        wanted.of(KIND), facts, lambda child: _plan_gateways(child, wanted, facts), advice_on_hosts
     )
 
 
 def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Facts) -> ObjectPlan:
     if blocked := tuple(_blocking_reasons(child, wanted, facts)):
         return ObjectPlan(blocked=blocked)
-    shared = _cluster_settings(child.spec, wanted, facts)
+    cluster_settings = _cluster_settings(child.spec, wanted, facts)
     entries = [
-        workloads.describe(child, _name(child, index), _settings(child, index), shared)
+        workloads.describe(child, _name(child, index), _settings(child, index), cluster_settings)
         for index in range(child.spec.instances)
     ]
     # In an upgrade, mons, mgrs and OSDs get the new image first.
@@ -61,6 +61,7 @@ def _described_pools(wanted: Objects) -> frozenset[str]:
 
 
 def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) -> object:
+    """Return the cluster's settings that affect the gateways' pods, for their config hash."""
     cluster, options = wanted.cluster.spec, facts.cluster.config if facts.cluster else ()
     return (
         cluster.ceph_version.image,

@@ -76,7 +76,7 @@ class ComparedStore:
         if self.stored.blocked and self.gateways.present and all_pools_exist:
             # A refused pool change must not block a store that works.
             self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
-        self._withheld = self._withhold_later_fields()
+        self._ignored_fields = self._ignore_newer_fields()
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
 
     def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
@@ -89,7 +89,7 @@ class ComparedStore:
             )
         return Gateways(store=self.name, spec=spec, cluster=cluster, view=facts, site=self.site)
 
-    def _withhold_later_fields(self) -> list[str]:
+    def _ignore_newer_fields(self) -> list[str]:
         """Ignore spec fields that older releases ignored, if applying them would restart gateways.
 
         So an upgrade of the orchestrator alone restarts nothing. Adopted gateways never get these
@@ -102,13 +102,17 @@ class ComparedStore:
         is_from_older_release = daemons and all(
             daemon.record and not daemon.described for daemon in daemons
         )
-        asked = takeover.is_allowed(self._child) or vault.of_store(self.spec)
-        if not self.adopted and (asked or not is_from_older_release):
+        restart_is_allowed = takeover.is_allowed(self._child) or vault.of_store(self.spec)
+        if not self.adopted and (restart_is_allowed or not is_from_older_release):
             return []
-        earlier = self._gateways(unbuilt.without_newer_fields(self.spec, self._platform))
-        if not self.adopted and (earlier.plan.changes or not self.gateways.plan.changes):
+        without_newer_fields = self._gateways(
+            unbuilt.without_newer_fields(self.spec, self._platform)
+        )
+        if not self.adopted and (
+            without_newer_fields.plan.changes or not self.gateways.plan.changes
+        ):
             return []
-        self.gateways = earlier
+        self.gateways = without_newer_fields
         return unbuilt.newer_fields(self.spec, self._platform)
 
     def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
@@ -157,9 +161,9 @@ class ComparedStore:
     @property
     def changes(self) -> tuple[Change, ...]:
         gateways = map(self.secrets.with_new_certificate, self.gateways.plan.changes)
-        return (*self.stored.changes, *self._creation(), *gateways)
+        return (*self.stored.changes, *self._store_changes(), *gateways)
 
-    def _creation(self) -> Iterator[Change]:
+    def _store_changes(self) -> Iterator[Change]:
         on_unreachable_hosts = self.gateways.all_ids and not self.gateways.plan.changes
         if not (self.gateways.present or on_unreachable_hosts):
             gateway = self.spec.gateway
@@ -168,7 +172,7 @@ class ComparedStore:
         elif self.site and not sites.of_store(self.name, self._facts.cluster):
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
-        elif lost := self._lost_parts():
+        elif lost := self._missing_zone_parts():
             reason = f"Ceph lacks its {' and its '.join(lost)}, so no RGW could start again"
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
         elif self._has_own_zone and (reason := self._layout.difference()):
@@ -177,7 +181,7 @@ class ComparedStore:
             reason = f"options from Secrets: {', '.join(names)}"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
 
-    def _lost_parts(self) -> list[str]:
+    def _missing_zone_parts(self) -> list[str]:
         names = self._facts.cluster.object_stores.names if self._facts.cluster else None
         if names is None or not self._has_own_zone:
             return []
@@ -226,9 +230,9 @@ class ComparedStore:
     def notices(self) -> Iterator[Reason]:
         yield from self._api_notices()
         yield from self.stored.notices
-        if self._withheld:
+        if self._ignored_fields:
             text = f"object store {self.name}: its RGWs keep their settings for "
-            text += f"{', '.join(self._withheld)}"
+            text += f"{', '.join(self._ignored_fields)}"
             text += (
                 ", because they are adopted; change them there by hand"
                 if self.adopted

@@ -36,7 +36,7 @@ def digest(secret: str) -> str:
 def digest_of_data(encoded: str) -> str:
     """Return the digest of a value in the `data` of a Secret, or "" if it has none."""
     try:
-        return encoded and digest(base64.b64decode(encoded).decode())
+        return digest(base64.b64decode(encoded).decode()) if encoded else ""
     except ValueError:
         return ""
 
@@ -53,11 +53,15 @@ def differs(fields: list[str]) -> str:
 
 def is_same_size(present: int, wanted: int) -> bool:
     """Return whether a size quota is as wanted. `radosgw-admin` rounds it up to whole KiB."""
-    return present in ({wanted, wanted + -wanted % _KIB} if wanted >= 0 else {-1})
+    if wanted < 0:  # unlimited
+        return present == -1
+    rounded_up = wanted + -wanted % _KIB
+    return present in {wanted, rounded_up}
 
 
 def user_differences(wanted: Mapping[str, Any], user: User) -> tuple[Delta, ...]:
     """Return the fields in which a user differs from its input for `ceph_object_user`."""
+    # Ceph reports the right "read, write" as "*".
     caps = {name: "*" if "," in right else right for name, right in wanted["caps"].items()}
     size = user.max_size if is_same_size(user.max_size, wanted["max_size"]) else wanted["max_size"]
     pairs = {

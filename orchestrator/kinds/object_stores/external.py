@@ -24,12 +24,18 @@ def secret_names(store: Store) -> tuple[str, ...]:
 
 
 def plan(store: Store, facts: Facts) -> ObjectPlan:
+    """Plan to store the URLs and the admin login of an external store in the mons.
+
+    The plan is empty if they are stored already, or if our entries in the mons (`cluster.made`)
+    could not be read. A missing Secret gives only a notice.
+    """
     name, secrets = store.key.name, known.secrets(facts)
     if facts.cluster and facts.cluster.made is None:
         return ObjectPlan()
     login = {"access": (RGW_ADMIN_USER, "accessKey"), "secret": (RGW_ADMIN_USER, "secretKey")}
     if tls := store.spec.gateway.ssl_certificate_ref:
-        login["trusted"] = tls, "cert" if "cert" in secrets.get(tls, {}) else "tls.crt"
+        certificate_key = "cert" if "cert" in secrets.get(tls, {}) else "tls.crt"
+        login["trusted"] = (tls, certificate_key)
     digests = {(secret, key): secrets.get(secret, {}).get(key) for secret, key in login.values()}
     if missing := [
         f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
@@ -42,11 +48,11 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
         return ObjectPlan(notices=(next(filter(None, refused), absent),))
     plain, secure = reported.endpoints(store)
     urls = secure or plain
-    record = config_hash(urls=urls, login=list(digests.values()))
-    if known.records(EXTERNAL_STORE, facts.cluster).get(name) == record:
+    settings_hash = config_hash(urls=urls, login=list(digests.values()))
+    if known.records(EXTERNAL_STORE, facts.cluster).get(name) == settings_hash:
         return ObjectPlan()
     sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}
-    entry = {"name": name, "urls": urls, "login": sources, "record": record}
+    entry = {"name": name, "urls": urls, "login": sources, "record": settings_hash}
     change = _change(Action.UPDATE, store, f"its users and OBCs are made at {' '.join(urls)}")
     return ObjectPlan(changes=(change,), roles={_ROLE: {_VARIABLE: [entry]}})
 
@@ -57,7 +63,9 @@ def is_usable(store: Store, facts: Facts) -> bool:
     A new store is usable after this run. A known store is not usable while a change is pending, so
     that applications keep the old address until the gateways have answered at the new one.
     """
-    return sites.is_external(store.key.name, facts.cluster) != bool(plan(store, facts).changes)
+    is_known = sites.is_external(store.key.name, facts.cluster)
+    has_pending_change = bool(plan(store, facts).changes)
+    return not has_pending_change if is_known else has_pending_change
 
 
 def plan_removal(store: Store) -> ObjectPlan:

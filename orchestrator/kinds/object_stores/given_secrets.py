@@ -56,7 +56,7 @@ def read(resource: Raw, reference: Raw, around: Surroundings) -> SecretDigests |
     digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
     in_ceph = contents.digest_of_data(value)
     problem = ciphertext.problem(base64.b64decode(value).decode(errors="replace"))
-    encrypted = problem and f"its key {text_at(reference, 'key')} {problem}"
+    encrypted = f"its key {text_at(reference, 'key')} {problem}" if problem else ""
     return SecretDigests(
         secret=name, digest=digest, uid=uid, version=version, in_ceph=in_ceph, encrypted=encrypted
     )
@@ -78,6 +78,8 @@ def unusable_reason(
 
 
 def for_status(values: Iterable[SecretDigests], namespace: str) -> list[dict[str, str]]:
+    """Return one entry for each Secret, as Rook lists them in a status."""
+    one_per_secret = {secret_value.secret: secret_value for secret_value in values}
     return [
         {
             "name": name,
@@ -85,7 +87,5 @@ def for_status(values: Iterable[SecretDigests], namespace: str) -> list[dict[str
             "resourceVersion": secret_value.version,
             "uid": secret_value.uid,
         }
-        for name, secret_value in sorted(
-            {secret_value.secret: secret_value for secret_value in values}.items()
-        )
+        for name, secret_value in sorted(one_per_secret.items())
     ]

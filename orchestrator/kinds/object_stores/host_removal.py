@@ -1,4 +1,9 @@
-"""Plans the removal of a CephObjectStore from a cluster on hosts, outside Kubernetes."""
+"""Plans the removal of a CephObjectStore from a cluster on hosts, outside Kubernetes.
+
+A store is standalone, with a realm, zone group and zone of its own name, or it serves the zone of a
+CephObjectZone. A `Site` names the realm, zone group and zone in the second case. The module `sites`
+reads what we have stored about that in the mons' config-key store.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -28,13 +33,17 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     created = () if site else owners.created_pools(planning.KIND, store, cluster)
     names = [pool.name for pool in created if pool.name != RGW_ROOT_POOL]  # all stores share it
     pools = [] if spec.preserve_pools_on_delete else names
-    running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
-    ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
-    shared = sites.shared_pool(store, cluster)
-    if not (pools or ids or shared or sites.of_store(store, cluster)):
+    gateway_hosts = {
+        daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)
+    }
+    ids = sorted({*gateway_hosts, *_gateway_ids_with_keys(store, cluster)})
+    shared_pool = sites.shared_pool(store, cluster)
+    if not (pools or ids or shared_pool or sites.of_store(store, cluster)):
         return ObjectPlan()
-    kept = f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
-    reason = removal.data_loss_message(pools, cluster) if pools else kept
+    data_stays_text = (
+        f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
+    )
+    reason = removal.data_loss_message(pools, cluster) if pools else data_stays_text
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {
@@ -42,12 +51,12 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
         "pools": pools,
         "gateways": [{"id": gateway_id, "settings": settings} for gateway_id in ids],
         **(site.as_input if site else {}),
-        **({"shared_pool": shared} if shared else {}),
+        **({"shared_pool": shared_pool} if shared_pool else {}),
     }
     return ObjectPlan(
-        changes=(change, *_gateway_removals(store, running)),
+        changes=(change, *_gateway_removals(store, gateway_hosts)),
         roles={planning.ROLE: {"object_stores_removed": [entry]}},
-        hosts={host: {} for host in running.values()},
+        hosts={host: {} for host in gateway_hosts.values()},
     )
 
 
@@ -57,9 +66,9 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
     A CephObjectZone and its pools are preserved when the store is deleted.
     """
     store = child.key.name
-    has_own = owners.managed_pools(planning.KIND, store, cluster)
-    named = None if has_own else sites.of_zone(child.spec.zone.name, cluster)
-    return sites.of_store(store, cluster) or named
+    has_own_pools = owners.managed_pools(planning.KIND, store, cluster)
+    site_in_manifest = None if has_own_pools else sites.of_zone(child.spec.zone.name, cluster)
+    return sites.of_store(store, cluster) or site_in_manifest
 
 
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
@@ -71,8 +80,8 @@ def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
             yield name
 
 
-def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Change]:
-    for name, host in running.items():
+def _gateway_removals(store: str, gateway_hosts: dict[str, HostName]) -> Iterator[Change]:
+    for name, host in gateway_hosts.items():
         reason = f"object store {store} goes"
         yield Change(action=Action.REMOVE, subject=Subject(RGW, name), host=host, reason=reason)
 
@@ -84,20 +93,20 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """
     if facts.cluster is None:
         return
-    in_zones = sites.records(ZONE_STORE, facts.cluster)
-    for name, record in in_zones.items():
+    stores_in_zones = sites.records(ZONE_STORE, facts.cluster)
+    for name, record in stores_in_zones.items():
         key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
     layouts = sites.records(STORE_LAYOUT, facts.cluster)
-    sharing = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
-    created = (name for name in sharing if not layouts[name].taken)
+    on_shared_pools = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
+    created = (name for name in on_shared_pools if not layouts[name].taken)
     for name in (*created, *known.records(EXTERNAL_STORE, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):
-        if name in {*in_zones, *sharing} or any(
-            map(owners.was_taken_over, owners.managed_pools(planning.KIND, name, facts.cluster))
-        ):
+        managed_pools = owners.managed_pools(planning.KIND, name, facts.cluster)
+        was_taken_over = any(map(owners.was_taken_over, managed_pools))
+        if name in stores_in_zones or name in on_shared_pools or was_taken_over:
             continue
         preserve = owners.must_preserve(owners.created_pools(planning.KIND, name, facts.cluster))
         spec = ObjectStoreSpec(

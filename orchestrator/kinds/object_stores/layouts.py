@@ -27,6 +27,7 @@ class StoreLayout:
         self._layout = shared_pools.layout(store, shared)
         self._record = f"{config_hash(**self._layout)}/{shared_pools.metadata_pool(shared)}"
         self._present = dict(cluster.object_stores.layouts.get(store, {})) if cluster else {}
+        # If the zone could not be read, infer at least where its metadata is.
         if not self._present and (pool := sites.shared_pool(store, cluster)):
             self._present["metadata"] = f"{pool}:{store}.meta.root"
         if not self._present:
@@ -37,31 +38,39 @@ class StoreLayout:
         return {"layout": self._layout, "record": self._record} if self._layout else {}
 
     def _wanted(self) -> Iterator[tuple[str, str]]:
+        """Yield (part, location) for each part of the zone, according to the manifest."""
         if root := self._layout.get("pools", {}).get("domain_root"):
             yield "metadata", root
         elif self._present["metadata"].endswith(f":{self._store}.meta.root"):
+            # The zone is on shared pools, but the manifest now asks for pools of its own.
             yield "metadata", f"{self._store}.rgw.meta:root"
         for name, placement in self._layout.get("placements", {}).items():
             yield f"index of {name}", placement["index_pool"]
             yield f"uploads of {name}", placement["data_extra_pool"]
-            for storage, place in placement["classes"].items():
-                yield f"class {storage} of {name}", place
+            for storage, location in placement["classes"].items():
+                yield f"class {storage} of {name}", location
 
     def refusals(self) -> Iterator[Reason]:
+        """Yield an error for the first part that the manifest would move to another location."""
         if self._present["metadata"].partition(":")[0] not in known.pools(self._cluster):
             return  # the zone's creation has only just begun, so it has no data
-        for part, place in self._wanted():
-            if (present := self._present.get(part, place)) != place:
+        for part, location in self._wanted():
+            if (present := self._present.get(part, location)) != location:
                 text = (
                     f"object store {self._store} has the {part} in {present}, and would not find "
-                    f"it in {place}. Undo the change of spec.sharedPools"
+                    f"it in {location}. Undo the change of spec.sharedPools"
                 )
                 yield Reason(code="ObjectStoreImpossible", message=text)
                 return
 
     def difference(self) -> str:
+        """Return the plan's text for what must be added to the zone, or "" if nothing must."""
         was_read = self._cluster and self._store in self._cluster.object_stores.layouts
-        new = [f"{part} in {at}" for part, at in self._wanted() if self._present.get(part) != at]
+        new = [
+            f"{part} in {location}"
+            for part, location in self._wanted()
+            if self._present.get(part) != location
+        ]
         if new and was_read:
             return ", ".join(new)
         record = sites.records(STORE_LAYOUT, self._cluster).get(self._store)

@@ -27,10 +27,17 @@ def blockers(
         return
     layouts = facts.cluster.object_stores.layouts if facts.cluster else {}
     layout = layouts.get(store.spec.zone.name or store.key.name, ())
-    classes = (part.removeprefix("class ") for part in layout if part.startswith("class "))
-    present = [(place, name) for name, _, place in (part.partition(" of ") for part in classes)]
+    present = []  # pairs of placement and storage class
+    for part in layout:
+        if part.startswith("class "):  # such as "class COLD of default-placement"
+            class_name, _, placement_name = part.removeprefix("class ").partition(" of ")
+            present.append((placement_name, class_name))
     planned = shared_pools.layout("", store.spec.shared_pools).get("placements", {})
-    in_manifest = [(place, name) for place, parts in planned.items() for name in parts["classes"]]
+    in_manifest = [
+        (placement_name, class_name)
+        for placement_name, settings in planned.items()
+        for class_name in settings["classes"]
+    ]
     if facts.cluster is None and not store.spec.zone.name:
         present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *in_manifest})
 

@@ -56,14 +56,20 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         notices=tuple(reason for store in compared for reason in about(store.key, store.notices)),
     )
     local = {store.key for store in compared}
-    others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
-    noted = (
+    external_stores = (
+        store for store in wanted.of(KIND) if not store.deleting and store.key not in local
+    )
+    certificate_plans = (
         store.secrets.plan_certificate_note(is_served=store.is_rolled_out).about(store.key)
         for store in compared
         if not store.blocked and not any(store.secrets.certificate_errors())
     )
     return joined(
-        [store_plan, *noted, *(external.plan(store, view).about(store.key) for store in others)]
+        [
+            store_plan,
+            *certificate_plans,
+            *(external.plan(store, view).about(store.key) for store in external_stores),
+        ]
     )
 
 
@@ -160,16 +166,16 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    named = {RGW_ROOT_POOL} & zone_blockers.block_pools(wanted)
+    provided_pools = {RGW_ROOT_POOL} & zone_blockers.block_pools(wanted)
     if zone_pools.has_root(view) or wanted.of(sites.REALM):  # the plan of a realm creates it
-        named.add(RGW_ROOT_POOL)
+        provided_pools.add(RGW_ROOT_POOL)
     for child in children:
-        store = ComparedStore(child, wanted, view, root=RGW_ROOT_POOL not in named)
+        store = ComparedStore(child, wanted, view, root=RGW_ROOT_POOL not in provided_pools)
         if is_external(child.spec) and not store.gateways.present:
             continue
         yield store
         if not store.blocked:
-            named.add(RGW_ROOT_POOL)
+            provided_pools.add(RGW_ROOT_POOL)
         if isinstance(store.gateways, Gateways):
             view = store.gateways.on_hosts.view_with_ports
 

@@ -52,7 +52,7 @@ def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> Obje
         # The realm, zone and pools of this name belong to other resources.
         serves = _has_leftovers(child.key.name, [], cluster)
         return _leave_in_ceph(child, cluster) if serves else ObjectPlan()
-    return _with_own_zone(child, cluster)
+    return _plan_standalone_store(child, cluster)
 
 
 def _has_gateways(store: str, facts: Facts) -> bool:
@@ -62,7 +62,7 @@ def _has_gateways(store: str, facts: Facts) -> bool:
     )
 
 
-def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+def _plan_standalone_store(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     store, spec = child.key.name, child.spec
     if shared := sites.shared_pool(store, cluster):
         return _removal(child, {"pools": [], "shared_pool": shared}, cluster)
@@ -97,14 +97,16 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     return takeover.leave_in_ceph(Subject(Noun.OBJECT_STORE, store), checks=checks)
 
 
-def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Cluster) -> ObjectPlan:
+def _removal(
+    child: Child[ObjectStoreSpec], extra_options: dict[str, Any], cluster: Cluster
+) -> ObjectPlan:
     store = child.key.name
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     user = RGW.about.entity(pod_gateway_id(store))
     entry = {
         "name": store,
-        **what,
+        **extra_options,
         "gateways": [{"id": pod_gateway_id(store)}],
         "settings": [
             {"section": option.section, "name": option.name}

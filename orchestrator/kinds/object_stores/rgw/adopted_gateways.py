@@ -50,7 +50,7 @@ class AdoptedGateways(Gateways):
         return [gateway for gateway in foreign if gateway.daemon.id in self.ids]
 
     @property
-    def _grows(self) -> bool:
+    def _may_add_gateways(self) -> bool:
         return not any(self._growth_blockers())
 
     @property
@@ -60,16 +60,21 @@ class AdoptedGateways(Gateways):
         Realm and zone group are included only if the manifest sets them. For other stores, they
         default to the store's name. That default would usually be wrong for an adopted store.
         """
-        usual = super()._conf_options.items()
-        given = options.given_options(self.spec)
-        return {name: value for name, value in usual if name not in REALM_OPTIONS} | given
+        defaults = {
+            name: value
+            for name, value in super()._conf_options.items()
+            if name not in REALM_OPTIONS
+        }
+        return defaults | options.given_options(self.spec)
 
     def record(self, name: str) -> str:
+        """Return a gateway's config hash. For an adopted one, it covers only its resources."""
         if name not in self.ids:
             return super().record(name)
         return describe(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
+        """Return a gateway as input for the role `rgw`. An adopted one gets no ports or options."""
         entry = super().entry(name)
         if name in self.ids:
             entry.pop("port", None)
@@ -110,12 +115,16 @@ class AdoptedGateways(Gateways):
         - If the manifest sets a realm or zone group, it must match `adopted`.
         - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
-        new, theirs = self._conf_options, adopted.options
-        needed = {*adopted.own_options} - {*new}
+        new_options, adopted_options = self._conf_options, adopted.options
+        needed = {*adopted.own_options} - {*new_options}
         if adopted.has_only_tls and not options.custom_frontends(self.spec):
             needed.add(options.FRONTENDS)
-        other = (name for name in REALM_OPTIONS if name in new and new[name] != theirs.get(name))
-        return sorted({*needed, *other})
+        differing = (
+            name
+            for name in REALM_OPTIONS
+            if name in new_options and new_options[name] != adopted_options.get(name)
+        )
+        return sorted({*needed, *differing})
 
     def _fields_without_effect(self) -> Iterator[str]:
         gateway = self.spec.gateway
@@ -126,7 +135,8 @@ class AdoptedGateways(Gateways):
             )
         if self._adopted and not any(gateway.port in adopted.ports for adopted in self._adopted):
             yield "gateway.port has no effect on adopted RGWs; change their rgw_frontends"
-        given = options.given_options(self.spec) if self.count == len(self._adopted) else {}
-        for name, value in given.items():
+        if self.count != len(self._adopted):  # the options may be meant for added gateways
+            return
+        for name, value in options.given_options(self.spec).items():
             if all(adopted.options.get(name) != value for adopted in self._adopted):
                 yield f"{name} has no effect on adopted RGWs; change it there by hand"

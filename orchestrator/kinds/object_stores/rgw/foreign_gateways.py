@@ -81,9 +81,9 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
         child and child.spec.gateway.external_rgw_endpoints
     ):
         return {"external": "true"}
-    will_share = child and shared_pools.metadata_pool(child.spec.shared_pools)
+    wants_shared_pools = child and shared_pools.metadata_pool(child.spec.shared_pools)
     if sites.shared_pool(store, facts.cluster) or (
-        will_share and f"{store}{_META}" not in known.pools(facts.cluster)
+        wants_shared_pools and f"{store}{_META}" not in known.pools(facts.cluster)
     ):
         return sites.Site(store, store, store).as_input
     adopted = next((gateway for gateway in find_gateways(facts) if gateway.zone == store), None)
@@ -125,22 +125,25 @@ def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
 
 
 def was_created_by_us(daemon: Daemon) -> bool:
+    """Return whether a gateway has an id like ours, and has our config hash or is stopped."""
     store = daemon.id.rpartition(".")[0]
     ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
     return bool(store and ours and belongs_to_store(store, daemon.id))
 
 
 def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> ForeignGateway:
+    """Collect a gateway's options: from the mons, then ceph.conf, then the running process.
+
+    A later source overrides an earlier one. Temporary overrides in the process are left out.
+    """
     sections = file_options.sections_of(daemon)
     shared = _stored_options(cluster, *_SHARED_SECTIONS)
-    own_options = _stored_options(
-        cluster,
-        *(
-            who
-            for who in reversed(file_options.stored_sections_of(daemon))
-            if who not in _SHARED_SECTIONS
-        ),
-    )
+    own_sections = [
+        section
+        for section in reversed(file_options.stored_sections_of(daemon))
+        if section not in _SHARED_SECTIONS
+    ]
+    own_options = _stored_options(cluster, *own_sections)
     for section in reversed(sections):
         own_options |= host.conf.sections.get(section, {})
     running = host.running_options.get(daemon.name, {})
@@ -150,14 +153,13 @@ def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> ForeignGateway
     options = {
         name: value for name, value in (shared | own_options).items() if name.startswith("rgw_")
     }
+    own_names = (options.keys() & own_options.keys()) - _NOT_INHERITED
     return ForeignGateway(
         host=host,
         daemon=daemon,
         zone=options.get("rgw_zone") or _only_zone(cluster),
         options=options,
-        own_options={
-            name: own_options[name] for name in sorted({*options} & {*own_options} - _NOT_INHERITED)
-        },
+        own_options={name: own_options[name] for name in sorted(own_names)},
     )
 
 

@@ -34,14 +34,14 @@ def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
     """Return the Secrets that the operator must read. The kubelet mounts the others itself."""
     if store.spec.gateway.external_rgw_endpoints:
         return external.secret_names(store)
-    sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
+    sources = options.secret_options(store.spec) | _vault_and_ca_files(store.spec)
     certificate = (
         options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
     )
     return tuple(sorted({certificate, *(source.name for source in sources.values())} - {""}))
 
 
-def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
+def _vault_and_ca_files(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
     files = {name: source for use in vault.of_store(spec) for name, source in use.files.items()}
     if secret := spec.gateway.ca_bundle_ref:
         files[AUTHORITIES] = SecretValue(name=secret, key=AUTHORITIES)
@@ -64,10 +64,13 @@ class GatewaySecrets:
         return known.secrets(self.facts).get(source.name, {}).get(source.key, "")
 
     def _without_absent(self, sources: dict[str, SecretValue]) -> dict[str, SecretValue]:
+        """Leave out the optional values that do not exist. Those of unreadable Secrets remain."""
         return {
-            name: at
-            for name, at in sources.items()
-            if self._digest(at) or not at.optional or unreadable_secrets.find(at.name, self.facts)
+            name: source
+            for name, source in sources.items()
+            if self._digest(source)
+            or not source.optional
+            or unreadable_secrets.find(source.name, self.facts)
         }
 
     @cached_property
@@ -77,14 +80,14 @@ class GatewaySecrets:
     @cached_property
     def _files(self) -> dict[str, SecretValue]:
         """The files from Secrets, by name. On hosts, an absolute name is the path that RGW sees."""
-        files = _files_everywhere(self.spec)
+        files = _vault_and_ca_files(self.spec)
         if not self.facts.platform.has_secrets:
-            files |= self._certificate()
+            files |= self._certificate_files()
             for mount in self.spec.gateway.additional_volume_mounts:
-                files |= self._mounted(mount)
+                files |= self._files_of_mount(mount)
         return self._without_absent(files)
 
-    def _certificate(self) -> dict[str, SecretValue]:
+    def _certificate_files(self) -> dict[str, SecretValue]:
         name = self.spec.gateway.ssl_certificate_ref
         in_one = "cert" in known.secrets(self.facts).get(name, {})
         return {
@@ -93,7 +96,7 @@ class GatewaySecrets:
             if options.has_https_on_hosts(self.spec)
         }
 
-    def _mounted(self, mount: VolumeMount) -> dict[str, SecretValue]:
+    def _files_of_mount(self, mount: VolumeMount) -> dict[str, SecretValue]:
         source = mapping_at(mount.volume_source, "secret")
         name, optional = text_at(source, "secretName"), bool(source.get("optional"))
         keys = {item["path"]: item["key"] for item in source.get("items") or ()}
@@ -115,7 +118,9 @@ class GatewaySecrets:
         The hash is short, so that it does not help to guess a secret. Changing its format would
         restart all gateways.
         """
-        values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
+        values = {
+            name: self._digest(source) for name, source in (self._options | self._files).items()
+        }
         if self._first_certificate and self._first_certificate != self._mounted_certificate:
             values["certificate"] = self._mounted_certificate
         if self.spec.auth.keystone:

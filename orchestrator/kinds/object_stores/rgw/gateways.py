@@ -70,7 +70,7 @@ class Gateways:
         }
 
     @property
-    def _grows(self) -> bool:
+    def _may_add_gateways(self) -> bool:
         return True
 
     @property
@@ -101,7 +101,7 @@ class Gateways:
             ids_with_cephx_keys=self._ids_with_keys,
             new_ids=self._new_ids,
             adopted=self.ids,
-            may_add_daemons=self._grows,
+            may_add_daemons=self._may_add_gateways,
             ports=self._ports,
             port_field=self._port_field,
             changed_options=self._changed_options,
@@ -109,7 +109,8 @@ class Gateways:
 
     @cached_property
     def plan(self) -> SetPlan:
-        plan, settings = self.on_hosts.plan, self._conf_options  # to remove from ceph.conf
+        """The plan for the daemons. Each removal lists the options to delete from ceph.conf."""
+        plan, settings = self.on_hosts.plan, self._conf_options
         surplus = (
             replace(work, entry={"id": work.id, "settings": settings}) for work in plan.surplus
         )
@@ -117,6 +118,7 @@ class Gateways:
 
     @property
     def lacking(self) -> int:
+        """The number of gateways for which no host was found."""
         return self.plan.lacking
 
     @property
@@ -148,7 +150,7 @@ class Gateways:
         given = self.spec.gateway.resources
         return resources.read(given.limits, given.requests)
 
-    def _given(self, name: str) -> dict[str, Any]:
+    def _optional_fields(self, name: str) -> dict[str, Any]:
         """Return the optional parts of a gateway's description: environment, files and mounts."""
         secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.view)
         environment = secrets.environment
@@ -164,9 +166,14 @@ class Gateways:
         return {part: value for part, value in parts.items() if value}
 
     def record(self, name: str) -> str:
+        """Return a gateway's config hash, with the settings that a plan shows when it changes."""
         limits = resources.config_hash_fields(self._limits)
         record = describe(
-            type=str(RGW), id=name, settings=self._conf_options, **limits, **self._given(name)
+            type=str(RGW),
+            id=name,
+            settings=self._conf_options,
+            **limits,
+            **self._optional_fields(name),
         )
         shown = {"port": str(options.http_port(self.spec)), **record.settings}
         if options.has_https_on_hosts(self.spec):
@@ -181,9 +188,11 @@ class Gateways:
         limits = self._limits.limits
         settings = self._conf_options
         fields: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
-        fields |= self._given(name)
+        fields |= self._optional_fields(name)
         if ports := [listener.port for listener in self._ports]:
-            fields |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
+            fields["port"] = ports[0]
+            if len(ports) > 1:
+                fields["more_ports"] = ports[1:]
         return {**fields, "resources": limits} if limits else fields
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:

@@ -88,7 +88,7 @@ def tls_settings(spec: ObjectStoreSpec) -> str:
     """Return what `security` adds to `rgw_frontends`."""
     security = spec.security or Security()
     given = security.ssl_options
-    switches = {
+    ssl_flags = {
         "default_workarounds": given.default_workarounds,
         "no_compression": given.no_compression,
         "single_dh_use": given.single_diffie_hellman_use,
@@ -99,7 +99,8 @@ def tls_settings(spec: ObjectStoreSpec) -> str:
         "no_tlsv1_2": given.tlsv1_2 is False,
     }
     lists = {
-        "ssl_options": [name for name, on in switches.items() if on and given.model_fields_set],
+        # Without any field in `sslOptions`, Ceph's own defaults apply.
+        "ssl_options": [name for name, on in ssl_flags.items() if on and given.model_fields_set],
         "ssl_ciphers": security.ciphers,
         "ssl_ciphersuites": security.cipher_suites,
         "tls_groups": security.tls_groups,
@@ -119,6 +120,10 @@ def _frontends_on_hosts(spec: ObjectStoreSpec) -> str:
 
 
 def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[tuple[str, str]]:
+    """Yield the Vault, Keystone and ops log options that a gateway needs when it starts.
+
+    `files` is the path prefix of the files from Secrets, and `log` is the path of the ops log.
+    """
     for use in vault.of_store(spec):
         yield from use.options.items()
         yield from ((option, f"{files}{option}") for option in use.files)
@@ -129,6 +134,7 @@ def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[t
 
 
 def _apis(spec: ObjectStoreSpec) -> tuple[str, ...]:
+    """Return the APIs to enable. Empty if Ceph's default applies."""
     s3 = spec.protocols.s3
     return spec.protocols.enable_apis or (_WITHOUT_S3 if s3 and s3.enabled is False else ())
 
@@ -175,9 +181,10 @@ def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     """Return the options that gateways in Kubernetes read from the mon config database."""
     # Always set this option: Rook stores it too, and its `false` would otherwise remain in effect.
     sync = {"rgw_run_sync_thread": "true", **_sync_options(spec)}
-    usual = {**_LOGGING, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
+    defaults = {**_LOGGING, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
     secret = secret_options(spec)
-    return {name: usual[name] for name in usual if name not in secret} | _plain_config(spec)
+    public = {name: value for name, value in defaults.items() if name not in secret}
+    return public | _plain_config(spec)
 
 
 def service_dns_name(store: ObjectKey) -> str:
@@ -197,10 +204,13 @@ def health_probe_path(spec: ObjectStoreSpec) -> str:
     Return "" if the gateway has no such path.
     """
     served, swift = _apis(spec) or ("s3", "swift"), spec.protocols.swift
-    prefix = ((swift and swift.url_prefix) or "swift").strip("/")
+    url_prefix = swift.url_prefix if swift else None
+    prefix = (url_prefix or "swift").strip("/")
     if "swift" in served and not prefix:  # Swift at the root takes the place of S3
         return "/info"
-    return "/" if "s3" in served else f"/{prefix}/info" if "swift" in served else ""
+    if "s3" in served:
+        return "/"
+    return f"/{prefix}/info" if "swift" in served else ""
 
 
 def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:

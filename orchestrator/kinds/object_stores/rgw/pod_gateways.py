@@ -122,6 +122,7 @@ class PodGateways:
         return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
 
     def _dropped_options(self) -> list[str]:
+        """Return the options that we set earlier, and that the manifest no longer has."""
         record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.view.cluster)
         dropped = sorted(set(record.split()) - set(self.own_options))
         return [f"{option.partition('/')[2]} (unset)" for option in dropped]
@@ -154,8 +155,11 @@ class PodGateways:
         }
 
     def _optional_settings(self) -> dict[str, Any]:
-        """Return the settings that only some stores have."""
-        gateway, log = self.spec.gateway, self.spec.gateway.ops_log_sidecar
+        """Return the settings that only some stores have. The caller drops the empty ones."""
+        gateway, ops_log = self.spec.gateway, None
+        if sidecar := gateway.ops_log_sidecar:
+            resources = sidecar.resources.model_dump(mode="json", by_alias=True, exclude_unset=True)
+            ops_log = {"resources": resources}
         secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.view)
         return {
             "environment": secrets.environment,
@@ -164,13 +168,8 @@ class PodGateways:
                 gateway_secrets.mount_path(mount): mount.model_dump(mode="json")["volume_source"]
                 for mount in gateway.additional_volume_mounts
             },
-            "ops_log": log
-            and {
-                "resources": log.resources.model_dump(
-                    mode="json", by_alias=True, exclude_unset=True
-                )
-            },
-            "tls": gateway.secure_port and options.tls_settings(self.spec),
+            "ops_log": ops_log,
+            "tls": options.tls_settings(self.spec) if gateway.secure_port else "",
         }
 
     @property

@@ -66,28 +66,31 @@ class Vault:
 
     def mistakes(self) -> Iterator[Finding]:
         details, path = self._details, ("security", self.field, "connectionDetails")
-        for name, default, allowed in (
+        allowed_values = [
             ("KMS_PROVIDER", "", ["vault"]),
             (_ENGINE, "", ["transit", "kv"] if self.field == "kms" else ["transit"]),
             (_METHOD, "token", ["token", "agent"]),
-            *([("VAULT_BACKEND", "v2", ["v2"])] if details.get(_ENGINE) == "kv" else []),
-        ):
+        ]
+        if details.get(_ENGINE) == "kv":
+            allowed_values.append(("VAULT_BACKEND", "v2", ["v2"]))
+        for name, default, allowed in allowed_values:
             if (value := details.get(name, default)) not in allowed:
                 problem = "is not possible for RGWs" if value else "is required"
                 yield Finding((*path, name), problem, f"write {' or '.join(allowed)}", value)
         shared = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
         yield from key_store_rules.check_details("vault", shared, path)
-        if (details.get(_METHOD) == "agent") == bool(self.spec.token_secret_name):
+        uses_agent, has_token = details.get(_METHOD) == "agent", bool(self.spec.token_secret_name)
+        if uses_agent == has_token:  # exactly one of the two is needed
             remedy = f"either name a Secret with the key token, or set {_METHOD}: agent"
             yield Finding((*path[:2], "tokenSecretName"), f"does not fit {_METHOD}", remedy)
 
     def warnings(self) -> Iterator[Finding]:
-        instead = {"VAULT_NAMESPACE": "namespace", "VAULT_SKIP_VERIFY": "verify_ssl"}
+        suffixes = {"VAULT_NAMESPACE": "namespace", "VAULT_SKIP_VERIFY": "verify_ssl"}
         if self._details.get(_ENGINE) == "transit" and self._details.get(_PATH) != "transit":
-            instead[_PATH] = "prefix"
-        for name in (name for name in instead if name in self._details):
+            suffixes[_PATH] = "prefix"
+        for name in (name for name in suffixes if name in self._details):
             path = ("security", self.field, "connectionDetails", name)
-            remedy = f"remove it, or set {self._prefix}{instead[name]} in gateway.rgwCommandFlags"
+            remedy = f"remove it, or set {self._prefix}{suffixes[name]} in gateway.rgwCommandFlags"
             yield Finding(path, "has no effect on RGWs, as in Rook", remedy)
 
 
