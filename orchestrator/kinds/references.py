@@ -25,8 +25,5 @@ def referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
         )
     elif isinstance(value, dict):
         for key, nested in value.items():
-            yield from (
-                referenced_names(nested)
-                if key.endswith("PoolName") or isinstance(nested, list | tuple)
-                else ()
-            )
+            if key.endswith("PoolName") or isinstance(nested, list | tuple):
+                yield from referenced_names(nested)

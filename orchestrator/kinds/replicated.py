@@ -46,23 +46,31 @@ def into_status(
 
     If `states` is None, each existing entry gets the health Unknown.
     """
-    listed = status.get(FIELD) or ()
+    previous_entries = status.get(FIELD) or ()
     if states is None:
-        states = [_unknown(entry) for entry in listed]
-    before = status.get("conditions") or ()
-    others = [entry for entry in before if entry.get("type") != replication.CONDITION]
+        states = [_unknown(entry) for entry in previous_entries]
+    previous_conditions = status.get("conditions") or ()
+    other_conditions = [
+        entry for entry in previous_conditions if entry.get("type") != replication.CONDITION
+    ]
     summary = replication.condition(states)
     if summary is None:
         other_fields = {name: value for name, value in status.items() if name != FIELD}
-        return {**other_fields, "conditions": others} if before else other_fields
+        return (
+            {**other_fields, "conditions": other_conditions}
+            if previous_conditions
+            else other_fields
+        )
     condition = condition_times.add_or_keep_timestamps(
-        condition_times.condition_entry(*summary), before, now
+        condition_times.condition_entry(*summary), previous_conditions, now
     )
-    last_copies = {entry["subject"]: entry.get("lastCopy", "") for entry in listed}
+    last_copies = {entry["subject"]: entry.get("lastCopy", "") for entry in previous_entries}
     return {
         **status,
         FIELD: [_entry(state, last_copies.get(state.subject, "")) for state in states],
-        "conditions": list(before) if condition in before else [condition, *others],
+        "conditions": list(previous_conditions)
+        if condition in previous_conditions
+        else [condition, *other_conditions],
     }
 
 

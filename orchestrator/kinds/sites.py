@@ -72,6 +72,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     root, entries = known.pools(cluster).get(RGW_ROOT_POOL), {}
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
+            # A store's entry begins with its realm's name, which may look like the takeover prefix.
             content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
             entries[name] = MultisiteEntry(tuple(content.split("/")), taken=content != text)
     return entries
@@ -91,6 +92,7 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
     pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
         store = name.partition("/")[0]
+        # An entry ends in the id of its store's pool. For an external store, that id is 0.
         pool = Pool(id=0, name="") if is_external(store, cluster) else pools.get(pool_of(store))
         text = known.valid_text(stored, pool)
         if text is not None:

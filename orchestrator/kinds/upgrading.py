@@ -14,20 +14,23 @@ from orchestrator.planning.upgrades import directives, multisite
 def mark_daemons(wanted: Objects, facts: Facts) -> View:
     """Return a view that says which daemons are upgraded now, and which must wait."""
     cluster = wanted.cluster
-    mark = partial(
+    plan_upgrade = partial(
         directives.mark_daemons_for_upgrade,
         cluster.spec,
         facts,
         cluster.annotations,
         _lenient_zones(wanted),
     )
-    marked = mark()
-    if marked.upgrade is None or marked.upgrade.current in directives.CORE:
-        return marked
+    upgrade_view = plan_upgrade()
+    # `CORE` has the mons, mgrs and OSDs, which are upgraded first.
+    if upgrade_view.upgrade is None or upgrade_view.upgrade.current in directives.CORE:
+        return upgrade_view
     # Do not wait for the daemons of blocked resources: MDS, gateways, NFS servers and mirror
     # daemons all work with older versions of the other types.
     view = View.of(facts)
-    return mark({*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)})
+    return plan_upgrade(
+        {*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)}
+    )
 
 
 def _lenient_zones(wanted: Objects) -> set[str]:
@@ -35,5 +38,9 @@ def _lenient_zones(wanted: Objects) -> set[str]:
     lenient, strict = set[str](), set[str]()
     for store in wanted.of("CephObjectStore"):
         value = options.given_options(store.spec).get(multisite.OPTION, "false")
-        (lenient if multisite.is_on(value) else strict).add(store.spec.zone.name or store.key.name)
+        zone = store.spec.zone.name or store.key.name
+        if multisite.is_on(value):
+            lenient.add(zone)
+        else:
+            strict.add(zone)
     return lenient - strict

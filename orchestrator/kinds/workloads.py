@@ -98,11 +98,11 @@ def plan(
     pending = list(_creations_and_updates(child, wanted, present, may_restart=may_restart))
     surplus = present.keys() - {entry["name"] for entry in wanted}
     # Remove a surplus pod that is serving only when all remaining pods are up to date and ready.
-    served = not pending and not any(_is_starting(present[entry["name"]]) for entry in wanted)
+    all_ready = not pending and not any(_is_starting(present[entry["name"]]) for entry in wanted)
     pending += [
         _removal(child, name)
         for name in sorted(surplus)
-        if not present[name].held and (served or present[name].problem)
+        if not present[name].held and (all_ready or present[name].problem)
     ]
     starting = [_waiting(workload) for workload in present.values() if _is_starting(workload)]
     postponed = _postponed_changes(wanted, present, may_restart=may_restart)
@@ -162,11 +162,13 @@ def _postponed_changes(
 
 
 def _difference(workload: Workload, entry: Entry) -> str:
-    record = entry["record"]
-    changed = (
-        () if workload.record == record else (config_hashes.compare(record, workload.described)[0],)
-    )
-    return "" if workload.held else ", ".join((*changed, *workload.drifted))
+    """Return the plan's text for how a Deployment differs from `entry`, or "" if it does not."""
+    if workload.held:
+        return ""
+    wanted_hash, differences = entry["record"], []
+    if workload.record != wanted_hash:
+        differences.append(config_hashes.compare(wanted_hash, workload.described)[0])
+    return ", ".join((*differences, *workload.drifted))
 
 
 def _removal(child: Child[Any], name: str) -> tuple[Change, Entry]:

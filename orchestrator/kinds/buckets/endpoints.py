@@ -28,18 +28,18 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     """
     store = served.store_for_clients(store, facts)
     known_endpoints = list(_endpoints(store, facts))
-    short = present[0].removesuffix(".cluster.local"), present[1]
+    without_cluster_domain = present[0].removesuffix(".cluster.local"), present[1]
+    if not known_endpoints or without_cluster_domain in known_endpoints:
+        return present
     advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
-    may_miss_gateways = not (
+    knows_all_endpoints = (
         advertised
         or facts.platform.has_services
         or all(host.reachable for host in facts.hosts.values())
     )
-    return (
-        present
-        if not known_endpoints or short in known_endpoints or (may_miss_gateways and all(present))
-        else known_endpoints[0]
-    )
+    if all(present) and not knows_all_endpoints:
+        return present  # it may be a gateway on an unreachable host
+    return known_endpoints[0]
 
 
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:

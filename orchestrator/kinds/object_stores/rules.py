@@ -71,8 +71,9 @@ def _check_placements(spec: WithPools) -> Iterator[Finding]:
 
 
 def _warn_unused_pools(spec: WithPools) -> Iterator[Finding]:
-    shares = shared_pools.metadata_pool(spec.shared_pools)
-    for name, _ in pools_in_spec(spec) if shares else ():
+    if not shared_pools.metadata_pool(spec.shared_pools):
+        return
+    for name, _ in pools_in_spec(spec):
         yield Finding((name,), "makes no pool, because sharedPools are used", "remove it")
 
 
@@ -220,10 +221,14 @@ def _warn_dashboard_enabled(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _warn_pools_in_zone(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    if not spec.zone.name:
+        return
     fields = [name for name, _ in pools_in_spec(spec)]
-    fields += ["preservePoolsOnDelete"] if spec.preserve_pools_on_delete else []
-    fields += ["sharedPools"] if shared_pools.pool_names(spec.shared_pools) else []
-    for name in fields if spec.zone.name else ():
+    if spec.preserve_pools_on_delete:
+        fields.append("preservePoolsOnDelete")
+    if shared_pools.pool_names(spec.shared_pools):
+        fields.append("sharedPools")
+    for name in fields:
         message = "has no effect: the pools of a store with spec.zone belong to that zone"
         yield Finding((name,), message, "move it to the CephObjectZone")
 

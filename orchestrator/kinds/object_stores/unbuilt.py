@@ -56,13 +56,11 @@ def ignored_field_notices(
     fields = {
         "gateway.readAffinity": gateway.read_affinity,
         "gateway.securePort": on_hosts and gateway.secure_port and not gateway.ssl_certificate_ref,
-        **{
-            f"gateway.additionalVolumeMounts[{index}]": on_hosts
-            and not mount.volume_source.keys() & {"secret", "hostPath"}
-            for index, mount in enumerate(gateway.additional_volume_mounts)
-        },
     }
-    named = [f"spec.{field}" for field, value in fields.items() if value]
+    for index, mount in enumerate(gateway.additional_volume_mounts):
+        works_on_hosts = bool(mount.volume_source.keys() & {"secret", "hostPath"})
+        fields[f"gateway.additionalVolumeMounts[{index}]"] = on_hosts and not works_on_hosts
+    named = [f"spec.{field}" for field, is_ignored in fields.items() if is_ignored]
     if named:
         text = f"object store {store} is made without {', '.join(named)}: "
         text += (
@@ -77,12 +75,14 @@ def without_newer_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
     Adopted gateways, and those of older releases, were set up without these fields.
     """
     fields = {section: set(names) for section, names in _LATER_FIELDS.items()}
-    fields["gateway"] |= set() if platform.has_secrets else {"ssl_certificate_ref"}
-    sections = {
-        section: part.model_copy(update={name: getattr(type(part)(), name) for name in names})
-        for section, names in fields.items()
-        if (part := getattr(spec, section))
-    }
+    if not platform.has_secrets:  # on hosts
+        fields["gateway"].add("ssl_certificate_ref")
+    sections = {}
+    for section, names in fields.items():
+        if part := getattr(spec, section):
+            defaults = type(part)()
+            reset = {name: getattr(defaults, name) for name in names}
+            sections[section] = part.model_copy(update=reset)
     return spec.model_copy(update=sections)
 
 

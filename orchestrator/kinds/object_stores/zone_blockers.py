@@ -1,6 +1,10 @@
 """Says why a realm, a zone group or a zone cannot be created.
 
 A zone waits for its zone group, and a zone group waits for its realm.
+
+The functions `of_realm`, `of_group`, `of_zone` and `of_store` yield the blockers of one resource.
+`sites.records` reads our entries in the mons' config-key store, which say what we have created. An
+entry's `words` include the names of the resource's parents.
 """
 
 from collections.abc import Iterator, Mapping
@@ -97,9 +101,16 @@ def pool_blockers(
 ) -> Iterator[Reason]:
     """Yield blockers for missing or unsuitable pools of a zone, or of a standalone store."""
     for name in shared_pools.must_be_replicated(zone.spec.shared_pools):
-        given = (pool.spec for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == name)
+        manifest_specs = (
+            pool.spec for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == name
+        )
         present = known.pools(facts.cluster).get(name)
-        if present.erasure_coded if present else any(spec.is_erasure_coded for spec in given):
+        is_erasure_coded = (
+            present.erasure_coded
+            if present
+            else any(spec.is_erasure_coded for spec in manifest_specs)
+        )
+        if is_erasure_coded:
             text = f"{subject}: the pool {name} is erasure coded, so it cannot hold metadata. "
             yield Reason(code=code, message=f"{text}Name a replicated pool in spec.sharedPools")
     available = (
@@ -110,15 +121,17 @@ def pool_blockers(
     if missing := [
         name for name in needed_pools(zone) if not any(name in names for names in available)
     ]:
-        shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
+        lacks_shared_pool = bool(
+            set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools))
+        )
         text = (
             f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
-            f"them. Add {'CephBlockPools' if shared else 'metadataPool and dataPool'}"
+            f"them. Add {'CephBlockPools' if lacks_shared_pool else 'metadataPool and dataPool'}"
         )
         yield Reason(
             code=code,
             message=text,
-            transient=shared and facts.platform.objects_may_follow,
+            transient=lacks_shared_pool and facts.platform.objects_may_follow,
             dangling=True,
         )
 
@@ -134,7 +147,7 @@ def _parent_change_blockers(
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
     `parent` is the realm or zone group in the manifest. We compare it with the parent that
-    we stored when `child` was created. `word` is the index of that name in the stored record.
+    we stored when `child` was created. `index` is the position of that name in the stored record.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[index] != parent:

@@ -60,13 +60,14 @@ def wanted_pools(
     """
     described = {} if shared_pools.metadata_pool(spec.shared_pools) else dict(pools_in_spec(spec))
     owner_tag = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
+    *metadata_names, data_name = pool_names(zone)
+    if root:
+        metadata_names.insert(0, RGW_ROOT_POOL)
     if metadata := described.get("metadataPool"):
-        for name in (*([RGW_ROOT_POOL] if root else []), *pool_names(zone)[:-1]):
+        for name in metadata_names:
             yield metadata_pool(name, metadata, owner_tag)
     if data := described.get("dataPool"):
-        yield WantedPool(
-            name=pool_names(zone)[-1], application=APPLICATION, spec=data, owner=owner_tag
-        )
+        yield WantedPool(name=data_name, application=APPLICATION, spec=data, owner=owner_tag)
 
 
 def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
@@ -111,7 +112,7 @@ def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
 
 
 def _default_size(cluster: Cluster) -> int:
-    if cluster.tiebreaker:
+    if cluster.tiebreaker:  # a stretch cluster
         return 2 * stretch.COPIES_IN_ZONE
     sizes = (option.value for option in cluster.config if option.name == "osd_pool_default_size")
     return next((int(size) for size in sizes if is_whole(size) and int(size)), _COPIES)

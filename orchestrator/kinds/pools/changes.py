@@ -20,12 +20,16 @@ from orchestrator.shared import pool_parameters, quantities, wording
 def pool_changes(
     name: str, application: str, spec: PoolSpec, existing: Pool | None, cluster: Cluster | None
 ) -> Iterator[Change]:
+    """Yield the creation of a new pool, or one change for each setting that differs.
+
+    Reducing a pool with data to one replica needs the user's consent.
+    """
     subject = Subject(Noun.POOL, name)
     if existing is None:
         yield Change(action=Action.CREATE, subject=subject, reason=_describe_redundancy(spec))
         return
-    moves = bool(cluster and new_crush_rule_name(spec, existing, cluster))
-    risks = safety.risks(spec, existing, cluster, moves=moves) if cluster else {}
+    gets_new_rule = bool(cluster and new_crush_rule_name(spec, existing, cluster))
+    risks = safety.risks(spec, existing, cluster, moves=gets_new_rule) if cluster else {}
     for delta, reason in (
         *_size_change(spec, existing),
         *_rule_change(spec, existing, cluster),
@@ -33,14 +37,14 @@ def pool_changes(
         *_application_change(application, existing),
         *_quota_changes(spec, existing),
     ):
-        what, risk = delta.name, risks.get(delta.name, "")
+        setting, risk = delta.name, risks.get(delta.name, "")
         yield Change(
             action=Action.SET,
-            subject=subject.part(what),
+            subject=subject.part(setting),
             reason=reason,
             differs=(delta,),
             risk=risk,
-            needs_consent=bool(risk) and what == safety.SIZE and spec.replicated.size == 1,
+            needs_consent=bool(risk) and setting == safety.SIZE and spec.replicated.size == 1,
         )
 
 
@@ -115,9 +119,9 @@ def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str
         spec.device_class,
         crush_steps.rule_name_suffix(spec),
     )
-    usual = "_".join(part for part in parts if part)
+    base_name = "_".join(part for part in parts if part)
     rules = _rules_by_name(cluster)
-    names = (f"{usual}_{number}" if number > 1 else usual for number in count(1))
+    names = (f"{base_name}_{number}" if number > 1 else base_name for number in count(1))
     return next(
         name for name in names if name not in rules or _rule_matches_spec(spec, rules[name])
     )
@@ -224,6 +228,7 @@ def unapplied_setting_notices(
 
 
 def immutable_difference(spec: PoolSpec, existing: Pool) -> str:
+    """Return a text if the pool's type or chunk count differs from the manifest, or else ""."""
     if spec.is_erasure_coded != existing.erasure_coded:
         now = "erasure coded" if existing.erasure_coded else "replicated"
         return f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"

@@ -46,16 +46,16 @@ def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
     The pool gets the failure domains of that rule, so that each site has enough copies to
     work alone. If the cluster is not a stretch cluster, the spec is returned unchanged.
     """
-    rules = cluster.crush_rules if cluster and cluster.tiebreaker else ()
+    if cluster is None or not cluster.tiebreaker:  # only a stretch cluster has a tiebreaker mon
+        return spec
     rule = next(
-        (candidate for candidate in rules if candidate.name == stretch.RULE and candidate.steps),
-        None,
+        (rule for rule in cluster.crush_rules if rule.name == stretch.RULE and rule.steps), None
     )
     if rule is None:
         return spec
     in_zone = {
         "replicas_per_failure_domain": stretch.COPIES_IN_ZONE,
-        "sub_failure_domain": rule.steps[-2].split()[-1],
+        "sub_failure_domain": rule.steps[-2].split()[-1],  # the type in the step before `emit`
     }
     copies = spec.replicated.model_copy(update=in_zone)
     return spec.model_copy(update={"failure_domain": rule.failure_domain, "replicated": copies})

@@ -87,11 +87,15 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
         per_domain = coded.crush_osds_per_failure_domain or 1
         chunks = coded.data_chunks + coded.coding_chunks
         minimum = coded.data_chunks + min(1, coded.coding_chunks - 1)
-        return coded.crush_num_failure_domains or -(-chunks // per_domain), -(
-            -minimum // per_domain
-        )
+        full = coded.crush_num_failure_domains or _divide_rounding_up(chunks, per_domain)
+        return full, _divide_rounding_up(minimum, per_domain)
     size, per_domain = spec.replicated.size, spec.replicated.replicas_per_failure_domain or 1
-    return -(-size // per_domain), -(-(size - size // 2) // per_domain)
+    min_size = size - size // 2
+    return _divide_rounding_up(size, per_domain), _divide_rounding_up(min_size, per_domain)
+
+
+def _divide_rounding_up(dividend: int, divisor: int) -> int:
+    return -(-dividend // divisor)
 
 
 def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:

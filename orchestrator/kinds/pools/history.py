@@ -2,6 +2,8 @@
 
 For each pool, the mons' config-key store has its id and the values that its settings had before we
 changed them (`earlier_values`).
+
+`Dropped.back` maps each dropped setting to the value that it gets back.
 """
 
 from dataclasses import replace
@@ -43,7 +45,8 @@ def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
     We recognize a lost pool by the unused CRUSH rule of the same name.
     """
     requests = cluster.requests
-    if not requests.are_known or any(scope.startswith(_SCOPE) for scope in requests.earlier_values):
+    stores_pool_ids = any(scope.startswith(_SCOPE) for scope in requests.earlier_values)
+    if not requests.are_known or stores_pool_ids:
         return frozenset()
     unused = {rule.name for rule in cluster.crush_rules} - {
         pool.rule for pool in cluster.pools or ()
@@ -59,15 +62,18 @@ def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     if not record.values or record.pool_id not in {None, pool.id}:
         return earlier_values.NOTHING
     quotas = {"max_bytes": changes.quota_bytes(spec), "max_objects": spec.quotas.max_objects}
-    named = {*changes.parameters(spec), *(name for name in quotas if quotas[name] is not None)}
+    in_manifest = {
+        *changes.parameters(spec),
+        *(name for name in quotas if quotas[name] is not None),
+    }
     current = {**pool.parameters, "crush_rule": pool.rule}
     current |= {"max_bytes": str(pool.max_bytes), "max_objects": str(pool.max_objects)}
-    dropped = earlier_values.dropped(record, named, current)
-    back = {
+    dropped = earlier_values.dropped(record, in_manifest, current)
+    values_to_restore = {
         name: _value_to_restore(name, before, spec, pool, cluster)
         for name, before in dropped.back.items()
     }
-    return replace(dropped, back=pool_parameters.differing(back, current))
+    return replace(dropped, back=pool_parameters.differing(values_to_restore, current))
 
 
 def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
@@ -85,6 +91,7 @@ def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
 
 
 def _value_to_restore(name: str, before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> str:
+    """Return the value for a dropped setting. `before` is its earlier value, or "" if unknown."""
     if name == "min_size":
         return str(_min_size(before, spec, pool, cluster))
     if name == "crush_rule":

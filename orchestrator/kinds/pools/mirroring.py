@@ -1,4 +1,9 @@
-"""Plans the section `mirroring` of CephBlockPools and CephBlockPoolRadosNamespaces."""
+"""Plans the section `mirroring` of CephBlockPools and CephBlockPoolRadosNamespaces.
+
+A `Target` is the mirrored pool or RADOS namespace. A CephBlockPoolRadosNamespace with the name
+`IMPLICIT` stands for the pool's unnamed default namespace. Its mirroring settings are merged into
+those of the pool.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -47,23 +52,23 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     """
     mirrored = [child for child in children if is_mirrored(child)]
     pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in mirrored]
-    key = peer_key.plan(wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans))
-    yield from (key, *pool_plans)
+    key_rotation = peer_key.plan(
+        wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans)
+    )
+    yield from (key_rotation, *pool_plans)
     for child, pool_plan in zip(mirrored, pool_plans, strict=True):
-        renewed = bool(pool_plan.changes or key.changes)
+        renewed = bool(pool_plan.changes or key_rotation.changes)
         yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).about(child.key)
         yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
     if mirrored:
-        owner, renewed = (
-            tokens.cluster_as_owner(wanted),
-            any(part.changes for part in (key, *pool_plans)),
-        )
-        yield tokens.plan_secret(owner, pool_target(mirrored[0]), facts, renewed=renewed).about(
-            mirrored[0].key
-        )
-    shared = _mirrored_pools(wanted)
+        # As in Rook, the CephCluster also gets a Secret with the token.
+        owner, first_pool = tokens.cluster_as_owner(wanted), mirrored[0]
+        renewed = any(part.changes for part in (key_rotation, *pool_plans))
+        secret_plan = tokens.plan_secret(owner, pool_target(first_pool), facts, renewed=renewed)
+        yield secret_plan.about(first_pool.key)
+    still_mirrored = _mirrored_pools(wanted)
     for child in children:
-        if pool_target(child) not in shared:
+        if pool_target(child) not in still_mirrored:
             yield _turn_off(child, wanted, facts).about(child.key)
 
 
@@ -84,11 +89,16 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     }
     for namespace in _mirrored_namespaces(wanted).get(target.name, ()):
         if namespace_target(namespace) == target and _modes_agree(namespace, child):
-            unnamed = _namespace_entry(namespace)
-            more = [
-                schedule for schedule in unnamed["schedules"] if schedule not in entry["schedules"]
+            default_namespace_entry = _namespace_entry(namespace)
+            extra_schedules = [
+                schedule
+                for schedule in default_namespace_entry["schedules"]
+                if schedule not in entry["schedules"]
             ]
-            entry |= {**unnamed, "schedules": [*entry["schedules"], *more]}
+            entry |= {
+                **default_namespace_entry,
+                "schedules": [*entry["schedules"], *extra_schedules],
+            }
     return changes.turn_on(target, entry, facts)
 
 
@@ -183,6 +193,7 @@ def _mirrored_pools(wanted: Objects) -> frozenset[Target]:
 
 @derived
 def _first_mirrored_namespaces(wanted: Objects) -> Mapping[Target, Namespace]:
+    """Return for each mirrored RADOS namespace the first resource, by name, that describes it."""
     return {
         namespace_target(child): child
         for child in sorted(

@@ -49,14 +49,14 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in existing
     }
     entries = [{"pool": pool, "name": name} for pool, name in missing]
-    stored = ObjectPlan(
+    namespace_plan = ObjectPlan(
         changes=tuple(_change(child, facts.cluster) for child in missing.values()),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if missing else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
         notices=tuple(_unread_pool_notices(children, facts.cluster)),
     )
     usable = [child for child in children if not blocked[child.key]]
-    return join((stored, *mirroring.plan_namespaces(usable, wanted, facts)))
+    return join((namespace_plan, *mirroring.plan_namespaces(usable, wanted, facts)))
 
 
 def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
@@ -68,10 +68,10 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or None in (cluster.made, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
-    pool, name = place = pool_and_namespace(child)
+    pool, name = pool_and_namespace(child)
     if not _is_named(child):
         return ObjectPlan()
-    if place not in _managed_namespaces(cluster, unfinished=True):
+    if (pool, name) not in _managed_namespaces(cluster, unfinished=True):
         return _leave_in_ceph(pool, name, cluster)
     subject, reason = _subject(pool, name), "one with images stays"
     if blockers := forced_deletion_blockers(child, facts):
@@ -106,9 +106,9 @@ def qualified_name(child: Child[NamespaceSpec]) -> str:
 
 def created_namespaces(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
     """Yield a CephBlockPoolRadosNamespace for each RADOS namespace that we created."""
-    for pool, name in (
-        sorted(_managed_namespaces(facts.cluster, unfinished=True)) if facts.cluster else ()
-    ):
+    if facts.cluster is None:
+        return
+    for pool, name in sorted(_managed_namespaces(facts.cluster, unfinished=True)):
         key = ObjectKey(KIND, facts.namespace, name)
         if not takeover.was_taken_over(f"{KIND}/{pool}/{name}", facts.cluster):
             yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
@@ -167,6 +167,7 @@ def _managed_namespaces(
     Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
+    # A marker is the id of the pool. It has the prefix `new-` until the creation is finished.
     prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
     markers = (
         (key.split("/", 2), text)
@@ -191,7 +192,7 @@ def _blocking_reasons(
         text += f"name {pool}, or {immutable.remedy_for_typo('blockPoolName', facts.platform)}"
         yield Reason(code="RadosNamespaceWaits", message=text, dangling=True)
     elif (
-        parent.spec.name
+        parent.spec.name  # only built-in pools, such as `.mgr`, have this field
         or parent.spec.is_erasure_coded
         or (existing_pool and existing_pool.erasure_coded)
     ):

@@ -55,9 +55,9 @@ def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
 
     Ceph's built-in pools, such as `.mgr`, also give False, because any resource may configure them.
     """
-    return not pool.name.startswith(".") and parse_owner(current_tag(pool, cluster)) != parse_owner(
-        expected_tag
-    )
+    if pool.name.startswith("."):
+        return False
+    return parse_owner(current_tag(pool, cluster)) != parse_owner(expected_tag)
 
 
 def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
@@ -125,6 +125,7 @@ def must_preserve(pools: tuple[Pool, ...]) -> bool:
 
 
 def parse_owner(text: str) -> tuple[str, str]:
+    """Return the kind and the name in an owner tag, without its flags."""
     kind, _, rest = text.partition("=")
     return kind, rest.partition("=")[0]
 

@@ -111,7 +111,8 @@ def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:
 def _copies(spec: PoolSpec, existing: Pool | None) -> int:
     if existing and (existing.erasure_coded or spec.is_erasure_coded):
         return existing.size
-    return spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks or spec.replicated.size
+    chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
+    return chunks or spec.replicated.size
 
 
 def _int_or_default(text: str | None, default: int) -> int:

@@ -2,6 +2,10 @@
 
 Ceph accepts some pool settings that can never work. So we check each pool first, and refuse it
 if it has such settings.
+
+Each pool has an owner tag that names its resource. A pool without this resource's tag is foreign:
+it is changed only if it matches the manifest, or if the takeover is allowed. A setting that the
+manifest no longer has (`dropped`) gets its earlier value back.
 """
 
 from collections.abc import Mapping
@@ -73,6 +77,7 @@ class WantedPool:
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
     pools_plan, cluster = plan_without_mirroring(wanted, facts), facts.cluster
+    # Mirroring is planned for the pools that this run writes, and for those that are ours already.
     names = {entry["name"] for entry in pools_plan.roles.get(ROLE, {}).get(VARIABLE, ())}
     existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
     for pool in filter(None, existing):
@@ -167,11 +172,12 @@ def resolve(
     if existing and cluster:
         dropped = history.dropped_settings(spec, existing, cluster)
     spec = history.with_earlier_values(spec, dropped)
-    if autoscaled_names := autoscaled_parameters(spec, existing) if existing else ():
-        kept = {
+    autoscaled_names = autoscaled_parameters(spec, existing) if existing else ()
+    if autoscaled_names:
+        remaining = {
             name: value for name, value in spec.parameters.items() if name not in autoscaled_names
         }
-        spec = spec.model_copy(update={"parameters": kept})
+        spec = spec.model_copy(update={"parameters": remaining})
     return replace(wanted, spec=spec, dropped=dropped, autoscaled=bool(autoscaled_names))
 
 
@@ -185,8 +191,10 @@ def _reserve_placement_groups(
     added = 0
     for pool in planned_pools:
         name, spec = pool.wanted.name, pool.wanted.spec
-        pool.blocked = pool.blocked or budget.reserve(name, spec, existing_pools.get(name))
-        added += 0 if pool.blocked else budget.needed(spec, existing_pools.get(name))
+        if not pool.blocked:
+            pool.blocked = budget.reserve(name, spec, existing_pools.get(name))
+        if not pool.blocked:
+            added += budget.needed(spec, existing_pools.get(name))
     return added
 
 

@@ -12,6 +12,7 @@ from orchestrator.model.formats.numbers import is_whole
 from orchestrator.planning.options import option_values
 
 SIZE, RULE = "size", "CRUSH rule"
+# Maps a pool parameter to its unsafe value, and to the risk of that value.
 _UNSAFE = {
     **redundancy.UNCHECKED,
     "nodelete": ("0", "one command can delete it with all its data"),
@@ -30,12 +31,12 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
         return {}
     before = redundancy.of_pool(pool, cluster)
     after = _predict(spec, pool, cluster, moves=moves)
-    writes = _min_size_risk(before, after)
+    min_size_risk = _min_size_risk(before, after)
     min_size_follows = spec.parameters.get("min_size") in {None, str(pool.min_size)}
-    by_size = (*_size_risk(before, after), writes if min_size_follows else "")
+    size_risks = (*_size_risk(before, after), min_size_risk if min_size_follows else "")
     return {
-        SIZE: ", and ".join(filter(None, by_size)),
-        "min_size": writes,
+        SIZE: ", and ".join(filter(None, size_risks)),
+        "min_size": min_size_risk,
         RULE if moves else "crush_rule": _rule_risk(before, after),
         **{
             name: text
@@ -47,6 +48,7 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
 
 
 def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Redundancy:
+    """Return the redundancy that the pool will have once the manifest is applied."""
     size = pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
     min_size = pool.min_size if size == pool.size else default_min_size(size, cluster)
     asked = spec.parameters.get("min_size", "")
@@ -79,6 +81,10 @@ def _size_risk(before: Redundancy, after: Redundancy) -> Iterator[str]:
 
 
 def _rule_risk(before: Redundancy, after: Redundancy) -> str:
+    """Return a text if fewer failures would lose data with the new CRUSH rule, or else "".
+
+    `spread` says how a rule distributes an object over failure domains; it is None if unknown.
+    """
     if before.spread is None or after.spread is None:
         return "the rules cannot be compared; if the new one spreads less, fewer failures lose data"
     unmoved = replace(after, spread=before.spread)
@@ -95,5 +101,6 @@ def _loss_text(before: Redundancy, after: Redundancy, level: str) -> str:
 def _min_size_risk(before: Redundancy, after: Redundancy) -> str:
     if after.size > 1 and after.min_size == after.size and before.min_size < before.size:
         return "any disk that fails or restarts stops reads and writes"
-    lower = after.needed <= after.min_size < min(before.min_size, after.size)
-    return after.new_writes_text() if lower else ""
+    # `needed` is the number of replicas or chunks without which an object cannot be read.
+    is_lowered = after.needed <= after.min_size < min(before.min_size, after.size)
+    return after.new_writes_text() if is_lowered else ""

@@ -23,16 +23,16 @@ def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | N
         for option in (cluster.config if cluster else ())
         if (option.section, option.name) == (SECTION, RBD_STATS_OPTION)
     )
-    on = name in next(pool_lists, "").replace(";", ",").replace(" ", ",").split(",")
-    return None if spec.enable_rbd_stats == on else spec.enable_rbd_stats
+    is_enabled = name in next(pool_lists, "").replace(";", ",").replace(" ", ",").split(",")
+    return None if spec.enable_rbd_stats == is_enabled else spec.enable_rbd_stats
 
 
-def changes(name: str, turned: bool | None) -> Iterator[Change]:  # noqa: FBT001 - three values
+def changes(name: str, enabled: bool | None) -> Iterator[Change]:  # noqa: FBT001 - three values
     """Yield the change that turns a pool's RBD statistics on or off.
 
-    `turned` is the new state. None means that there is no change.
+    `enabled` is the new state. None means that there is no change.
     """
-    if turned is not None:
-        reason = f"Prometheus gets {'those of each image' if turned else 'none'}; no data moves"
+    if enabled is not None:
+        reason = f"Prometheus gets {'those of each image' if enabled else 'none'}; no data moves"
         subject = Subject(Noun.POOL, name).part("statistics")
         yield Change(action=Action.SET, subject=subject, reason=reason)

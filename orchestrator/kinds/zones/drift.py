@@ -30,9 +30,8 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     # Report this only if no other resource asks to be the default realm. Otherwise each run would
     # switch the default back and forth.
     candidates = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
-    is_only_default = [
-        candidate.key for candidate in candidates if candidate.spec.default_realm
-    ] == [child.key]
+    asking = [candidate.key for candidate in candidates if candidate.spec.default_realm]
+    is_only_default = asking == [child.key]
     return "it is no longer the default realm" if is_only_default and not realm.default else ""
 
 
@@ -49,11 +48,11 @@ def of_zone(entry: Mapping[str, Any], facts: Facts) -> str:
     zone = realm.zones.get(entry["name"])
     if zone is None:
         return GONE if entry["name"] in realm.members else "it was taken out of its zone group"
-    moved = entry["endpoints"] and set(entry["endpoints"]) != set(zone.endpoints)
-    other_keys = not zone.has_keys or (zone.other_keys and "keys_from" in entry)
+    endpoints_differ = entry["endpoints"] and set(entry["endpoints"]) != set(zone.endpoints)
+    keys_differ = not zone.has_keys or (zone.other_keys and "keys_from" in entry)
     differences = {
-        f"its endpoints were changed to {' '.join(zone.endpoints) or 'none'}": moved,
-        "it does not have the keys of the realm": other_keys,
+        f"its endpoints were changed to {' '.join(zone.endpoints) or 'none'}": endpoints_differ,
+        "it does not have the keys of the realm": keys_differ,
         "no user has the keys of the realm": zone.lacks_user,
         "a placement or a storage class is gone": any(
             not set(placement["classes"]) <= set(zone.storage_classes.get(name, ()))

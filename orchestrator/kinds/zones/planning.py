@@ -83,11 +83,12 @@ def _module_input(
     """
     endpoints = list(zone.spec.custom_endpoints) or urls
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
-    endpoints_hash = (
-        stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
-    )
+    if stored and not endpoints:
+        endpoints_hash = stored.words[3]  # the last part of the stored `record`
+    else:
+        endpoints_hash = config_hash(urls=sorted(endpoints))
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)
-    settings = config_hash(keys=dict(zone_blockers.given_keys(realm, facts)), layout=layout)
+    settings_hash = config_hash(keys=dict(zone_blockers.given_keys(realm, facts)), layout=layout)
     return {
         "name": site.zone,
         "realm": site.realm,
@@ -97,7 +98,7 @@ def _module_input(
         "endpoints": endpoints,
         "try_endpoints": bool(zone.spec.custom_endpoints),  # ours are not running yet
         "pull": realm.spec.pull.endpoint,
-        "record": f"{settings}/{site.realm}/{site.zonegroup}/{endpoints_hash}",
+        "record": f"{settings_hash}/{site.realm}/{site.zonegroup}/{endpoints_hash}",
         **realms.keys_input(realm, facts),
         **takeover.module_option(zone),
     }

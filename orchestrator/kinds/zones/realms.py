@@ -35,13 +35,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
     if blocked := tuple(zone_blockers.of_realm(realm, wanted, facts)):
         return ObjectPlan(blocked=blocked)
-    spec, given = realm.spec, zone_blockers.given_keys(realm, facts)
+    spec, key_digests = realm.spec, zone_blockers.given_keys(realm, facts)
     values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
-    record = config_hash(**values, keys=dict(given))
+    record = config_hash(**values, keys=dict(key_digests))
     entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
     why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
     changes = tuple(changes_for(realm, record, why, drift.of_realm(realm, wanted, facts), facts))
-    secret = SecretChanges() if given else _plan_secret(realm, facts)
+    secret = SecretChanges() if key_digests else _plan_secret(realm, facts)
     variables = {
         "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
         "zones_secrets": list(secret.entries),
@@ -64,9 +64,11 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
     name = realm.key.name
     keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_blockers.KEYS}
     secret = Wanted(name=zone_blockers.secret_name(name), texts={}, keys=keys)
-    work = user_secrets.plan_secret(realm, secret, facts)
+    secret_plan = user_secrets.plan_secret(realm, secret, facts)
     why = "other clusters join the realm with these keys"
-    return replace(work, changes=tuple(replace(change, reason=why) for change in work.changes))
+    return replace(
+        secret_plan, changes=tuple(replace(change, reason=why) for change in secret_plan.changes)
+    )
 
 
 def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:

@@ -38,7 +38,8 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     subject = Subject(zone_blockers.NOUNS[kind], name)
     if record is None:
         return takeover.leave_in_ceph(subject)
-    names = (*record.words[1:3], name)
+    parent_names = record.words[1:3]  # none for a realm, one for a zone group, two for a zone
+    names = (*parent_names, name)
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
     reason = "this cluster forgets it"
     if kind == ZONE:
@@ -83,9 +84,9 @@ def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) ->
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []
     name, existing = zone.key.name, {pool.name for pool in cluster.pools or ()}
-    deletable = (owners.managed_pools if taken else owners.created_pools)(ZONE, name, cluster)
-    kept = existing - {pool.name for pool in deletable}
-    return [pool for pool in zone_pools.pool_names(name) if pool not in kept]
+    list_our_pools = owners.managed_pools if taken else owners.created_pools
+    foreign = existing - {pool.name for pool in list_our_pools(ZONE, name, cluster)}
+    return [pool for pool in zone_pools.pool_names(name) if pool not in foreign]
 
 
 def created_realms(facts: Facts) -> Iterator[Child[RealmSpec]]:

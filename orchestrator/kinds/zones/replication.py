@@ -1,4 +1,8 @@
-"""Evaluates the multisite sync status of a zone. Each zone reports only what it receives."""
+"""Evaluates the multisite sync status of a zone. Each zone reports only what it receives.
+
+A `Source` is another zone from which this zone copies objects or metadata. Our entry for the zone
+in the mons' config-key store (`record`) names its realm.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -38,15 +42,17 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
     record = sites.records(sites.ZONE, facts.cluster).get(name)
     if record is None:
         return
-    state = partial(Replication, object=child.key, subject=f"zone {name}")
+    replication = partial(Replication, object=child.key, subject=f"zone {name}")
     realm = drift.realm_in_ceph(record.words[1], facts)
     if realm is None:
-        yield state(health=Health.UNKNOWN, why="`radosgw-admin` could not read its realm in time")
+        yield replication(
+            health=Health.UNKNOWN, why="`radosgw-admin` could not read its realm in time"
+        )
         return
     zone = realm.zones.get(name)
     if zone is None or zone.sources is None:
         if set(realm.members) - {name}:
-            yield state(health=Health.STUCK, why="the zone is incomplete; a run repairs it")
+            yield replication(health=Health.STUCK, why="the zone is incomplete; a run repairs it")
     elif sources := [source for source in zone.sources if source.state is not Sync.UNUSED]:
         results = [_evaluate(source, zone.checked) for source in sources]
         worst = max((health for health, _ in results), key=lambda health: health.rank)
@@ -55,7 +61,7 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
             zone.checked if source.state is Sync.CAUGHT_UP else source.copied_until
             for source in sources
         )
-        yield state(health=worst, last_copy=last_copy, why="; ".join(reasons))
+        yield replication(health=worst, last_copy=last_copy, why="; ".join(reasons))
 
 
 def _evaluate(source: Source, now: str) -> tuple[Health, str]:

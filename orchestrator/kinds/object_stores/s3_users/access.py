@@ -28,7 +28,8 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
         return Access(problem="it has no root user; remove rootUser.skipCreate")
     if not (record and record.finished):
         return Access(problem="the account is not there yet; `orchestrator run` makes it")
-    return _access(record.words[2], child.spec.store, wanted, facts)
+    root_user = record.words[2]
+    return _access(root_user, child.spec.store, wanted, facts)
 
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:

@@ -86,8 +86,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     for account in (child for child in children if not blocked[child.key]):
         account_changes, account_variables = _plan_account(account, wanted, view)
         changes += about(account.key, account_changes)
-        for name in filter(account_variables.get, account_variables):
-            variables.setdefault(name, []).extend(account_variables[name])
+        for name, entries in account_variables.items():
+            if entries:
+                variables.setdefault(name, []).extend(entries)
     return ObjectPlan(
         changes=tuple(changes),
         roles={ROLE: variables} if variables else {},
@@ -117,24 +118,29 @@ def blocking_reasons(
         yield Reason(
             code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
         )
-    elif spec.account_id not in {None, known := ids(account, facts)[0]}:
-        text = f"{subject} has the id {known}, which cannot change; write it in spec.accountID"
-        yield Reason(code="ObjectUserImpossible", message=text)
+    else:
+        current_id = ids(account, facts)[0]
+        if spec.account_id not in {None, current_id}:
+            text = (
+                f"{subject} has the id {current_id}, which cannot change; "
+                "write it in spec.accountID"
+            )
+            yield Reason(code="ObjectUserImpossible", message=text)
 
 
 def _plan_account(
     account: Account, wanted: Objects, facts: Facts
 ) -> tuple[list[Change], dict[str, list[Any]]]:
-    place = {"store": account.spec.store}
-    place |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
-    entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
+    location = {"store": account.spec.store}
+    location |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
+    entry = {**_module_input(account, facts), **location, **takeover.module_option(account)}
     changes = list(_changes(account, entry, facts))
     secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
     needs_root_keys = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],
         "object_users_secrets": list(secret.entries),
-        "object_users_shown": [{"name": entry["root_user"], **place}] if needs_root_keys else [],
+        "object_users_shown": [{"name": entry["root_user"], **location}] if needs_root_keys else [],
     }
 
 
@@ -160,8 +166,8 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
         yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
     elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
-        again = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
-        yield losses.mark(again, contents.NEW_KEYS)
+        recreation = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
+        yield losses.mark(recreation, contents.NEW_KEYS)
     elif stored.text != entry["record"]:
         differs = _edits(entry, facts)
         reason = deltas.text(differs) or contents.NOT_APPLIED
@@ -175,16 +181,17 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
 def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
     store = contents.of_store(entry["store"], facts)
     account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
-    both = (
+    name_deltas = (
         Delta("name", entry["display_name"], account.name if account else None),
         Delta(
             "rootUser.displayName", entry["root_display_name"], root.display_name if root else ""
         ),
     )
-    return tuple(delta for delta in both if delta.wanted != delta.was)
+    return tuple(delta for delta in name_deltas if delta.wanted != delta.was)
 
 
 def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:
+    """Yield a text for each manual change in Ceph. `taken` means that we took the account over."""
     store = contents.of_store(entry["store"], facts)
     account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
     if account and account.name != entry["display_name"]:

@@ -1,4 +1,8 @@
-"""Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook."""
+"""Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook.
+
+A tenant is a Kubernetes namespace other than the CephCluster's. The facts lack its Secrets, so the
+Secret that we wrote there comes from the user's context (`delivered`).
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -20,7 +24,7 @@ def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
     return user_context.secret_name(user.spec.store, user.key.name)
 
 
-def _present(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
+def _existing_secrets(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
     return user_secrets.owned_secrets(owner, facts) or user_context.of(owner).delivered
 
 
@@ -54,16 +58,18 @@ def plan_secret(
     planned = user_secrets.plan_secret(
         user, secret, facts, renewed=renewed, elsewhere=context.delivered
     )
-    place = {"namespace": context.tenant} if context.tenant else {}
-    return replace(planned, entries=tuple(entry | place for entry in planned.entries))
+    tenant_namespace = {"namespace": context.tenant} if context.tenant else {}
+    return replace(planned, entries=tuple(entry | tenant_namespace for entry in planned.entries))
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
     """Return the digest of the key that the Secret must get, or {} if its key is still valid."""
-    present = contents.of_store(owner.spec.store, facts).users.get(user)
-    given = {secret.values.get("SecretKey") for secret in _present(owner, facts)}
-    if present and present.keys and given.isdisjoint(present.keys):
-        return {key_names(owner.spec.store, user)["SecretKey"]: present.keys[0]}
+    user_in_ceph = contents.of_store(owner.spec.store, facts).users.get(user)
+    digests_in_secrets = {
+        secret.values.get("SecretKey") for secret in _existing_secrets(owner, facts)
+    }
+    if user_in_ceph and user_in_ceph.keys and digests_in_secrets.isdisjoint(user_in_ceph.keys):
+        return {key_names(owner.spec.store, user)["SecretKey"]: user_in_ceph.keys[0]}
     return {}
 
 
@@ -91,6 +97,6 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
 def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
-    exists = any(secret.name == name for secret in _present(user, facts))
+    exists = any(secret.name == name for secret in _existing_secrets(user, facts))
     keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
     return {"info": {"secretName": name} if exists else {}, "keys": keys}

@@ -65,14 +65,12 @@ def _items(raw: Raw | None, *path: str) -> list[Raw]:
 
 
 def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
+    """Return the digests of the Secret that we wrote for this user. Empty if there is none."""
     name = secret_name(text_at(user, "spec", "store"), text_at(user, "metadata", "name"))
-    secret, uid = (
-        given_secrets.secret_in_same_namespace(user, name, around),
-        text_at(user, "metadata", "uid"),
-    )
-    if uid not in (
-        text_at(owner, "uid") for owner in _items(secret, "metadata", "ownerReferences")
-    ):
+    secret = given_secrets.secret_in_same_namespace(user, name, around)
+    uid = text_at(user, "metadata", "uid")
+    owner_uids = [text_at(owner, "uid") for owner in _items(secret, "metadata", "ownerReferences")]
+    if uid not in owner_uids:
         return ()
     fields = islice(texts_at(secret, "data").items(), MOST_FIELDS)
     values = {key: contents.digest_of_data(text) for key, text in fields}

@@ -44,10 +44,9 @@ def as_input(user: User) -> list[dict[str, dict[str, str]]]:
 
 
 def missing(user: User, facts: Facts) -> Iterator[Reason]:
-    place, may_follow = (
-        facts.platform.place_of_secrets(user.key.namespace),
-        facts.platform.objects_may_follow,
-    )
+    """Yield a blocker for each key whose Secret is missing or unreadable."""
+    place = facts.platform.place_of_secrets(user.key.namespace)
+    may_follow = facts.platform.objects_may_follow  # in Kubernetes, the Secret may be applied later
     for source in (source for pair in _pairs(user) for source in pair):
         secret_value = user_context.of(user).given.get((source.name, source.key))
         if refused := given_secrets.unusable_reason(

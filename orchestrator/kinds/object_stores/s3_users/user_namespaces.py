@@ -41,6 +41,7 @@ def is_owner(user: User, cluster: Cluster | None) -> bool:
 
 
 def is_restricted(user: User, store: Child[ObjectStoreSpec]) -> bool:
+    """Return whether the user belongs to a tenant that the store does not list as trusted."""
     trusted = store.annotations.get(TRUSTED, "").replace(",", " ").split()
     return user_context.of(user).tenant not in {"", *trusted}
 
@@ -51,6 +52,11 @@ def _is_allowed(user: User, store: Child[ObjectStoreSpec]) -> bool:
 
 
 def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts) -> bool:
+    """Return whether this user gets its S3 name, which other namespaces may ask for too.
+
+    The namespace that already owns the name keeps it. Otherwise the store's own namespace wins,
+    then a user that already has its Secret, and then the first namespace by name.
+    """
     if facts.platform.has_tenants and _name(user) in _owners(facts.cluster):
         return is_owner(user, facts.cluster)
     named = wanted.named(KIND, user.key.name)

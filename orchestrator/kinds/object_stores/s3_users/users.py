@@ -1,4 +1,9 @@
-"""Plans the work for CephObjectStoreUsers. Each user waits for its object store."""
+"""Plans the work for CephObjectStoreUsers. Each user waits for its object store.
+
+An entry in the mons' config-key store (`cluster.made`) marks each user that we manage, and has the
+hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
+CephCluster's. `about(key, ...)` attributes changes or reasons to the resource with that key.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -89,7 +94,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     }
     changed = [user for user in unblocked if changes[user.key]]
     changed_keys = {user.key for user in changed}
-    work = [
+    secret_plans = [
         (
             user,
             secrets.plan_secret(
@@ -101,11 +106,15 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         # this tenant owns the user.
         if not (user_context.of(user).tenant and user.key in changed_keys)
     ]
-    variables = _variables(changed, work, wanted, view)
+    variables = _variables(changed, secret_plans, wanted, view)
     return ObjectPlan(
         changes=(
             *(replace(change, object=key) for key, change in changes.items() if change),
-            *(change for user, secret in work for change in about(user.key, secret.changes)),
+            *(
+                change
+                for user, secret in secret_plans
+                for change in about(user.key, secret.changes)
+            ),
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
@@ -154,10 +163,11 @@ def _access_options(
     """Return the module options that say which Secrets to read, and when a takeover is allowed."""
     store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
     given = {
-        "namespace": facts.platform.has_secrets and user.spec.keys and user.key.namespace,
+        "namespace": user.key.namespace if facts.platform.has_secrets and user.spec.keys else "",
         "keys_from": user_keys.as_input(user),
         "tenant": tenant,
     }
+    # An untrusted tenant may take over an existing user only if its Secret proves that it owns it.
     restricted = user_namespaces.is_restricted(user, store)
     takeover_options = (
         {"proof": secrets.secret_name(user)} if restricted else takeover.module_option(user)
@@ -195,12 +205,12 @@ def _change(
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
         return change(action=Action.CREATE, reason=reason)
     if contents.is_gone(name, present.users):
-        again = change(action=Action.CREATE, reason=contents.GONE)
-        return losses.mark(again, contents.NEW_KEYS)
+        recreation = change(action=Action.CREATE, reason=contents.GONE)
+        return losses.mark(recreation, contents.NEW_KEYS)
     user = present.users.get(name)
     differs = contents.user_differences(entry, user) if user else ()
-    given = sorted(user_keys.digests(child, facts).values())
-    if user and given and given != sorted(user.keys):
+    wanted_key_digests = sorted(user_keys.digests(child, facts).values())
+    if user and wanted_key_digests and wanted_key_digests != sorted(user.keys):
         differs += (deltas.Delta("keys", "those of spec.keys, and no others", None),)
     if record != entry["record"]:
         reason = deltas.text(differs) or contents.NOT_APPLIED
@@ -294,7 +304,9 @@ def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> 
     account = _account_of(child, wanted)
     entry = module_input(child, accounts.ids(account, facts)[0] if account else "")
     keys = user_keys.digests(child, facts)
-    return entry | {"record": config_hash(**entry, keys=keys)} if keys else entry
+    if not keys:
+        return entry
+    return entry | {"record": config_hash(**entry, keys=keys)}
 
 
 def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dict[str, Any]:
