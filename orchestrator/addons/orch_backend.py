@@ -40,6 +40,7 @@ def is_on(facts: Facts) -> bool:
 
 
 def _backend(facts: Facts) -> str:
+    """Return the name of the mgr module that `ceph orch` uses, or "" if none is selected."""
     config = facts.cluster.config if facts.cluster else ()
     return next(
         (entry.value for entry in config if entry.name == "mgr/orchestrator/orchestrator"), ""
@@ -80,20 +81,23 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
     names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
     requests: list[dict[str, Any]] = [{StoredRequests.restarts.key(name): {}} for name in names]
+    # The role `intents` stores these requests in the mons, and a later step restarts the mgrs.
     return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
 
 
 def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns the module on or off, if that is needed."""
-    asked = _is_requested(cluster)
-    if {is_on(facts), _backend(facts) == ORCH_MODULE} == {asked} or (
-        asked and any(_blockers(facts))
-    ):
+    is_requested = _is_requested(cluster)
+    is_enabled, is_selected = is_on(facts), _backend(facts) == ORCH_MODULE
+    if is_enabled == is_requested and is_selected == is_requested:
         return
+    if is_requested and any(_blockers(facts)):
+        return
+    state = "on" if is_requested else "off"
     yield Change(
-        action=Action.ENABLE if asked else Action.DISABLE,
+        action=Action.ENABLE if is_requested else Action.DISABLE,
         subject=Subject(Noun.MGR_MODULE, ORCH_MODULE),
-        reason=f"{addon_requests.ORCH_BACKEND} is {'on' if asked else 'off'}; all mgrs restart",
+        reason=f"{addon_requests.ORCH_BACKEND} is {state}; all mgrs restart",
     )
 
 
@@ -152,6 +156,7 @@ def snapshot(
 
 
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
+    """Yield each service's name, such as `mds.myfs`, with its desired number of daemons."""
     yield from (("mon", objects.cluster.spec.mon.count), ("mgr", objects.cluster.spec.mgr.count))
     for kind in (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
         name, count = overview.SETS[kind]
@@ -159,11 +164,9 @@ def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
 
 
 def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
-    disk, tree, fsid = (
-        decision.disk,
-        unusable_devices.Tree(host=host),
-        facts.cluster.fsid if facts.cluster else None,
-    )
+    """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk."""
+    disk, tree = decision.disk, unusable_devices.Tree(host=host)
+    fsid = facts.cluster.fsid if facts.cluster else None
     why = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
     return {
         **{

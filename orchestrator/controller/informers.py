@@ -158,12 +158,12 @@ class Source:
 class Informer:
     """Watches one kind of Kubernetes object, and reports each relevant change to a callback.
 
-    `told` is that callback. `failed` is called with each error of a list or watch request.
+    `on_change` is that callback. `failed` is called with each error of a list or watch request.
     """
 
     connection: Connection
     subject: Subject
-    told: OnChange
+    on_change: OnChange
     failed: Failed = lambda _kind, _error: None
     resync_seconds: int = RESYNC_SECONDS
     synced: threading.Event = field(default_factory=threading.Event)
@@ -265,7 +265,7 @@ class Informer:
           as a new object.
         """
         try:
-            self.told(change, raw)
+            self.on_change(change, raw)
         except Exception:  # noqa: BLE001 - logged, whatever it is
             self._seen_objects.gone(raw)
             log.exception("what was seen could not be acted on", kind=str(self.subject.kind))

@@ -69,9 +69,10 @@ class NamespaceGuard:
         blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)
 
         def changed(before: dict[str, object]) -> dict[str, object]:
+            after = dict(before)
             for condition in (status.deleting_condition(), blocked):
-                before = {**before, **condition_times.status_fields(condition, before, now)}
-            return before
+                after.update(condition_times.status_fields(condition, after, now))
+            return after
 
         managed.statuses.change(managed.key, changed)
 

@@ -8,7 +8,10 @@ The pass starts with these checks:
 - If the CephCluster is being deleted, do other resources still depend on it?
 
 Then the pass calls `converge`, as the command line does, and reports the result. This module
-also adds and removes the finalizer.
+also adds the finalizer (`source.hold`) and removes it (`source.release`).
+
+If a CephCluster was deleted only indirectly, `Orphans.disown` removes the owner references of its
+objects, so that Kubernetes does not delete them. `Orphans.adopt` sets these references again.
 """
 
 from dataclasses import dataclass, replace
@@ -102,10 +105,10 @@ class Passes:
     def _check_and_reconcile(
         self, managed: ManagedCluster, raw: Object, token: Token
     ) -> PassResult:
-        if is_being_deleted(raw) and (
-            pass_result := self._keep_if_deleted_indirectly(managed, raw)
-        ):
-            return pass_result
+        if is_being_deleted(raw):
+            pass_result = self._keep_if_deleted_indirectly(managed, raw)
+            if pass_result:
+                return pass_result
         other_clusters = self._other_cluster_names(managed)
         if is_being_deleted(raw) and other_clusters and not self._owns_ceph_cluster(managed):
             managed.source.release()
@@ -296,7 +299,8 @@ class Passes:
         names_by_kind = dict(dependents.children(self.connection, namespace))
         if not cluster.spec.cleanup_policy.allow_uninstall_with_volumes:
             volumes = dependents.volumes(self.connection, namespace)
-            names_by_kind |= {"PersistentVolumes": volumes} if volumes else {}
+            if volumes:
+                names_by_kind["PersistentVolumes"] = volumes
         return names_by_kind
 
     def _converge_and_report(

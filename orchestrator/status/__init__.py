@@ -5,7 +5,9 @@ status field is read separately from Ceph's output, with a JMESPath expression. 
 the output has an unexpected format, the other fields can still be read.
 
 The conditions behave as in Rook. The condition `Progressing` is temporary. The condition
-`Ready` stays in the status after it was first set.
+`Ready` stays in the status after it was first set. A `Condition` also sets our own condition
+`UpToDate`: `cause` is its reason, and `lacking`, if set, is its message. The cause AS_DESCRIBED
+means that the cluster matches the manifest.
 """
 
 import math
@@ -187,13 +189,14 @@ def end_of_pass_condition(
     outages = [format_reason(reason) for reason in unreported if reason.code in _OUTAGES]
     if not outages:
         return condition
-    rest = (
-        () if condition.cause is Cause.AS_DESCRIBED else (condition.lacking or condition.message,)
-    )
-    return replace(condition, lacking="; ".join((*outages, *rest))[:LONGEST_TEXT])
+    problems = outages
+    if condition.cause is not Cause.AS_DESCRIBED:
+        problems = [*outages, condition.lacking or condition.message]
+    return replace(condition, lacking="; ".join(problems)[:LONGEST_TEXT])
 
 
 def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
+    """Put the plan's notices with this code at the start of the message of UpToDate."""
     alarms = [notice.message for notice in plan.notices if notice.code == code]
     if not alarms:
         return condition
@@ -207,10 +210,12 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
     failed = bool(outcome and not outcome.ok)
     failures = "; ".join(str(failure) for failure in outcome.failures) if outcome else ""
     if deleting:
-        blocked = "; ".join(format_reason(reason) for reason in plan.blocked)
-        return deleting_condition(
-            (failures or "canceled") if failed else "" if plan.steps else blocked
-        )
+        blocker = ""
+        if failed:
+            blocker = failures or "canceled"
+        elif not plan.steps:
+            blocker = "; ".join(format_reason(reason) for reason in plan.blocked)
+        return deleting_condition(blocker)
     if failed:
         return _error_condition(failures or "canceled", Cause.RUN_FAILED)
     if plan.steps:
@@ -344,8 +349,8 @@ def build_status(
     `facts` is None if there are no new facts, for example at the start of a step. Then only
     the condition changes.
     """
-    final = cluster.deleting or previous.get("phase") == "Deleting"
-    if final and condition.type != "Deleting":
+    is_deleting = cluster.deleting or previous.get("phase") == "Deleting"
+    if is_deleting and condition.type != "Deleting":
         condition = deleting_condition()
     status: dict[str, Any] = {**previous, **condition_times.status_fields(condition, previous, now)}
     status[WRITER_VERSION] = __version__
@@ -372,10 +377,10 @@ def build_status(
         status |= key_generations.cluster_status(facts)
         status["version"] = _version(cluster, facts, previous.get("version") or {})
         status = {name: value for name, value in status.items() if name not in {"mon", "nfs"}}
-        status |= {"nfs": servers} if (servers := _nfs_servers(facts)) else {}
-        status |= (
-            {"mon": note} if (note := mon_outages.build_mon_status(facts.outages, now)) else {}
-        )
+        if servers := _nfs_servers(facts):
+            status["nfs"] = servers
+        if mon_status := mon_outages.build_mon_status(facts.outages, now):
+            status["mon"] = mon_status
     return status
 
 
@@ -422,8 +427,8 @@ def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict
     if not devices:
         return dict(status)
     storage = status.get("storage") or {}
-    kept = {name: value for name, value in storage.items() if name != "devicesOmitted"}
-    return {**status, "storage": {**kept, **device_report.status_fields(devices)}}
+    other_fields = {name: value for name, value in storage.items() if name != "devicesOmitted"}
+    return {**status, "storage": {**other_fields, **device_report.status_fields(devices)}}
 
 
 def _ceph_status(
@@ -469,8 +474,8 @@ def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str
     entry = {"health": health, "lastChecked": stamp}
     if before and before != health:
         return {**entry, "previousHealth": before, "lastChanged": stamp}
-    kept = ("previousHealth", "lastChanged")
-    return {**entry, **{name: previous[name] for name in kept if name in previous}}
+    unchanged_fields = ("previousHealth", "lastChanged")
+    return {**entry, **{name: previous[name] for name in unchanged_fields if name in previous}}
 
 
 def _failed_check_status(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:

@@ -140,7 +140,14 @@ _ADDRESS = re.compile(r"v[12]:(\[[^\[\]]+\]|[^:,\[\]]+):")
 
 @dataclass
 class Run:
-    """The findings and the changes of one run of this module."""
+    """The findings and the changes of one run of this module.
+
+    - `before`: for the diff, the differing fields of each changed Deployment
+    - `restarted`, `waiting`: the daemons whose pods are replaced, or whose update is postponed
+    - `rolling`, `made`: the names of the Deployments that were updated, or created
+    - `mons`: the names of the mons' Deployments
+    - `refused`: the daemons whose next pod could not start
+    """
 
     actions: list[str] = field(default_factory=list)
     before: dict[str, str] = field(default_factory=dict)
@@ -169,7 +176,7 @@ class DaemonReconciler:
         self._api = kubernetes_api.Api(self._cluster.namespace)
         daemons = parameters["daemons"]
         section = parameters["conf"].get("global") or {}
-        self._known = kubernetes_desired.Daemons(
+        self._builder = kubernetes_desired.Daemons(
             cluster=self._cluster,
             fsid=str(parameters["fsid"] or section.get("fsid") or ""),
             node=self._node,
@@ -192,8 +199,8 @@ class DaemonReconciler:
 
     def _conf_map_name(self) -> str:
         name = kube_names.object_name(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
-        there = [name] if self._api.get("ConfigMap", name) else []
-        return kubernetes_pod.conf_map_name(self._node, there)
+        existing_names = [name] if self._api.get("ConfigMap", name) else []
+        return kubernetes_pod.conf_map_name(self._node, existing_names)
 
     def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
         self._check_volumes(descriptions)
@@ -201,24 +208,27 @@ class DaemonReconciler:
         kinds = {str(daemon["type"]) for daemon in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
         drains = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
-        away = kubernetes_budgets.mons_away(drains)
-        for body in kubernetes_desired.shared_objects(self._cluster, kinds, version, away):
+        mons_in_maintenance = kubernetes_budgets.mons_away(drains)
+        for body in kubernetes_desired.shared_objects(
+            self._cluster, kinds, version, mons_in_maintenance
+        ):
             self._ensure_object(body)
         for name in kubernetes_desired.unwanted_services(self._cluster, kinds):
             self._delete("Service", name)
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
             self._ensure_dashboard_password()
         self._ensure_supporting_objects(daemons)
-        status = None if self._check else self._known.status_map(daemons)
-        if status:
-            self._api.ensure(status)
+        # As in Rook, this ConfigMap exists only while the node's OSDs are being deployed.
+        osd_status_map = None if self._check else self._builder.status_map(daemons)
+        if osd_status_map:
+            self._api.ensure(osd_status_map)
         for daemon in daemons:
             if self._may_update_now(daemon):
                 self._ensure_deployment(daemon)
             else:
                 self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
-        if status:
-            self._api.delete("ConfigMap", status["metadata"]["name"])
+        if osd_status_map:
+            self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
         if not self._check:
             self._await_pods(daemons)
         if self.run.refused:
@@ -298,23 +308,23 @@ class DaemonReconciler:
 
         Delete a budget that is no longer wanted.
         """
-        servers = [
-            daemon for daemon in daemons if daemon["type"] == "nfs"
-        ]  # each has its own objects
-        for body in (body for server in servers for body in self._known.beside(server)):
-            self._ensure_object(body)
+        # Each NFS server has its own objects. The other daemons of a resource share theirs.
+        servers = [daemon for daemon in daemons if daemon["type"] == "nfs"]
+        for server in servers:
+            for body in self._builder.beside(server):
+                self._ensure_object(body)
         sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
         objects = {(daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing}
         for (kind, name), daemon in objects.items():
             version = self._api.newest(kubernetes_cluster.BUDGET)
-            wanted = self._known.beside(daemon, version)
+            wanted = self._builder.beside(daemon, version)
             for body in wanted:
                 # Never update an existing ConfigMap, because users may edit it.
                 if body["kind"] != "ConfigMap" or not self._object_exists(body):
                     self._ensure_object(body)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
-            there = any(body["kind"] == kubernetes_cluster.BUDGET for body in wanted)
-            if not there:
+            has_budget = any(body["kind"] == kubernetes_cluster.BUDGET for body in wanted)
+            if not has_budget:
                 self._delete(kubernetes_cluster.BUDGET, budget)
 
     def _delete(self, kind: str, name: str) -> None:
@@ -338,12 +348,17 @@ class DaemonReconciler:
 
     def _ensure_object(self, body: dict[str, Any]) -> None:
         keep = kubernetes_api.SERVICE_KEEPS if body["kind"] == "Service" else ()
-        did = self._api.ensure(body, keep=keep, check=self._check)
-        if did:
-            self.run.actions.append(f"{_VERBS[did]} {body['kind']} {body['metadata']['name']}")
+        change = self._api.ensure(body, keep=keep, check=self._check)
+        if change:
+            self.run.actions.append(f"{_VERBS[change]} {body['kind']} {body['metadata']['name']}")
 
     def _ensure_deployment(self, daemon: Mapping[str, Any]) -> None:
-        wanted = self._known.deployment(daemon)
+        """Create, adopt or update a daemon's Deployment, and record that in `self.run`.
+
+        The pod is replaced only if a setting requires it, the daemon may restart now, and its
+        next pod could start.
+        """
+        wanted = self._builder.deployment(daemon)
         wanted["metadata"]["labels"].update(self._version_labels)
         name = wanted["metadata"]["name"]
         live = self._api.get("Deployment", name)
@@ -363,31 +378,44 @@ class DaemonReconciler:
         description = self._descriptions.get(daemon.get("record"))
         pod = kubernetes_pod.pod_settings(self._cluster, str(daemon["type"]))
         kubernetes_cluster.describe(wanted, live, own=description, pod=pod)
-        keep: tuple[str, ...] = ("selector",)
+        unchanged_fields: tuple[str, ...] = ("selector",)
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):
-            wanted, keep = (
-                kubernetes_renewal.with_previous_template(live, wanted),
-                ("selector", "template"),
-            )
-        body = (
-            kubernetes_api.merged(live, kubernetes_drift.with_last_applied(wanted), keep)
-            if live
-            else wanted
-        )
+            wanted = kubernetes_renewal.with_previous_template(live, wanted)
+            unchanged_fields = ("selector", "template")
+        self._write_if_changed(daemon, live, wanted, unchanged_fields)
+
+    def _write_if_changed(
+        self,
+        daemon: Mapping[str, Any],
+        live: dict[str, Any] | None,
+        wanted: dict[str, Any],
+        unchanged_fields: tuple[str, ...],
+    ) -> None:
+        """Write the Deployment, unless that replaces a pod which may not or cannot restart."""
+        name = wanted["metadata"]["name"]
+        body = wanted
+        if live:
+            annotated = kubernetes_drift.with_last_applied(wanted)
+            body = kubernetes_api.merged(live, annotated, unchanged_fields)
         differing = kubernetes_drift.differences(live, body) if live else ["all of it"]
-        fresh = kubernetes_drift.template_differences(live, body) if live else []
-        if fresh and not daemon.get("restart", True):
+        template_changes = kubernetes_drift.template_differences(live, body) if live else []
+        if template_changes and not daemon.get("restart", True):
             self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
             return
-        if not differing or (live and fresh and not self._can_start(daemon, live, body)):
+        if not differing:
+            return
+        if live and template_changes and not self._can_start(daemon, live, body):
             return
         self.run.before[name] = kubernetes_drift.summarize_paths(differing)
         self.run.actions.append(f"{'change' if live else 'create'} Deployment {name}")
-        if fresh:
+        if template_changes:
             self.run.restarted.append(f"{daemon['type']}.{daemon['id']}")
         if not self._check:
-            self._api.ensure(wanted, keep=keep)
-            (self.run.rolling if live else self.run.made).append(name)
+            self._api.ensure(wanted, keep=unchanged_fields)
+            if live:
+                self.run.rolling.append(name)
+            else:
+                self.run.made.append(name)
 
     def _can_start(
         self, daemon: Mapping[str, Any], live: Mapping[str, Any], wanted: Mapping[str, Any]

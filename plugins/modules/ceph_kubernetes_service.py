@@ -110,11 +110,11 @@ class ServiceReconciler:
         self._ensure_node_service(name, record)
 
     def _ensure_node_service(self, name: str, record: str) -> None:
-        made = kubernetes_services.deployment(self._cluster, name, self._node, record)
-        live = self._api.get("Deployment", made["metadata"]["name"])
-        made = kubernetes_adoption.adopt_node_service(live, made, f"ceph-{name}")
-        made = privileges.with_privileges_if_needed(self._cluster, live, made)
-        for wanted in (made, *kubernetes_services.services(self._cluster, name)):
+        deployment = kubernetes_services.deployment(self._cluster, name, self._node, record)
+        live = self._api.get("Deployment", deployment["metadata"]["name"])
+        deployment = kubernetes_adoption.adopt_node_service(live, deployment, f"ceph-{name}")
+        deployment = privileges.with_privileges_if_needed(self._cluster, live, deployment)
+        for wanted in (deployment, *kubernetes_services.services(self._cluster, name)):
             self._ensure_object(wanted)
         self._delete_orphans(name)
 
@@ -141,12 +141,12 @@ class ServiceReconciler:
             self._ensure_object(body)
         for name in set(kubernetes_slices.names()) - {body["metadata"]["name"] for body in wanted}:
             self._delete_object(kubernetes_slices.KIND, name)
-        listed = kubernetes_identity.mon_endpoints(mons)
+        endpoints = kubernetes_identity.mon_endpoints(mons)
         self.actions += kubernetes_csi_objects.write(
-            self._api, self._cluster, listed, check=self._check
+            self._api, self._cluster, endpoints, check=self._check
         )
         live = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
-        self._ensure_object(kubernetes_csi.config_map(self._cluster, listed, record, live))
+        self._ensure_object(kubernetes_csi.config_map(self._cluster, endpoints, record, live))
 
     def _ensure_osd_budgets(self, drain_settings: Mapping[str, Any], record: str) -> None:
         """Write the PodDisruptionBudgets of OSDs and mons, then delete the obsolete ones.
@@ -156,10 +156,13 @@ class ServiceReconciler:
         """
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, drain_settings)
-        away = drain_settings.get("mons_away") or ()
-        is_made = self._api.get(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
-        kinds = {"mon"} if is_made else set()  # the mons' own step creates their budget
-        for budget in (*wanted, *kubernetes_desired.budgets(self._cluster, kinds, version, away)):
+        mons_in_maintenance = drain_settings.get("mons_away") or ()
+        mon_budget = self._api.get(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
+        kinds = {"mon"} if mon_budget else set()  # the mons' own step creates their budget
+        for budget in (
+            *wanted,
+            *kubernetes_desired.budgets(self._cluster, kinds, version, mons_in_maintenance),
+        ):
             self._ensure_object(budget)
         self._delete_osd_budgets({budget["metadata"]["name"] for budget in wanted})
         live = self._api.get("ConfigMap", PDB_STATE)
@@ -188,7 +191,7 @@ class ServiceReconciler:
         self.actions.append(f"{'change' if live else 'create'} {kind} {name}")
         if not self._check:
             next_pod.require_update(self._api, live, wanted)
-            self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
+            self._api.ensure(wanted, keep=_IMMUTABLE_FIELDS.get(kind, ()))
 
     def absent(self, name: str) -> None:
         """Remove a helper, such as the metrics exporter, from this node.
@@ -235,7 +238,7 @@ class ServiceReconciler:
         return self._api.list("Deployment", selector)
 
 
-_KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
+_IMMUTABLE_FIELDS = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
 
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:

@@ -138,12 +138,12 @@ class Workloads:
         """
         name = workload["name"]
         config = kubernetes_nvmeof.config_map_name(name)
-        for kind, called in (("ConfigMap", config), ("Service", name), ("Deployment", name)):
-            live = self._api.get(kind, called)
+        for kind, object_name in (("ConfigMap", config), ("Service", name), ("Deployment", name)):
+            live = self._api.get(kind, object_name)
             if live and _belongs_to(live, workload):
                 if not self._check:
-                    self._api.delete(kind, called, live["metadata"]["uid"])
-                yield f"{kind} {called} removed"
+                    self._api.delete(kind, object_name, live["metadata"]["uid"])
+                yield f"{kind} {object_name} removed"
 
     def _ensure(self, wanted: Object, live: Object | None) -> Iterator[str]:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
@@ -156,7 +156,8 @@ class Workloads:
             yield f"{kind} {name} {done}"
 
     def _driver(self, workload: Mapping[str, Any]) -> list[Object]:
-        if self._cluster.namespace != (needed := self._cluster.operator_namespace):
+        needed = self._cluster.operator_namespace
+        if self._cluster.namespace != needed:
             raise KubernetesError(
                 f"the driver's RBAC covers only the operator's namespace. Create it in {needed}"
             )
@@ -182,10 +183,8 @@ class Workloads:
 def _default_image(user: str) -> str:
     try:
         with ceph_client.CephClient(name=user) as client:
-            image, why = (
-                client.command("config get", who="mgr", key=NVMEOF_IMAGE_OPTION),
-                "it is empty",
-            )
+            image = client.command("config get", who="mgr", key=NVMEOF_IMAGE_OPTION)
+        why = "it is empty"
     except ceph_client.CephError as error:
         image, why = "", error.message
     if not image:
@@ -206,7 +205,7 @@ def _is_headless(service: Mapping[str, Any]) -> bool:
 
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     workloads = Workloads(kubernetes_cluster.parse(parameters["cluster"]), check=check)
-    done: list[str] = []
+    actions: list[str] = []
     failures = []
     for given in parameters["workloads"]:
         workload = {
@@ -214,7 +213,7 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
             "described": parameters.get("descriptions", {}).get(given.get("record")),
         }
         try:
-            done += (
+            actions += (
                 workloads.write(workload)
                 if workload["state"] == "present"
                 else workloads.remove(workload)
@@ -223,7 +222,7 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
             failures.append(Failure(f"Deployment {workload['name']}", error))
     if failures:
         raise ObjectsError(failures)
-    return {"changed": bool(done), "objects": done}
+    return {"changed": bool(actions), "objects": actions}
 
 
 def main() -> None:

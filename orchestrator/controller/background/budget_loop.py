@@ -58,7 +58,11 @@ class BudgetLoop:
     _next_check: float = 0.0
 
     def start(self) -> None:
-        """Start the thread. Reconcile passes then skip the budgets: their facts may be stale."""
+        """Start the thread. Reconcile passes then skip the budgets: their facts may be stale.
+
+        Also add a hook before each step of a pass. It records the nodes on which the step stops
+        daemons, and updates the budgets before OSDs stop.
+        """
         world, on_step = self.managed.world, self.managed.world.on_step
 
         def before_step(plan: Plan, step: Step) -> None:
@@ -100,16 +104,19 @@ class BudgetLoop:
                 self._woken.clear()
                 self._next_check = 0.0  # after an error, the next call tries again
                 self._spec = self._read_spec()
-            if self._spec is None:
-                self._next_check = self._next_check or self.clock() + RESYNC_SECONDS
-            elif (pulse := self.managed.child_runner.inner.pulse()) is not None:
-                summary = _summarize_pulse(pulse, self._spec)
-                if is_due or summary != self._last_summary:
-                    self._next_check = 0.0
-                    self._next_check, self._last_summary = (
-                        self.clock() + self._write(self._spec),
-                        summary,
-                    )
+            if self._spec is None:  # this cluster needs no budgets
+                if not self._next_check:
+                    self._next_check = self.clock() + RESYNC_SECONDS
+                return
+            pulse = self.managed.child_runner.inner.pulse()
+            if pulse is None:
+                return
+            summary = _summarize_pulse(pulse, self._spec)
+            if is_due or summary != self._last_summary:
+                self._next_check = 0.0  # if the write fails, the next call tries again
+                began = self.clock()
+                self._next_check = began + self._write(self._spec)
+                self._last_summary = summary
 
     def _read_spec(self) -> CephClusterSpec | None:
         """Return the settings for budgets, or None if this cluster needs no budgets.

@@ -43,8 +43,10 @@ class DriverWatch:
             end.wait(PAUSE_SECONDS)
 
     def look(self) -> None:
-        before, self._installed = self._installed, self.drivers.are_kinds_served()
-        if self._installed and not before:
+        """Check the drivers once, and write the condition to the status of each CephCluster."""
+        was_installed = self._installed
+        self._installed = self.drivers.are_kinds_served()
+        if self._installed and not was_installed:
             self.on_installed()
         try:
             served = self._evaluate_drivers()
@@ -59,15 +61,15 @@ class DriverWatch:
                 _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)
 
     def _evaluate_drivers(self) -> Served:
-        home = self.drivers.home
+        namespace = self.drivers.home
         names = self.drivers.names() if self._installed else []
         if self._installed and self.creates:
             names = sorted((*names, *self.drivers.create_missing(names)))
         if not names:
-            text = f"{home} has no Driver of ceph-csi-operator; see docs/volumes.md"
+            text = f"{namespace} has no Driver of ceph-csi-operator; see docs/volumes.md"
             return "False", "NoDrivers", text
         if problems := "; ".join(text for name in names for text in self.drivers.problems(name)):
-            return "False", "DriversNotReady", f"{problems}: `kubectl -n {home} get pods`"
+            return "False", "DriversNotReady", f"{problems}: `kubectl -n {namespace} get pods`"
         return "True", "DriversReady", f"by {', '.join(names)}"
 
 

@@ -29,17 +29,16 @@ class Intervals:
 def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
     """Return the intervals between the health checks of one cluster."""
     daemons = checks.daemon_health
-    status = (environment.get(STATUS_VARIABLE, ""), daemons.status.interval)
-    mon = (environment.get(MON_VARIABLE, ""), daemons.mon.interval)
-    return Intervals(
-        status=None
-        if daemons.status.disabled
-        else _first_positive_duration(status, STATUS_SECONDS),
-        mon=None if daemons.mon.disabled else _first_positive_duration(mon, MON_SECONDS),
-        osd=None
-        if daemons.osd.disabled
-        else _first_positive_duration((daemons.osd.interval,), OSD_SECONDS),
-    )
+    status_texts = (environment.get(STATUS_VARIABLE, ""), daemons.status.interval)
+    mon_texts = (environment.get(MON_VARIABLE, ""), daemons.mon.interval)
+    status = mon = osd = None
+    if not daemons.status.disabled:
+        status = _first_positive_duration(status_texts, STATUS_SECONDS)
+    if not daemons.mon.disabled:
+        mon = _first_positive_duration(mon_texts, MON_SECONDS)
+    if not daemons.osd.disabled:
+        osd = _first_positive_duration((daemons.osd.interval,), OSD_SECONDS)
+    return Intervals(status=status, mon=mon, osd=osd)
 
 
 def _first_positive_duration(texts: tuple[str, ...], default: float) -> float:

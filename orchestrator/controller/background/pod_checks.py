@@ -102,12 +102,12 @@ class PodChecks:
 
 def _wrong_roles(pods: Sequence[Raw], active: str) -> dict[str, str]:
     """Return the correct role for each pod, by name, whose label differs from it."""
-    return {
-        pod["metadata"]["name"]: role
-        for pod in pods
-        if (role := "active" if _label(pod, "mgr") == active else "standby")
-        != _label(pod, "mgr_role")
-    }
+    corrections = {}
+    for pod in pods:
+        role = "active" if _label(pod, "mgr") == active else "standby"
+        if role != _label(pod, "mgr_role"):
+            corrections[pod["metadata"]["name"]] = role
+    return corrections
 
 
 def _label(pod: Raw, key: str) -> str:

@@ -34,6 +34,6 @@ def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
     checks = (ceph.get("details") or {}).items()
     errors = {code for code, check in checks if check.get("severity") != "HEALTH_WARN"}
     harmless = all(code in HARMLESS or code.startswith(OF_FILESYSTEMS) for code in errors)
-    return ceph.get("health") in USABLE or (
-        ceph.get("health") == "HEALTH_ERR" and bool(errors) and harmless
-    )
+    if ceph.get("health") == "HEALTH_ERR":
+        return bool(errors) and harmless
+    return ceph.get("health") in USABLE

@@ -40,9 +40,9 @@ def reconcile_without_ceph(
     """Reconcile the resources that need no playbook, and return those that need one."""
     profiles = writer.list_profiles(resources)
     stores = [resource for resource in resources if _is_external(resource)]
-    admin_secret = stores and writer.objects.connection.get(
-        SECRET, cluster.key.namespace, RGW_ADMIN_USER
-    )
+    admin_secret = None
+    if stores:
+        admin_secret = writer.objects.connection.get(SECRET, cluster.key.namespace, RGW_ADMIN_USER)
     users_and_obcs = (resource for resource in resources if resource.kind.name in external.SERVED)
     for_playbook = [*stores, *users_and_obcs] if admin_secret else []
     keys = {resource.child.key for resource in for_playbook}
@@ -53,13 +53,16 @@ def reconcile_without_ceph(
 
 
 def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles: Profiles) -> None:
+    """Write the status and the ClientProfile of one resource, or remove its finalizer."""
     kind = resource.kind
     is_served = kind.profile is not None or _is_external(resource)
-    if not (is_served or kind.cluster_namespace) or cluster_view(resource.raw).skipped:
+    is_of_tenant = bool(kind.cluster_namespace)  # such as an OBC, which may be in any namespace
+    if not (is_served or is_of_tenant) or cluster_view(resource.raw).skipped:
         return
     if resource.deleting:
         if Removals(writer=writer).indirect.deleted_on_purpose([resource]):
-            if resource.held and kind.name in external.SERVED:
+            has_finalizer = resource.held
+            if has_finalizer and kind.name in external.SERVED:
                 writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)
             writer.release(resource)
     elif not is_served:

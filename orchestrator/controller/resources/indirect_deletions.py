@@ -1,6 +1,8 @@
 """Keeps the data and daemons of child resources that were deleted only indirectly.
 
 For example, a user has deleted their namespace or their CRD, and not the resources themselves.
+`Orphans.disown` then removes the owner references of a resource's objects, so that Kubernetes does
+not delete them. `Orphans.adopt` sets these references again.
 """
 
 from collections.abc import Callable, Sequence
@@ -35,10 +37,8 @@ class IndirectDeletions:
 
     def deleted_on_purpose(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
         """Return the resources that a user has deleted on purpose. Keep the data of the others."""
-        intents, orphans = (
-            DeletionIntents(self.objects.connection),
-            Orphans(self.objects.connection),
-        )
+        intents = DeletionIntents(self.objects.connection)
+        orphans = Orphans(self.objects.connection)
         return [
             resource
             for resource in deleted
@@ -54,7 +54,9 @@ class IndirectDeletions:
         """
         orphans, earlier = Orphans(self.objects.connection), set(self.retry)
         for resource in resources:
-            is_new = not (resource.held or (resource.problems and resource.phase))
+            has_our_finalizer = resource.held
+            was_reported_invalid = resource.problems and resource.phase
+            is_new = not (has_our_finalizer or was_reported_invalid)
             if resource.kind.has_finalizer and is_new:
                 adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
                 if adopted and resource.kind.context:
@@ -69,9 +71,8 @@ class IndirectDeletions:
         kind, raw = resource.kind, resource.raw
         decision = intents.of(kind, raw, resource.cluster_namespace)
         if decision.intent is DeletionIntent.DELETE:
-            if has_deletion_annotation(
-                raw
-            ):  # a blocked deletion may have removed the owner references
+            # A blocked deletion may have removed the owner references.
+            if has_deletion_annotation(raw):
                 self.try_write(resource, lambda _: orphans.adopt(kind, raw))
             return True
         if decision.intent is DeletionIntent.KEEP:

@@ -2,6 +2,9 @@
 
 This pass never waits for the pass over the CephCluster itself, which may take hours while OSDs
 restart. An error of a resource is reported only in the status of that resource.
+
+Tenants' resources, such as ObjectBucketClaims (OBCs), may be in any namespace. A resource is
+`held` while it has our finalizer, and `release` removes that finalizer.
 """
 
 import time
@@ -94,22 +97,23 @@ class ObjectPasses:
             cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
         except SpecError:  # the pass over the CephCluster reports this error
             return WAITING_SECONDS
-        usable, is_external = is_ceph_usable(raw.get("status") or {}), cluster.spec.external.enable
+        usable = is_ceph_usable(raw.get("status") or {})
+        is_external = cluster.spec.external.enable
         if not is_external and (resources := self._read_some(managed, cluster, claims)):
             obcs = tuple(
                 str(key_of(resource.raw)) for resource in resources if resource.kind is CLAIM
             )
-            query, unlisted = FactsQuery(only_claims=obcs), ""
+            query, list_error = FactsQuery(only_claims=obcs), ""
         else:
             query = USUAL_QUERY
-            resources, unlisted = self._read_all(managed, cluster)
+            resources, list_error = self._read_all(managed, cluster)
         if is_external:
             resources, usable = reconcile_without_ceph(writer, cluster, resources), True
             if not resources:
                 return RESYNC_SECONDS
         work = ObjectWork(
             writer=writer,
-            removals=Removals(writer=writer, unlisted=unlisted),
+            removals=Removals(writer=writer, unlisted=list_error),
             reporter=Reporter(writer=writer, managed=managed, view=self.view),
             managed=managed,
             cluster=cluster,
@@ -260,7 +264,8 @@ def _report_and_schedule(
         isolate(resource, partial(resource.kind.poll_seconds, resource.child))
         for resource in (*planned.valid, *planned.removable)
     ]
-    all_ready, all_released = phases <= {Phase.READY}, released == [True] * deleted_count
+    all_ready = phases <= {Phase.READY}
+    all_released = len(released) == deleted_count and all(released)
     if not (all_ready and all_released):
         return None
     return min((seconds or RESYNC_SECONDS for seconds in poll_intervals), default=RESYNC_SECONDS)

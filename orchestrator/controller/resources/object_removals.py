@@ -27,7 +27,9 @@ class Removals:
     """The handling of deleted resources during one pass.
 
     `unlisted` is the error if the tenants' resources, such as OBCs, could not be listed in this
-    pass. To "release" a resource means to remove its finalizer.
+    pass. To "release" a resource means to remove its finalizer; until then it is `held`.
+    `writer.isolate` calls a function for one resource. If that raises, it writes the error to the
+    resource's status and returns None.
     """
 
     writer: ObjectWriter
@@ -53,12 +55,12 @@ class Removals:
             for resource in all_children
             if resource.child.key not in deleted_keys and (resource.held or not resource.deleting)
         ]
-        return [
-            resource
-            for resource in deleted
-            if self.writer.isolate(resource, partial(self._release_if_shared, resource, remaining))
-            is False
-        ]
+        unique = []
+        for resource in deleted:
+            release_if_shared = partial(self._release_if_shared, resource, remaining)
+            if self.writer.isolate(resource, release_if_shared) is False:  # None is an error
+                unique.append(resource)
+        return unique
 
     def without_dependents(
         self, deleted: Sequence[ChildResource], all_children: Sequence[ChildResource]

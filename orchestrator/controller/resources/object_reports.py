@@ -48,11 +48,11 @@ class Reporter:
         counts, stamp = overview.wanted_by_resources(wanted), timestamp(self.managed.world.now())
         dashboard = certificates.of_dashboard(wanted.cluster.spec)
 
-        def counted(old: dict[str, Any]) -> dict[str, Any]:
+        def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
             new = overview.with_counts(old, facts, counts, stamp, dashboard)
             return old if overview.numbers(new) == overview.numbers(old) else new
 
-        self.managed.statuses.change(self.managed.key, counted)
+        self.managed.statuses.change(self.managed.key, with_new_counts)
         if self.view:
             step, outcome = ran or (None, None)
             self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
@@ -65,18 +65,22 @@ class Reporter:
         plan: Plan,
     ) -> None:
         """Write the plan's notes as Events."""
-        stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)
+        replication_notices = grouped(
+            replicated.notices(wanted, facts), lambda notice: notice.object
+        )
         for resource in resources:
             key = resource.child.key
             announce(
-                self.writer.tell, resource.raw, (*plan.resources[key].notices, *stuck.get(key, ()))
+                self.writer.tell,
+                resource.raw,
+                (*plan.resources[key].notices, *replication_notices.get(key, ())),
             )
-        shared = (
+        cluster_notices = (
             notice
             for notice in plan.notices
             if notice.code == "TooManyPlacementGroups" and not notice.object
         )
-        announce(self.writer.tell, self.managed.source.latest, shared)
+        announce(self.writer.tell, self.managed.source.latest, cluster_notices)
 
     def warn_of_risks(self, step: Step) -> None:
         key = self.managed.key
@@ -101,15 +105,13 @@ class Reporter:
         failures: Sequence[Failure],
     ) -> set[Phase | None]:
         """Write the status of each resource, and return their phases. None stands for an error."""
-        profiles, visible = (
-            self.writer.list_profiles(resources),
-            states.without_private_messages(failures, plans.values()),
-        )
+        profiles = self.writer.list_profiles(resources)
+        public_failures = states.without_private_messages(failures, plans.values())
 
         def report(resource: ChildResource) -> Phase:
             remaining = plans[resource.child.key]
             state = states.compute_after_run(
-                resource.kind, resource.child, remaining, facts, visible
+                resource.kind, resource.child, remaining, facts, public_failures
             )
             return self.writer.write_profile_and_status(resource, profiles, state)
 
@@ -120,5 +122,6 @@ class Reporter:
 
 
 def write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
+    """Write the state of replication between sites to the CephCluster's status."""
     now = managed.world.now()
     managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))

@@ -84,9 +84,8 @@ class ObjectWork:
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
         write_replication(self.managed, replicated.collect(wanted, facts))
-        removable = self.removals.indirect.deleted_on_purpose(
-            removable
-        )  # recheck: the facts took a while
+        # Check again that the deletions are intended, because gathering the facts took a while.
+        removable = self.removals.indirect.deleted_on_purpose(removable)
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
         if plan.admin_host is None:
             return None
@@ -143,6 +142,8 @@ class ObjectWork:
 
         For example, an OBC needs data from its Secret. The playbook may have changed
         that Secret. Such data is stored in the resource's `context`.
+
+        Return each of the `groups` again, with the reloaded resources in place of the old ones.
         """
         reloaded = self.writer.objects.read_again(
             self.cluster, [resource for resource in changed if resource.kind.context]

@@ -45,7 +45,10 @@ class ResourceThread:
         self._thread.start()
 
     def wake(self, claims: affected_claims.Claims = None) -> None:
-        """Start a reconcile pass now, or right after the running pass ends."""
+        """Start a reconcile pass now, or right after the running pass ends.
+
+        `claims` names the OBCs that the pass must reconcile. None means all of them.
+        """
         with self._lock:
             self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
             self._woken.set()
@@ -69,8 +72,10 @@ class ResourceThread:
                     claims = self._claims if is_early else None
                     self._claims = frozenset()
                     self._woken.clear()
-                again = self.run_once(claims) + time.monotonic()
-                next_full_pass = again if claims is None else min(next_full_pass, again)
+                delay = self.run_once(claims)
+                next_pass = time.monotonic() + delay
+                was_full_pass = claims is None
+                next_full_pass = next_pass if was_full_pass else min(next_full_pass, next_pass)
                 self._woken.wait(next_full_pass - time.monotonic())
 
     def run_once(self, claims: affected_claims.Claims = None) -> float:

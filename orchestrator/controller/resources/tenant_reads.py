@@ -49,9 +49,9 @@ class Read(Generic[Value]):
         return time.monotonic() - self._ended > FRESH_SECONDS
 
     def result(self, seconds: float | None) -> Value:
-        """Return the call's result. Raise LateError if it has none `seconds` after its start."""
-        left = None if seconds is None else max(0, self._began + seconds - time.monotonic())
-        if not futures.wait([self._future], left).done:
+        """Return the call's result. Raise ListTimeoutError `seconds` after its start."""
+        seconds_left = None if seconds is None else max(0, self._began + seconds - time.monotonic())
+        if not futures.wait([self._future], seconds_left).done:
             raise ListTimeoutError("Kubernetes has not finished the list yet")
         return self._future.result()
 
@@ -70,10 +70,12 @@ class TenantReads:
     def take(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
         """Return the result of the pending request, or else of a new one.
 
-        Raises StoreError, such as LateError if it takes longer than `seconds`.
+        Raises StoreError, such as ListTimeoutError if it takes longer than `seconds`.
         """
         earlier = self._read if self._read and not self._read.is_stale else None
-        read, self._read, self.is_behind = earlier or Read(call), None, True
+        read = earlier or Read(call)
+        self._read = None
+        self.is_behind = True  # this stays if the request fails
         try:
             listed = read.result(seconds)
         except ListTimeoutError:

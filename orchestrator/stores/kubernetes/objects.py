@@ -114,6 +114,7 @@ class ChildResource:
 
     @property
     def asked(self) -> Kind:
+        """The API version and kind, for requests to the API server."""
         return Kind(self.kind.api_version, self.kind.name)
 
 
@@ -164,23 +165,29 @@ class Objects:
         last = self._known(cluster)
         if last is None or cluster.deleting:
             return None
-        earlier = {
+        known_claims = {
             str(key_of(resource.raw)): resource
             for resource in last.values()
             if resource.kind is CLAIM
         }
-        named = _claims_to_read(earlier, changed)
-        notified = [resource for resource in last.values() if resource.kind is NOTIFICATION]
-        if named is None or len(named) > MOST_SINGLE_READS or (named and notified):
+        claims_to_read = _claims_to_read(known_claims, changed)
+        notifications = [resource for resource in last.values() if resource.kind is NOTIFICATION]
+        if (
+            claims_to_read is None
+            or len(claims_to_read) > MOST_SINGLE_READS
+            or (claims_to_read and notifications)
+        ):
             return None
         try:
-            resources = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
+            resources = self._parsed(
+                cluster, self._read_with_claims(cluster.key.namespace, claims_to_read)
+            )
         except StoreError:  # fall back to lists, which one bad object cannot break
             return None
         if any(resource.deleting for resource in resources):
             return None
-        others = (resource for name, resource in earlier.items() if name not in named)
-        self._remember(cluster, (*resources, *others, *notified))
+        others = (resource for name, resource in known_claims.items() if name not in claims_to_read)
+        self._remember(cluster, (*resources, *others, *notifications))
         return resources
 
     def _read_with_claims(
@@ -200,6 +207,7 @@ class Objects:
     def _parsed(
         self, cluster: CephCluster, read: Iterable[tuple[Object, children.Object]]
     ) -> tuple[ChildResource, ...]:
+        """Parse and validate the objects. Reuse the last result for each that is unchanged."""
         known = self._known(cluster) or {}
 
         def parsed(raw: Object, prepared: children.Object) -> ChildResource:
@@ -214,6 +222,7 @@ class Objects:
         return tuple(parsed(*pair) for pair in read)
 
     def _known(self, cluster: CephCluster) -> Mapping[str, ChildResource] | None:
+        """Return the last resources read, by uid. Return None if the CephCluster has changed."""
         last_cluster, last = self._last.get(cluster.key.namespace, (None, {}))
         return last if last_cluster == cluster else None
 
@@ -319,7 +328,9 @@ class Objects:
         failures: list[Exception] = []
         for kind in CHILDREN:
             if kind.remove:
-                with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
+                # We may lack the right to list a kind that can be in any namespace.
+                ignored_errors = (ForbiddenError,) if kind.cluster_namespace else ()
+                with suppress(*ignored_errors):
                     for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
                         try:
                             self._release_orphan(kind, raw, namespace)
@@ -329,10 +340,8 @@ class Objects:
             raise failures[0]
 
     def _release_orphan(self, kind: TableKind, raw: Object, namespace: str) -> None:
-        if (
-            DeletionIntents(self.connection).of(kind, raw, namespace).intent
-            is DeletionIntent.DELETE
-        ):
+        decision = DeletionIntents(self.connection).of(kind, raw, namespace)
+        if decision.intent is DeletionIntent.DELETE:
             self._release_object(kind, raw)
         else:
             self.release_and_keep(kind, raw)
@@ -386,12 +395,12 @@ class Objects:
         If the object was edited since we read it, nothing is written, because `state` describes
         the old spec.
         """
-        read = resource.raw.get("status") or {}
-        if self._status(resource, state, read) == read:
+        known_status = resource.raw.get("status") or {}
+        if self._status(resource, state, known_status) == known_status:
             return False  # an unchanged status costs no API request
         written = False
 
-        def changed() -> Object | None:
+        def write_status() -> Object | None:
             nonlocal written
             current = self._reread_if_unedited(resource)
             if current is None:
@@ -400,13 +409,12 @@ class Objects:
             after = self._status(resource, state, before)
             if after == before:
                 return current
-            written = _without(after, resource.kind.polled) != _without(
-                before, resource.kind.polled
-            )
-            whole = {**current, "status": after}
-            return self.connection.replace(resource.asked, whole, subresource="status")
+            polled = resource.kind.polled
+            written = _without(after, polled) != _without(before, polled)
+            updated = {**current, "status": after}
+            return self.connection.replace(resource.asked, updated, subresource="status")
 
-        retry_on_conflict(changed)
+        retry_on_conflict(write_status)
         return written
 
     def _status(
@@ -467,8 +475,8 @@ def _with_cluster_namespace(raw: Object, resource: ChildResource) -> Object:
     if resource.kind.cluster_namespace is None:
         return raw
     meta = metadata(raw)
-    noted = {**(meta.get("annotations") or {}), CLUSTER_NAMESPACE: resource.cluster_namespace}
-    return {**raw, "metadata": {**meta, "annotations": noted}}
+    annotations = {**(meta.get("annotations") or {}), CLUSTER_NAMESPACE: resource.cluster_namespace}
+    return {**raw, "metadata": {**meta, "annotations": annotations}}
 
 
 def _dependents_anywhere(

@@ -62,6 +62,9 @@ _COMMANDS = (
     _LOCKS,
     _PG_LIMIT,
 )
+# The keys in `answers` for results that are not the output of one Ceph command. MADE has our
+# records of the pools, filesystems and other objects that we created. INTENTS has the stored
+# requests of users, such as the removal of an OSD.
 SECRETS = "secrets"
 SPARE = "spare osds"
 REQUESTS = "request states"
@@ -77,8 +80,8 @@ CEPHADM = "cephadm"
 STORES = "object stores"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
-_REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
-_LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
+_LOGIN_ERRORS = (errno.EACCES, errno.EPERM, errno.ENOENT)
+_CONNECTION_ERRORS = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
 
 def collect(
@@ -95,11 +98,12 @@ def collect(
       pair, the next pair is tried.
     - `secret_digests`: digests of secret values. A config option with such a value is shown only
       as its digest.
+    - `restart_queue`: the OSDs to check with `ok-to-stop`, and the options for further queries
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
-    stops: list[OkToStopFacts] = []
-    places: dict[str, Any] = {}
+    stoppable_osds: list[OkToStopFacts] = []
+    placement_facts: dict[str, Any] = {}
     mons = own_mon.fallback_mon_host()
     for name, keyring in keyrings:
         try:
@@ -115,21 +119,23 @@ def collect(
                     claimed=restart_queue.claimed,
                     only_claims=restart_queue.only_claims,
                 )
-                stops = stoppable.check_until_ok(
+                stoppable_osds = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
                 )
-                places = _placement_facts(client, answers.get(INTENTS), restart_queue.question)
+                placement_facts = _placement_facts(
+                    client, answers.get(INTENTS), restart_queue.question
+                )
             break
         except ceph_client.CephError as error:
             errors.append(f"connect: {error.message}")
-            if error.errno not in _REFUSED:
+            if error.errno not in _LOGIN_ERRORS:
                 break
-    asked = {"ok_to_stop": stops} if restart_queue.osds else {}
+    ok_to_stop = {"ok_to_stop": stoppable_osds} if restart_queue.osds else {}
     return {
         **from_mon(mon_view),
         **build_sections(answers, errors, secret_digests),
-        **asked,
-        **places,
+        **ok_to_stop,
+        **placement_facts,
         "errors": errors,
     }
 
@@ -202,8 +208,8 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
             answers[command] = question()
         except ceph_client.CephError as error:
             errors.append(error.message)
-            if error.errno in _LOST:
-                until = 0.0
+            if error.errno in _CONNECTION_ERRORS:
+                until = 0.0  # skip the remaining queries
         except ANY_ERROR as error:
             errors.append(f"{command}: odd answer ({describe(error)})")
     if USAGE not in answers and "df" in answers:  # unknown usage must not look like empty pools
@@ -238,9 +244,11 @@ def build_sections(
 
     If an answer cannot be parsed, only the sections that depend on it are left out.
     """
-    made = answers.get(MADE)
+    object_records = answers.get(MADE)
     hidden = (
-        gateway_options.hidden(made_objects.parse_records(made)) if isinstance(made, dict) else ()
+        gateway_options.hidden(made_objects.parse_records(object_records))
+        if isinstance(object_records, dict)
+        else ()
     )
     answers = {**answers, SECRETS: frozenset((*secret_digests, *hidden))}
     sections = {}
@@ -278,9 +286,11 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
     read.
     """
     try:
-        counts = {str(pool["name"]): pool["stats"] for pool in pools}
-        theirs = {name: stats for name, stats in counts.items() if not name.startswith(".")}
-        objects = {name: int(stats["objects"]) for name, stats in theirs.items()}
+        stats_by_pool = {str(pool["name"]): pool["stats"] for pool in pools}
+        user_pools = {
+            name: stats for name, stats in stats_by_pool.items() if not name.startswith(".")
+        }
+        objects = {name: int(stats["objects"]) for name, stats in user_pools.items()}
     except (ArithmeticError, LookupError, TypeError, ValueError):
         return None
     return {name: count for name, count in objects.items() if count}
@@ -370,16 +380,17 @@ def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
 
 def osd_flags(dump: Mapping[str, Any]) -> dict[str, list[str]]:
     """Map OSDs, buckets and device classes to their flags, such as noout. "" is the cluster."""
-    every = {
+    all_flags = {
         "": dump.get("flags_set", ()),
         **dump.get("crush_node_flags", {}),
         **dump.get("device_class_flags", {}),
         **{f"osd.{osd['osd']}": osd.get("state", ()) for osd in dump["osds"]},
     }
-    holding = {
-        name: [flag for flag in every[name] if flag.startswith(("no", "pause"))] for name in every
+    blocking_flags = {
+        name: [flag for flag in all_flags[name] if flag.startswith(("no", "pause"))]
+        for name in all_flags
     }
-    return {name: flags for name, flags in holding.items() if flags}
+    return {name: flags for name, flags in blocking_flags.items() if flags}
 
 
 def required_release(dump: Mapping[str, Any]) -> str:
@@ -449,18 +460,19 @@ def describe_users(auth_list: Mapping[str, Any]) -> list[dict[str, Any]]:
     The keys themselves are left out. OSDs and clients also get a digest of their key, for
     comparison with the copies on the hosts.
     """
-    return [
-        {
+    users = []
+    for user in auth_list["auth_dump"]:
+        key_type = cephx_keys.type_of(str(user.get("key") or ""))
+        facts: dict[str, Any] = {
             "entity": str(user["entity"]),
-            "caps": {k: str(v) for k, v in user["caps"].items()},
-            **({"key_type": key_type} if key_type else {}),
-            **(
-                {"key_digest": owned.digest(str(user["key"]))} if _may_have_key_copies(user) else {}
-            ),
+            "caps": {service: str(cap) for service, cap in user["caps"].items()},
         }
-        for user in auth_list["auth_dump"]
-        for key_type in [cephx_keys.type_of(str(user.get("key") or ""))]
-    ]
+        if key_type:
+            facts["key_type"] = key_type
+        if _may_have_key_copies(user):
+            facts["key_digest"] = owned.digest(str(user["key"]))
+        users.append(facts)
+    return users
 
 
 def _may_have_key_copies(user: Mapping[str, Any]) -> bool:

@@ -48,7 +48,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_OF_DISKS = ("ceph-orchestrator-devices", "rook-discover")
+_DISK_DISCOVERY_APPS = ("ceph-orchestrator-devices", "rook-discover")
 PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 
 
@@ -111,10 +111,10 @@ class Objects:
         """
         if not self.deployments:
             return frozenset()
-        config_maps = self.api.list("ConfigMap", f"app notin ({','.join(_OF_DISKS)})")
-        begin = kubernetes_pod.CONF_MAP_OF_NODE.format("")
+        config_maps = self.api.list("ConfigMap", f"app notin ({','.join(_DISK_DISCOVERY_APPS)})")
+        prefix = kubernetes_pod.CONF_MAP_OF_NODE.format("")
         names = (str(config_map["metadata"]["name"]) for config_map in config_maps)
-        return frozenset(name for name in names if name.startswith(begin))
+        return frozenset(name for name in names if name.startswith(prefix))
 
     @cached_property
     def csi(self) -> Object | None:
@@ -174,13 +174,13 @@ class Objects:
 
     def deleted_nodes(self, ready: Collection[str]) -> set[str]:
         """Return the nodes that no longer exist, but still have a crash collector or exporter."""
-        silent = {
+        unready = {
             node
             for name in kubernetes_services.NAMES
             for node in kubernetes_services.deployments_by_node(name, self.deployments)
             if node not in ready
         }
-        return silent - set(self.api.nodes(self.cluster.hostname_label)) if silent else silent
+        return unready - set(self.api.nodes(self.cluster.hostname_label)) if unready else unready
 
     @property
     def _needed_secret_names(self) -> set[str]:
@@ -223,14 +223,14 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     claimed = bucket_claims.claimed(api, cluster.namespace, parameters.get("only_claims"))
-    identity, mon_map, asked = _query_cluster(api, {**parameters, "claimed": claimed})
-    seen = asked.cluster
-    if seen and cluster.section("external").get("enable"):
-        seen = {**seen, "made": made_objects.parse_records(RecordSecret(api).records)}
-        seen.pop("object_stores", None)  # its zones need not have the names of our stores
+    identity, mon_map, ceph_answer = _query_cluster(api, {**parameters, "claimed": claimed})
+    ceph_facts = ceph_answer.cluster
+    if ceph_facts and cluster.section("external").get("enable"):
+        ceph_facts = {**ceph_facts, "made": made_objects.parse_records(RecordSecret(api).records)}
+        ceph_facts.pop("object_stores", None)  # its zones need not have the names of our stores
     objects = Objects(cluster, api)
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
-    known = kubernetes_daemons.Snapshot(
+    snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=identity,
         mons=mon_map,
@@ -247,9 +247,9 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         pruner=objects.pruner,
         monitors=objects.monitors,
         keyrings=objects.keyrings,
-        members=tuple((seen or {}).get("mons") or ()),
-        quorum=tuple((seen or {}).get("quorum_names") or ()),
-        monmap_age=asked.monmap_age,
+        members=tuple((ceph_facts or {}).get("mons") or ()),
+        quorum=tuple((ceph_facts or {}).get("quorum_names") or ()),
+        monmap_age=ceph_answer.monmap_age,
         now=time.time(),
         version=str((parameters.get("image") or {}).get("version") or ""),
         programs=(parameters.get("image") or {}).get("programs"),
@@ -259,22 +259,24 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     )
     config = kubernetes_identity.secret_values(api.get("Secret", kubernetes_identity.CONFIG))
     nodes = parameters.get("nodes") or {}
-    once = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
-    once["workloads"] = kubernetes_workloads.report(api, objects.deployments, objects.pods)
+    first_node_facts = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
+    first_node_facts["workloads"] = kubernetes_workloads.report(
+        api, objects.deployments, objects.pods
+    )
     if has_claims:
-        once["claims"] = kubernetes_claim_report.report(api, known)
+        first_node_facts["claims"] = kubernetes_claim_report.report(api, snapshot)
     hosts = {
         name: {
-            **node_facts(known, name, node, config),
-            **cluster_wide_facts(known, nodes, first=node["first"]),
-            **(once if node["first"] else {}),
+            **node_facts(snapshot, name, node, config),
+            **cluster_wide_facts(snapshot, nodes, first=node["first"]),
+            **(first_node_facts if node["first"] else {}),
             **(
                 {"free_volumes": objects.free_volumes[name]} if name in objects.free_volumes else {}
             ),
         }
         for name, node in nodes.items()
     }
-    return {"hosts": hosts, "cluster": seen}
+    return {"hosts": hosts, "cluster": ceph_facts}
 
 
 def cluster_wide_facts(
@@ -365,9 +367,9 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     For the first node, include cluster-wide services, such as the CSI config. During cluster
     deletion, Kubernetes removes the services. Only the budgets count then, as it may be blocked.
     """
-    of_mons = first and bool(kubernetes_desired.budgets(snapshot.cluster, {"mon"}, ""))
+    mons_need_budget = first and bool(kubernetes_desired.budgets(snapshot.cluster, {"mon"}, ""))
     budgets = kubernetes_budgets.report_state(
-        snapshot.drains, snapshot.budgets, snapshot.now, of_mons=of_mons
+        snapshot.drains, snapshot.budgets, snapshot.now, of_mons=mons_need_budget
     )
     if snapshot.cluster.deleting:
         return [budgets] if first else []
@@ -378,19 +380,19 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     if not first:
         return of_node
     mons = kubernetes_identity.mon_endpoints(snapshot.mons)
-    others = [
+    other_csi_drift = [
         *kubernetes_slices.drift_messages(snapshot.cluster, snapshot.mons, snapshot.slices),
         *kubernetes_csi_objects.drift_messages(snapshot.cluster, mons, snapshot.csi_objects),
     ]
-    once = [
+    cluster_wide_reports = [
         kubernetes_csi.report_state(
-            snapshot.cluster, mons, snapshot.csi, snapshot.keyrings, others
+            snapshot.cluster, mons, snapshot.csi, snapshot.keyrings, other_csi_drift
         ),
         budgets,
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
-    return [*of_node, *once]
+    return [*of_node, *cluster_wide_reports]
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: str) -> Object:
