@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from orchestrator.model.facts import Facts
 
 MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
-_WORST = 3
+_MOST_RISKS_SHOWN = 3
 
 
 @click.command()
@@ -75,11 +75,8 @@ def adopt(  # noqa: PLR0913 - one for each option
 
     _check_arguments(name, folder, inventories)
     if specs:
-        if (
-            take_options
-            or click.get_current_context().get_parameter_source("inventories")
-            is ParameterSource.COMMANDLINE
-        ):
+        inventory_source = click.get_current_context().get_parameter_source("inventories")
+        if take_options or inventory_source is ParameterSource.COMMANDLINE:
             raise click.UsageError("-f translates files alone; omit -i and --take-options")
         _translate(specs, folder, name)
     if not inventories:
@@ -98,7 +95,9 @@ def adopt(  # noqa: PLR0913 - one for each option
         _refuse_to_overwrite(folder / INVENTORY)
         _write(folder, {INVENTORY: inventory})
         echo(f"wrote {folder / INVENTORY}")
-        inventories = (*(() if replaces_inventory(facts) else inventories), folder / INVENTORY)
+        if replaces_inventory(facts):
+            inventories = ()
+        inventories = (*inventories, folder / INVENTORY)
     _write(folder, {NOTES: escaping.paragraph(description.notes), MANIFESTS: description.manifests})
     inventory_args = [word for path in inventories for word in ("-i", str(path))]
     echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
@@ -108,6 +107,7 @@ def adopt(  # noqa: PLR0913 - one for each option
 
 
 def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
+    """Convert cephadm's service specs into manifests and an inventory, write them, and exit."""
     from orchestrator.adoption import cephadm
 
     _refuse_to_overwrite(folder / INVENTORY)
@@ -148,7 +148,8 @@ def _show_risks(facts: Facts, inventory_args: list[str]) -> None:
 
     if facts.cluster and audit.is_known(facts.cluster):
         risks = audit.audit(facts, facts.cluster).findings
-        if worst := [risk for risk in risks if risk.severity > audit.Severity.HINT][:_WORST]:
+        serious = [risk for risk in risks if risk.severity > audit.Severity.HINT]
+        if worst := serious[:_MOST_RISKS_SHOWN]:
             echo(escaping.lines(map(findings.line, worst)))
             echo(f"all findings, with remedies: orchestrator audit {shlex.join(inventory_args)}")
 

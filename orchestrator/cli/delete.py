@@ -59,27 +59,28 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     parsed = reading.manifest(manifest, name)
     cluster = replace(parsed.cluster, deleting=not objects)
     parsed = replace(parsed, cluster=cluster)
-    given = passwords.prompt_for_passwords(asked)
+    entered_passwords = passwords.prompt_for_passwords(asked)
     workstation = on_hosts.build_workstation(
-        parsed, inventories, reading.state_directory(), view, given
+        parsed, inventories, reading.state_directory(), view, entered_passwords
     )
     if objects:
         with view.showing(check=True):
-            wanted = object_deletion.plan(workstation, dict(zip(objects, kinds, strict=True)))
-        what, lost = " ".join(objects), object_deletion.LOST
+            plan = object_deletion.plan(workstation, dict(zip(objects, kinds, strict=True)))
+        target_text, consequences = " ".join(objects), object_deletion.LOST
     else:
-        wanted, outcome = workstation.plan()
+        plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)
-        what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
-    if check or (objects and wanted.blocked):
-        echo(plans.plan_text(cluster.key, wanted), err=output == "json")
-        sys.exit(ending.BLOCKED if objects and wanted.blocked else ending.plan_exit_code(wanted))
-    if wanted.steps:  # without steps, the reason is printed at the end
-        echo(plans.plan_text(cluster.key, wanted), err=output == "json")
-        echo(lost, err=output == "json")
-        _confirm_deletion(what, yes=yes)
+        target_text, consequences = f"the cluster {plan.fsid}", plans.deletion_text(plan)
+    if check or (objects and plan.blocked):
+        echo(plans.plan_text(cluster.key, plan), err=output == "json")
+        sys.exit(ending.BLOCKED if objects and plan.blocked else ending.plan_exit_code(plan))
+    if plan.steps:  # without steps, the reason is printed at the end
+        echo(plans.plan_text(cluster.key, plan), err=output == "json")
+        echo(consequences, err=output == "json")
+        _confirm_deletion(target_text, yes=yes)
     elif not yes:
-        patience = 0  # after a wait, the plan could have steps that nobody has confirmed
+        # `patience` is --timeout. After a wait, the plan could have steps that nobody confirmed.
+        patience = 0
     with view.showing():
         result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":

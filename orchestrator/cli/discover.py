@@ -7,13 +7,13 @@ import click
 from orchestrator.cli.common import ending
 from orchestrator.model.formats import durations
 
-WHOLE = "60m"
+DEFAULT_INTERVAL = "60m"
 
 
 @click.command()
 @click.option(
     "--interval",
-    default=WHOLE,
+    default=DEFAULT_INTERVAL,
     envvar="ROOK_DISCOVER_DEVICES_INTERVAL",
     show_default=True,
     show_envvar=True,
@@ -36,7 +36,7 @@ def discover(interval: str, node: str, namespace: str) -> None:
     """
     from orchestrator.ansible.kubernetes import discovery_program
 
-    seconds = float(durations.seconds(interval) or durations.seconds(WHOLE))
+    seconds = float(durations.seconds(interval) or durations.seconds(DEFAULT_INTERVAL))
     words, environment = discovery_program.program(seconds)
     variables = {**environment, "NODE_NAME": node, "POD_NAMESPACE": namespace}
     os.execve(words[0], words, variables)  # noqa: S606 - the program replaces this process

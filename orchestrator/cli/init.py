@@ -68,17 +68,19 @@ def init(  # noqa: PLR0913 - one for each option
     from orchestrator.workstation.init import discovery
 
     _check_arguments(name, folder)
-    shared = {
+    shared_variables = {
         "ansible_user": user,
-        "ansible_ssh_private_key_file": private_key and str(private_key.resolve()),
+        "ansible_ssh_private_key_file": str(private_key.resolve()) if private_key else None,
         "ansible_ssh_common_args": ssh_common_args,
         "ceph_runtime": runtime,
         "ceph_firewall": firewall,
         "ceph_allow_loop_devices": allow_loop_devices,
     }
     logins = [parse_login(word) for word in dict.fromkeys(hosts)]
-    given = passwords.prompt_for_passwords(asked)
-    files, checks = discovery.examine(name, logins, shared, reading.quiet_progress_view(), given)
+    entered_passwords = passwords.prompt_for_passwords(asked)
+    files, checks = discovery.examine(
+        name, logins, shared_variables, reading.quiet_progress_view(), entered_passwords
+    )
     for check in checks:
         echo_line(f"{check.verdict:<8} {check.topic:<9} {check.text}")
     if not files:
@@ -94,11 +96,10 @@ def init(  # noqa: PLR0913 - one for each option
     except OSError as error:
         raise click.FileError(str(error.filename or folder), error.strerror) from error
     failed = any(check.verdict == "FAILED" for check in checks)
-    there = "" if folder.samefile(".") else f"cd {shlex.quote(str(folder))} && "
+    cd_command = "" if folder.samefile(".") else f"cd {shlex.quote(str(folder))} && "
     echo(f"wrote {', '.join(str(folder / path) for path in files)}")
-    echo(
-        f"next: {'mend what has failed, ' if failed else ''}read them, and: {there}orchestrator run"
-    )
+    first_step = "mend what has failed, " if failed else ""
+    echo(f"next: {first_step}read them, and: {cd_command}orchestrator run")
     sys.exit(ending.BLOCKED if failed else ending.CONVERGED)
 
 
@@ -117,6 +118,7 @@ def _check_arguments(name: str, folder: Path) -> None:
 
 
 def parse_login(word: str) -> dict[str, object]:
+    """Convert `[USER@]HOST[:PORT]` to inventory variables. The port is 0 if it is not given."""
     if not (match := _HOST.fullmatch(word)):
         raise click.UsageError(
             f"{word!r} is no host; write ceph-1, root@192.0.2.1 or [2001:db8::1]:22"

@@ -50,30 +50,36 @@ def plan(  # noqa: PLR0913 - one for each option
         target, reading.quiet_progress_view(), preview=True
     )
     workstation.world.thorough = thorough
-    wanted, outcome = workstation.plan()
+    computed_plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
-    rehearsed = workstation.rehearse() if diff else ()
+    dry_runs = workstation.rehearse() if diff else ()
     if output == "text":
-        echo(plans.plan_text(workstation.cluster.key, wanted, verbose=verbose))
-        if rehearsed:
-            echo(differences.dry_run_text(rehearsed))
+        echo(plans.plan_text(workstation.cluster.key, computed_plan, verbose=verbose))
+        if dry_runs:
+            echo(differences.dry_run_text(dry_runs))
         if explain:
-            echo(placements.placements_text(workstation.placements(wanted)))
+            echo(placements.placements_text(workstation.placements(computed_plan)))
     else:
-        placed = placements.placements_document(workstation.placements(wanted))
-        written = {"differences": differences.dry_run_documents(rehearsed)} if diff else {}
-        echo(documents.dumps({**documents.plan_document(wanted), **placed, **written}, output))
+        placement_document = placements.placements_document(workstation.placements(computed_plan))
+        diffs = {"differences": differences.dry_run_documents(dry_runs)} if diff else {}
+        echo(
+            documents.dumps(
+                {**documents.plan_document(computed_plan), **placement_document, **diffs}, output
+            )
+        )
     if page:
-        forecast = wanted.forecast
+        forecast = computed_plan.forecast
         facts = daemons.gather_facts(workstation)
         if not (forecast and forecast.osds):
-            forecast = what_if.forecast(sources.asker(workstation), list(wanted.edits), facts.pace)
+            forecast = what_if.forecast(
+                sources.asker(workstation), list(computed_plan.edits), facts.pace
+            )
         rows = (
             *forecasts.summary(forecast),
-            *(("blocked", blocker.message) for blocker in wanted.blocked),
+            *(("blocked", blocker.message) for blocker in computed_plan.blocked),
         )
         report.write_picture(
             page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
         )
-    needs_a_person = any(not reason.transient for reason in wanted.blocked)
-    sys.exit(ending.BLOCKED if strict and needs_a_person else ending.plan_exit_code(wanted))
+    needs_a_person = any(not reason.transient for reason in computed_plan.blocked)
+    sys.exit(ending.BLOCKED if strict and needs_a_person else ending.plan_exit_code(computed_plan))

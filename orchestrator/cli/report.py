@@ -65,6 +65,7 @@ def write_picture(
     rows: Iterable[tuple[str, str]],
     forecast: "Forecast",
 ) -> None:
+    """Write an HTML page with the CRUSH tree, and each OSD's fill now and after the change."""
     from orchestrator.report import page
 
     ratios = cluster.full_ratios if cluster else {}
@@ -72,10 +73,10 @@ def write_picture(
     ending.print_to_stderr(f"the page is in {output}")
 
 
-def write_audit(output: Path, shown: "AuditReport") -> None:
+def write_audit(output: Path, audit_report: "AuditReport") -> None:
     from orchestrator.report import page
 
-    write_whole(output, page.audit(shown, datetime.now(UTC)))
+    write_whole(output, page.audit(audit_report, datetime.now(UTC)))
     ending.print_to_stderr(f"the page is in {output}")
 
 
@@ -84,12 +85,12 @@ def write_whole(output: Path, page: str) -> None:
     if str(output) == "-":
         echo(page, nl=False)
         return
-    place = output.resolve()
+    path = output.resolve()
     try:
-        if place.exists() and not place.is_file():  # a pipe or a device
-            place.write_text(page, encoding="utf-8")
+        if path.exists() and not path.is_file():  # a pipe or a device
+            path.write_text(page, encoding="utf-8")
             return
-        _replace(place, page)
+        _replace(path, page)
     except OSError as error:
         raise click.FileError(str(output), error.strerror) from error
 

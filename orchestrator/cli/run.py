@@ -72,7 +72,7 @@ def run(  # noqa: PLR0913 - one for each option
     if metrics_file and not metrics_file.parent.is_dir():
         raise click.UsageError(f"--metrics-file {metrics_file}: its folder does not exist; make it")
     view = reading.progress_view(output)
-    asks = not yes and confirmation.has_terminal(target)
+    can_prompt = not yes and confirmation.has_terminal(target)
 
     def reconcile(workstation: on_hosts.Workstation) -> Result:
         def once() -> Result:
@@ -80,10 +80,12 @@ def run(  # noqa: PLR0913 - one for each option
                 return workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
 
         workstation.world.thorough = thorough
-        if asks and watching:
+        if can_prompt and watching:
             workstation.world.review = confirmation.block_unconfirmed_steps
         result = (
-            confirmation.run_and_ask(workstation.world, once) if asks and not watching else once()
+            confirmation.run_and_ask(workstation.world, once)
+            if can_prompt and not watching
+            else once()
         )
         if output == "json":
             echo(documents.dumps_line("result", documents.result_document(result)))
@@ -120,16 +122,16 @@ def _run_check_mode(
     from orchestrator.console import differences, documents, plans
 
     with view.showing(check=True):
-        wanted, outcome = workstation.plan()
+        plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)
-        rehearsed = workstation.rehearse()
+        dry_runs = workstation.rehearse()
     if output == "json":
         document = {
-            **documents.plan_document(wanted),
-            "differences": differences.dry_run_documents(rehearsed),
+            **documents.plan_document(plan),
+            "differences": differences.dry_run_documents(dry_runs),
         }
         echo(documents.dumps_line("check", document))
     else:
-        echo(plans.plan_text(workstation.cluster.key, wanted))
-        echo(differences.dry_run_text(rehearsed))
-    sys.exit(ending.plan_exit_code(wanted))
+        echo(plans.plan_text(workstation.cluster.key, plan))
+        echo(differences.dry_run_text(dry_runs))
+    sys.exit(ending.plan_exit_code(plan))

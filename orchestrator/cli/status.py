@@ -66,11 +66,8 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Stat
 
     def read_status() -> StatusReading:
         key, cluster_status = kubernetes.status(target)
-        return (
-            key,
-            cluster_status,
-            not wait_seconds or (cluster_status.get("ceph") or {}).get("health") == HEALTHY,
-        )
+        is_healthy = (cluster_status.get("ceph") or {}).get("health") == HEALTHY
+        return key, cluster_status, is_healthy or not wait_seconds
 
     return polling.wait_until(read_status, wait_seconds, 1.0, done=lambda reading: reading[-1])
 
@@ -88,6 +85,7 @@ def _status_from_hosts(target: options.Target, wait_seconds: float) -> StatusRea
 
 
 def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
+    """Gather facts and update the saved status. Return False if --wait saw no HEALTH_OK."""
     from orchestrator.cli.common import reading, workstations
 
     if not target.inventories:

@@ -68,14 +68,15 @@ def validate(  # noqa: PLR0913 - one for each option
     objects = Objects(cluster=parsed.cluster, children=parsed.children)
     checked = [f"CephCluster {parsed.cluster.key}", pluralize(len(parsed.children), "resource")]
     inventory = _read_inventory(inventories, asked) if inventories else None
-    checked += [pluralize(len(inventory.hosts), "host")] if inventory else []
+    if inventory:
+        checked.append(pluralize(len(inventory.hosts), "host"))
     evaluation = reasons.validate(objects, platform, None if kubernetes else inventory)
     errors = [*_lines(evaluation.mistakes, objects, manifest)]
     warnings = [*_lines(evaluation.warnings, objects, manifest)]
     if kubernetes:
         admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
         errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
-        warnings += map(str, admission.by_default)
+        warnings += map(str, admission.by_default)  # these depend on the operator's settings
     for word, texts in (("Warning", warnings), ("Error", errors)):
         for text in texts:
             ending.print_to_stderr(escaping.line(f"{word}: {text}"))

@@ -1,6 +1,9 @@
 """`orchestrator what-if`: predicts the effect of losing an OSD, host or rack.
 
 It changes nothing.
+
+A `source` has the facts of a cluster, from its hosts or from a report file. `ask` is its function
+that computes a `Forecast`: where the data would be after a change.
 """
 
 from __future__ import annotations
@@ -80,9 +83,8 @@ def what_if(  # noqa: PLR0913 - one for each option
         raise click.UsageError("use only one of --lose, --level and --move")
     with sources.opened(named, ssh_words, target) as source:
         if source.lacks:
-            ending.print_to_stderr(
-                f"Warning: {'not known: ' * bool(named)}{'; '.join(source.lacks)}"
-            )
+            prefix = "not known: " if named else ""
+            ending.print_to_stderr(f"Warning: {prefix}{'; '.join(source.lacks)}")
         evaluator = LossEvaluator(source.facts, source.cluster)
         try:
             parts = [evaluator.find(name) for text in lose for name in text.split(",")]
@@ -100,7 +102,7 @@ def what_if(  # noqa: PLR0913 - one for each option
             )
         losses = [loss for loss, _ in results]
         code = _exit_code(losses, must_heal=must_heal)
-        _show(losses, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
+        _show(losses, source.facts.pace, output, is_fine=not code, shows_worst_cases=not parts)
         if page:
             _write_html_page(page, source, evaluator, *max(results, key=lambda pair: pair[0].rank))
     sys.exit(code)
@@ -114,12 +116,12 @@ def _exit_code(losses: Sequence[LossResult], *, must_heal: bool) -> int:
 
 
 def _show(
-    results: Sequence[LossResult], pace: int, output: str, *, is_fine: bool, is_chosen: bool
+    results: Sequence[LossResult], pace: int, output: str, *, is_fine: bool, shows_worst_cases: bool
 ) -> None:
     from orchestrator.console import documents, what_if_answers
 
     if output == "text":
-        heading = ["The worst single loss at each level:"] if is_chosen else []
+        heading = ["The worst single loss at each level:"] if shows_worst_cases else []
         echo("\n\n".join((*heading, *(what_if_answers.text(loss, pace) for loss in results))))
     else:
         losses = list(map(what_if_answers.document, results))
@@ -189,12 +191,12 @@ def _show_moves(
     from orchestrator.console import documents, forecasts
 
     predicted = forecast(source.ask, edits, source.facts.pace)
-    places = source.cluster.crush_hosts.values()
-    known = {" ".join(pair) for above in places for pair in above.items()}
-    unknown_roots = sorted({osd.place[0] for osd in predicted.osds} - known)
+    host_locations = source.cluster.crush_hosts.values()
+    known_buckets = {" ".join(pair) for location in host_locations for pair in location.items()}
+    unknown_roots = sorted({osd.place[0] for osd in predicted.osds} - known_buckets)
     harms = [
         *predicted.harms.values(),
-        *(f"{top} would be outside all roots in use" for top in unknown_roots),
+        *(f"{root} would be outside all roots in use" for root in unknown_roots),
     ]
     warnings = [*harms, *filter(None, [predicted.estimate])]
     if output == "text":

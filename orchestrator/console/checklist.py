@@ -53,7 +53,7 @@ class Checklist:
 
     def __init__(self, clock: Callable[[], float], *, verbose: bool = False) -> None:
         self._clock, self._verbose = clock, verbose
-        self._open: dict[tuple[str, Action], _Line] = {}
+        self._unfinished_lines: dict[tuple[str, Action], _Line] = {}
         self._first_batches: dict[DaemonType, tuple[float, int]] = {}
         self.done = self.total = 0
         self.time_left = ""
@@ -75,19 +75,21 @@ class Checklist:
     @property
     def awaited(self) -> list[str]:
         # Copy, because another thread may modify the dict.
-        return [name for name, _ in tuple(self._open)]
+        return [name for name, _ in tuple(self._unfinished_lines)]
 
     def begin(self, plan: Plan, step: Step) -> None:
         verb = phrases.verbs_of(plan)
         for change in phrases.shown_changes(step, verbose=self._verbose):
-            self._open[_key(change)] = _Line(change, step, self._clock(), verb(change))
+            self._unfinished_lines[_key(change)] = _Line(change, step, self._clock(), verb(change))
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
     def after_task(self, task: Progress) -> Iterator[str]:
         """Mark new daemons as done once they are up, because their playbook may run much longer."""
         up = {*(Subject(DaemonType.MON, name) for name in task.quorum), *task.ready}
-        for line in tuple(self._open.values()) if up else ():
+        if not up:
+            return
+        for line in tuple(self._unfinished_lines.values()):
             change, disk = line.change, line.change.subject.of
             if change.action is Action.CREATE and change.subject in up:
                 yield from self._mark_done(line, [change.subject])
@@ -98,9 +100,9 @@ class Checklist:
 
     def after_round(self, result: Result) -> Iterator[str]:
         """Yield a text for each line that the result proves to be done."""
-        for line in self._open.values():
+        for line in self._unfinished_lines.values():
             line.applied |= line.step is result.step and not result.failed
-        if result.facts is None or not self._open:
+        if result.facts is None or not self._unfinished_lines:
             return
         plan, serving = result.plan, overview.serving(result.facts)
         self._count(plan)
@@ -109,25 +111,30 @@ class Checklist:
         self.time_left = self.time_left if queued else ""
         blocked = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished = {*blocked, *(change.subject for change in self._changes(plan))}
+        # `lineage` has a subject and everything that it is part of, such as the pool of a quota.
         touched = {whole for subject in unfinished for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
-        for key, line in tuple(self._open.items()):
+        for key, line in tuple(self._unfinished_lines.items()):
             subject, daemons = line.change.subject, _daemons(line, osds)
             if key in pending or subject in blocked or daemons is None:
                 continue
             if subject in queued and line.change.action in {Action.RESTART, Action.UPGRADE}:
                 continue
-            proven = (daemons and line.change.action in _STARTS) or (
-                serving and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
+            # Even if its playbook has failed, the facts may prove that the change was applied.
+            started_daemons = bool(daemons) and line.change.action in _STARTS
+            matches_manifest = (
+                bool(serving) and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
             )
-            serve = (serving.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
-            if (line.applied or proven) and all(serve):
+            is_applied = line.applied or started_daemons or matches_manifest
+            if is_applied and all(
+                serving.get(DaemonType(daemon.noun), {}).get(daemon.name) for daemon in daemons
+            ):
                 yield from self._mark_done(line, daemons)
 
     def _mark_done(self, line: _Line, daemons: list[Subject]) -> Iterator[str]:
         """Count the change as done, and yield its line. In a large run, `summary` reports it."""
         change = line.change
-        del self._open[_key(change)]
+        del self._unfinished_lines[_key(change)]
         self.done += 1
         if self.is_large:
             self._tally.add(_participle(line.verb), change)
@@ -152,7 +159,8 @@ class Checklist:
         return [*(change for changes in by_step for change in changes), *plan.later]
 
     def _count(self, plan: Plan) -> None:
-        changes = (*(line.change for line in self._open.values()), *self._changes(plan))
+        """Update `total`: the changes that are done, begun or planned, and the queued restarts."""
+        changes = (*(line.change for line in self._unfinished_lines.values()), *self._changes(plan))
         queued = {name for names in _queues(plan).values() for name in names}
         unlisted = queued - {change.subject for change in changes}
         self.total = self.done + len(set(map(_key, changes))) + len(unlisted)

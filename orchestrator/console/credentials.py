@@ -1,4 +1,9 @@
-"""Prints what an application needs to reach the cluster: as files, for a shell, or as JSON."""
+"""Prints what an application needs to reach the cluster: as files, for a shell, or as JSON.
+
+The fields of `credentials.access` tell the cases apart. It has no `user` for an NFS server.
+`variables` is set for a bucket claim, `realm_secret` for an RGW realm, `peer` for a mirroring
+token, and `store` for any S3 user. The remaining case is a cephx user.
+"""
 
 from __future__ import annotations
 
@@ -115,7 +120,9 @@ def as_environment(credentials: Credentials) -> str:
 
 
 def _shell_assignments(lines: Mapping[str, str]) -> str:
-    return "\n".join(f"{name}={value and shlex.quote(value)}" for name, value in lines.items())
+    return "\n".join(
+        f"{name}={shlex.quote(value) if value else value}" for name, value in lines.items()
+    )
 
 
 def _credential_fields(credentials: Credentials) -> dict[str, str]:

@@ -38,6 +38,7 @@ def devices_table(listing: Listing) -> RenderableType:
         state = styled.text(device.standing, style=STYLES[device.state])
         reason = "see below" if has_command(device.reason) else device.reason
         table.add_row(*map(styled.text, cells), state, *map(styled.text, (device.code, reason)))
+    # The hosts without facts, and the names in the manifest that match nothing.
     others = (*listing.aside, *listing.unmatched)
     help_lines = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
     # A cell is too narrow for a command, which must stay on one line.
@@ -58,12 +59,12 @@ def devices_document(listing: Listing) -> dict[str, Any]:
     - `unmatched`: names in the manifest that match no host or device. If such a name is not tied to
       one host, its field `host` is null.
     """
+    devices = []
+    for device in listing.devices:
+        smart = listing.smart.get((device.host, device.disk.path))
+        devices.append(device_entry(device) | ({"smart": asdict(smart)} if smart else {}))
     return {
-        "devices": [
-            device_entry(device) | ({"smart": asdict(smart)} if smart else {})
-            for device in listing.devices
-            for smart in [listing.smart.get((device.host, device.disk.path))]
-        ],
+        "devices": devices,
         "hosts": [_reason_document(reason) for reason in listing.aside],
         "unmatched": [_reason_document(reason) for reason in listing.unmatched],
     }

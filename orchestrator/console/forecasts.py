@@ -1,4 +1,8 @@
-"""Formats the forecast of a change: how much data moves, for how long, and the capacity left."""
+"""Formats the forecast of a change: how much data moves, for how long, and the capacity left.
+
+`forecast.asked` lists the edits that it was computed for, and `harms` has the keys of those that
+would do harm. `pace` is the cluster's measured recovery speed, in bytes per second.
+"""
 
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -17,12 +21,12 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
     is_blocked = all(
         edit["key"] in forecast.harms and not edit.get("forced") for edit in forecast.asked
     )
-    yield from ("", f"data{', if it were not blocked' * is_blocked}:")
+    yield from ("", "data, if it were not blocked:" if is_blocked else "data:")
     yield from (f"  {name:<12} {text}" for name, text in summary(forecast))
-    alike = grouped(
+    pools_by_capacity = grouped(
         forecast.pools, lambda pool: (format_bytes(pool.room_before), format_bytes(pool.room_after))
     )
-    for (before, after), pools in alike.items():
+    for (before, after), pools in pools_by_capacity.items():
         if before != after:
             names = join_limited([pool.name for pool in pools], _MOST_POOLS)
             yield f"  {'capacity':<12} {before} before, {after} after, in {names}"
@@ -57,6 +61,6 @@ def document(forecast: Forecast) -> dict[str, Any]:
         "moved_bytes": sum(pool.moved_bytes for pool in pools),
         "seconds": round(recovered_bytes / forecast.pace) if forecast.pace else None,
         "flags": list(forecast.flags),
-        "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
+        "fullest": {"osd": osd.id, "now": osd.now, "after": osd.after} if osd else None,
         "pools": list(map(asdict, pools)),
     }

@@ -1,4 +1,8 @@
-"""Prints the cluster's status as a table, with kubectl's columns and more details from Ceph."""
+"""Prints the cluster's status as a table, with kubectl's columns and more details from Ceph.
+
+The status has Rook's fields, such as `ceph`. Our own summary of daemons, hosts and operations is in
+the field `overview.FIELD`. Most functions here yield rows as (label, text).
+"""
 
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
@@ -32,12 +36,16 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
         table.add_column(name, overflow="fold")
     table.add_row(
         *map(styled.text, (key.namespace, key.name, str(status.get("phase", "")))),
-        styled.text(health + _as_of(ceph.get("lastChecked", "")), HEALTH_STYLES.get(health, "red")),
+        styled.text(
+            health + _staleness_suffix(ceph.get("lastChecked", "")),
+            HEALTH_STYLES.get(health, "red"),
+        ),
     )
     # Hide Rook's "Cluster created successfully", which is untrue after an adoption or recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
     details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
-    return Group(table, Rows([("", message and f"\n{escaping.quoted(message)}\n")]), Rows(details))
+    message_row = ("", f"\n{escaping.quoted(message)}\n" if message else "")
+    return Group(table, Rows([message_row]), Rows(details))
 
 
 def _is_unreachable(ceph: Mapping[str, Any]) -> bool:
@@ -61,6 +69,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[s
 
 
 def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield a row for each daemon type: how many run, their versions, and which are missing."""
     counts = {row["type"]: row for row in (status.get(overview.FIELD) or {}).get("daemons", ())}
     versions = ceph.get("versions") or {}
     if not ceph and not any("running" in count for count in counts.values()):
@@ -75,7 +84,7 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
             text = _count_text(count, _HEALTHY_STATE.get(kind, "serving"))
             text += f", {release}" if release and count.get("running") else ""
         text = f"was {text}" if _is_unreachable(ceph) and "running" in count else text
-        age = _as_of(count.get("lastChecked", ""), outdated=_is_unreachable(ceph))
+        age = _staleness_suffix(count.get("lastChecked", ""), outdated=_is_unreachable(ceph))
         yield kind, "; ".join((text, *_missing(kind, count, status))) + age
 
 
@@ -89,6 +98,7 @@ def _count_text(count: Mapping[str, Any], state: str) -> str:
 
 
 def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a text for the daemons of one type that are down, or may be on unreachable hosts."""
     down, unreachable = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
     unseen = count.get("wanted", 0) - count.get("running", 0) - len(down)
     if unreachable and unseen > 0 and "running" in count and len(down) < overview.MOST_NAMES:
@@ -115,10 +125,12 @@ def _hosts_and_requests(
     planned = {request["host"] for request in requests if request["goal"] == "maintenance"}
     if failed := [host for host in unreachable if host not in planned]:
         yield "unreachable", wording.join_limited(failed, _MOST_NAMES)
-    age = _as_of("", outdated=_is_unreachable(ceph))
+    age = _staleness_suffix("", outdated=_is_unreachable(ceph))
     for operation in summary.get("operations", ()):
         yield operation["kind"], f"{_operation_text(operation)}{age}"
-    for request in () if "operations" in summary else requests:  # a status of release 0.2
+    if "operations" in summary:
+        return
+    for request in requests:  # a status of release 0.2 has only these
         host, goal = request["host"], request["goal"]
         if goal == "maintenance":
             yield goal, f"{host}{age}{', which is unreachable' if host in unreachable else ''}"
@@ -150,7 +162,7 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
         absent = "" if mgr.get("available") else ", and no mgr is active now"
         yield (
             "active mgr",
-            f"{mgr['active']}{host}{absent}{_as_of('', outdated=_is_unreachable(ceph))}",
+            f"{mgr['active']}{host}{absent}{_staleness_suffix('', outdated=_is_unreachable(ceph))}",
         )
     for name, url in (mgr.get("services") or {}).items():
         yield "mgr metrics" if name == "prometheus" else name, str(url)
@@ -160,11 +172,12 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     capacity = ceph.get("capacity") or {}
     if capacity.get("bytesTotal"):
         used, total = (capacity.get(name, 0) / 1024**3 for name in ("bytesUsed", "bytesTotal"))
-        age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_unreachable(ceph))
+        age = _staleness_suffix(capacity.get("lastUpdated", ""), outdated=_is_unreachable(ceph))
         yield "capacity", f"{used:.1f} of {total:.1f} GiB used{age}"
 
 
 def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield rows for the failure that the cluster survives, and for a throttled backfill."""
     if survival := summary.get("survives"):
         level, warning = survival.get("level", "").replace("osd", "OSD"), survival.get("warning")
         text = f"the loss of any one {level}" if level else "perhaps no further loss"
@@ -177,7 +190,7 @@ def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 def _last_backup(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if made := summary.get("lastBackup"):
-        yield "last backup", f"{made}{_as_of(made, outdated=True)}"
+        yield "last backup", f"{made}{_staleness_suffix(made, outdated=True)}"
 
 
 def _certificates(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -213,7 +226,7 @@ def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             yield f"{condition.get('type')}={condition.get('status')}", f"{text}{since}"
 
 
-def _as_of(stamp: str, *, outdated: bool = False) -> str:
+def _staleness_suffix(stamp: str, *, outdated: bool = False) -> str:
     """Return a suffix with a value's age, if the value is old or could not be refreshed."""
     seconds = _seconds_since(stamp)
     if seconds is None:

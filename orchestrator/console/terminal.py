@@ -43,14 +43,19 @@ class Terminal(Plain):
         super().on_progress(progress)
 
     def live_line(self) -> str:
-        lines, reason = self._checklist, self._waiting
-        state = f"{lines.done} of {lines.total} done" if lines.total else "looking at the hosts"
-        names = wording.join_limited(lines.awaited or tuple(self._busy_hosts), MOST_NAMES)
-        awaited = f"waiting: {reason_text(reason)}" if reason else names and f"waiting for {names}"
+        checklist, reason = self._checklist, self._waiting  # the run's thread may replace both
+        state = "looking at the hosts"
+        if checklist.total:
+            state = f"{checklist.done} of {checklist.total} done"
+        names = wording.join_limited(checklist.awaited or tuple(self._busy_hosts), MOST_NAMES)
+        if reason:
+            awaited = f"waiting: {reason_text(reason)}"
+        else:
+            awaited = f"waiting for {names}" if names else ""
         # The full text is printed when the run ends.
         awaited = textwrap.shorten(awaited, 120, placeholder=" …")
         elapsed = duration_text(self._clock() - self._began)
-        return "; ".join(filter(None, (f"{state}, {elapsed}", lines.time_left, awaited)))
+        return "; ".join(filter(None, (f"{state}, {elapsed}", checklist.time_left, awaited)))
 
     def _draw(self) -> Spinner:
         self._spinner.update(text=styled.text(self.live_line()))

@@ -25,7 +25,12 @@ METHODS = {
 def progress_lines(upgrade: Upgrade) -> Iterator[str]:
     yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
     for part in upgrade.parts:
-        state = "now" if part.type is upgrade.current else "later" if part.left else "done"
+        if part.type is upgrade.current:
+            state = "now"
+        elif part.left:
+            state = "later"
+        else:
+            state = "done"
         yield f"  {state:<5}  {part.type}  {part.upgraded} of {part.total}: {METHODS[part.type]}"
         yield from (f"              {line}" for line in _details(part))
     release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""

@@ -1,4 +1,9 @@
-"""Shows the answers of `orchestrator what-if`."""
+"""Shows the answers of `orchestrator what-if`.
+
+A `LossResult` says what happens if some OSDs, hosts or racks fail. Its `damage` has the PGs that
+stop or are lost. Its `healing` says whether Ceph can restore the redundancy; `held_by` there says
+what keeps Ceph from starting by itself. `pace` is the recovery speed in bytes per second.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -33,18 +38,16 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     yield "mons", f"{answer.mons_left} of {answer.mons} are left: {quorum}"
     if answer.has_mgr is False:
         yield "mgr", "none is left: no metrics, no dashboard and no new subvolumes"
-    pools = _groups(damage.inactive_pgs) if answer.has_quorum else "all"
+    pools = _pg_counts_text(damage.inactive_pgs) if answer.has_quorum else "all"
     for name, stopped in (
         ("pools", pools),
         ("filesystems", join_limited(answer.filesystems)),
         ("RGWs", join_limited(answer.gateways)),
     ):
-        yield (
-            name,
-            f"STOP: {stopped}"
-            if stopped
-            else f"none {'is known to stop' if answer.unknown else 'stops'}",
-        )
+        if stopped:
+            yield name, f"STOP: {stopped}"
+        else:
+            yield name, "none is known to stop" if answer.unknown else "none stops"
     yield "data", _data(answer)
     yield from (("not known", text) for text in answer.unknown)
     yield "healing", _healing(answer, healing, pace)
@@ -55,15 +58,15 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
 def _data(answer: LossResult) -> str:
     damage = answer.damage
     if answer.pools_losing_data:
-        groups = _groups({pool: damage.lost_pgs[pool] for pool in answer.pools_losing_data})
+        groups = _pg_counts_text({pool: damage.lost_pgs[pool] for pool in answer.pools_losing_data})
         return f"NO REPLICA of {format_bytes(damage.lost_bytes)} in {groups}"
     if damage.may_lose or damage.doubt or damage.recovering_pgs:
         return "none is known to be lost"
-    empty = f"; no replica is left of these empty PGs: {_groups(damage.lost_pgs)}"
+    empty = f"; no replica is left of these empty PGs: {_pg_counts_text(damage.lost_pgs)}"
     return f"all of it has a replica left{empty if damage.lost_pgs else ''}"
 
 
-def _groups(counts: Mapping[str, int]) -> str:
+def _pg_counts_text(counts: Mapping[str, int]) -> str:
     return join_limited(
         [f"{pool} ({pluralize(counts[pool], 'PG')})" for pool in sorted(counts)], _MOST_POOLS
     )
@@ -73,7 +76,7 @@ def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     if not answer.has_quorum or answer.damage.lost_pgs:
         return "no, not until what is lost comes back"
     if healing.short_pgs:
-        return f"no: too few failure domains are left for {_groups(healing.short_pgs)}"
+        return f"no: too few failure domains are left for {_pg_counts_text(healing.short_pgs)}"
     if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
         return f"not enough capacity: {full} would pass the backfillfull ratio"
     if not answer.can_heal:
@@ -109,6 +112,6 @@ def document(answer: LossResult) -> dict[str, Any]:
             "short_pgs": dict(healing.short_pgs),
             "overfull": list(healing.overfull),
             "moved_bytes": healing.moved_bytes,
-            "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
+            "fullest": {"osd": osd.id, "now": osd.now, "after": osd.after} if osd else None,
         },
     }

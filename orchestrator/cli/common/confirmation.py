@@ -2,6 +2,8 @@
 
 For a pool, the prompt comes between two runs. So no lock is held while it waits, and the second run
 gathers fresh facts. A confirmation applies only to the changes that were shown.
+
+`world.review` is a function that may change each plan before a run carries it out.
 """
 
 import sys
@@ -41,7 +43,7 @@ def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
     If the user declines, the plan stays blocked.
     """
     question, previous_review = _Question(), world.review
-    world.review = question.hold_all
+    world.review = question.block_if_unconfirmed
     try:
         result = run()
         while question.open and not result.failed and question.ask():
@@ -66,10 +68,12 @@ def block_unconfirmed_steps(plan: Plan) -> Plan:
 
 @dataclass(slots=True)
 class _Question:
+    """The changes that still need a confirmation (`open`), and the subjects that have one."""
+
     open: tuple[Change, ...] = ()
     confirmed: set[str] = field(default_factory=set)
 
-    def hold_all(self, plan: Plan) -> Plan:
+    def block_if_unconfirmed(self, plan: Plan) -> Plan:
         self.open = tuple(
             change
             for change in plan.changes

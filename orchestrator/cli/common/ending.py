@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128
 _ADVICE = "orchestrator.if_interrupted"
-FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
+DISK_FULL_ERRORS = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -66,7 +66,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             print_to_stderr(escaping.quoted(f"Error: {error}"))
             sys.exit(FAILED if isinstance(error, StoreUnavailableError) else BLOCKED)
         except OSError as error:
-            if error.errno not in FULL:
+            if error.errno not in DISK_FULL_ERRORS:
                 raise
             print_to_stderr(
                 f"Error: cannot write {error.filename or 'the output'}: {error.strerror}"
@@ -151,16 +151,26 @@ def exit_code_and_messages(
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
         seconds = workstation.world.owner.seconds
-        lock = f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
+        lock_warning = (
+            f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
+        )
         is_locked = key in workstation.world.cache.locks
-        left = (failure_text(result.outcome), *state_notes, lock if is_locked else "")
+        earlier_lines = (
+            failure_text(result.outcome),
+            *state_notes,
+            lock_warning if is_locked else "",
+        )
         return INTERRUPTED + workstation.interruption.number, (
-            *filter(None, left),
+            *filter(None, earlier_lines),
             f"{key}: {text}",
         )
     if result.failed and result.outcome:
-        place = workstation.home.runs(key) / result.outcome.run / "stdout"
-        output = (f"Ansible's own output: {place}",) if place.exists() or not state_notes else ()
+        ansible_log = workstation.home.runs(key) / result.outcome.run / "stdout"
+        output = (
+            (f"Ansible's own output: {ansible_log}",)
+            if ansible_log.exists() or not state_notes
+            else ()
+        )
         shown_reasons = (
             reason for reason in result.plan.blocked if reason.code in SHOWN_AFTER_FAILURE
         )
@@ -171,15 +181,15 @@ def exit_code_and_messages(
     )
     answered = result.facts and result.facts.cluster
     checks = workstation.health_checks() if answered and not deleting else {}
-    words = (
+    lines = (
         *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
         *plans.note_lines(result.plan.notices, short=True),
         *plans.blocked_lines(result.plan.blocked, short=True),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
     )
     if result.plan.blocked:
-        return BLOCKED, words
-    return CONVERGED, (*words, *_success_lines(workstation))
+        return BLOCKED, lines
+    return CONVERGED, (*lines, *_success_lines(workstation))
 
 
 def _success_lines(workstation: on_hosts.Workstation) -> list[str]:

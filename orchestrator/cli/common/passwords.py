@@ -139,7 +139,7 @@ def prompt_for_passwords(options: PasswordOptions) -> Passwords:
     from orchestrator.ansible import ansible_environment
 
     config = ansible_environment.load_environment(os.environ).config
-    given = {
+    password_files = {
         SSH: options.connection_password_file,
         BECOME: options.become_password_file,
         VAULT: options.vault_password_files,
@@ -148,21 +148,24 @@ def prompt_for_passwords(options: PasswordOptions) -> Passwords:
     for path in filter(None, (*files, *options.vault_password_files)):
         _refuse_ciphertext(path)
     reasons = {
-        kind: _prompting_setting(kind, options, config) for kind, file in given.items() if not file
+        kind: _prompting_setting(kind, options, config)
+        for kind, file in password_files.items()
+        if not file
     }
-    wanted = {kind: reason for kind, reason in reasons.items() if reason}
-    if wanted and not _is_interactive():
-        kind, reason = next(iter(wanted.items()))
+    to_prompt = {kind: reason for kind, reason in reasons.items() if reason}
+    if to_prompt and not _is_interactive():
+        kind, reason = next(iter(to_prompt.items()))
         text = f"{reason} asks for a password, and there is no terminal to type it at"
         raise click.UsageError(f"{text}; remedy: {kind.remedy}")
-    connection = _prompt_password(SSH.prompt) if SSH in wanted else ""
-    also = "[defaults to SSH password]" if connection else ""
+    connection = _prompt_password(SSH.prompt) if SSH in to_prompt else ""
+    become = ""
+    if BECOME in to_prompt:
+        hint = "[defaults to SSH password]" if connection else ""
+        become = _prompt_password(f"{BECOME.prompt}{hint}") or connection
     return Passwords(
         connection=connection,
-        become=(_prompt_password(f"{BECOME.prompt}{also}") or connection)
-        if BECOME in wanted
-        else "",
-        vault=_prompt_password(VAULT.prompt) if VAULT in wanted else "",
+        become=become,
+        vault=_prompt_password(VAULT.prompt) if VAULT in to_prompt else "",
         connection_file=options.connection_password_file,
         become_file=options.become_password_file,
         vault_files=options.vault_password_files,
@@ -196,10 +199,14 @@ def _prompting_setting(kind: _Kind, options: PasswordOptions, config: Config) ->
     """
     if getattr(options, kind.option):
         return f"--{kind.option.replace('_', '-')}"
-    variable, place = kind.asks
-    if not config.wants(variable, place) or config.get(kind.file[0], kind.file[1]):
+    variable, section_and_option = kind.asks
+    if not config.wants(variable, section_and_option) or config.get(kind.file[0], kind.file[1]):
         return ""
-    return variable if variable in config.environment else f"{place[1]} = True in {config.path}"
+    return (
+        variable
+        if variable in config.environment
+        else f"{section_and_option[1]} = True in {config.path}"
+    )
 
 
 def _is_interactive() -> bool:

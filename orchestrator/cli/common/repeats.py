@@ -29,13 +29,14 @@ class Group(click.Group):
 def _warnings(
     parent: click.Context, command: click.Command | None, words: list[str]
 ) -> Iterator[str]:
+    """Yield a warning for each repeated option of the subcommand that `words` selects."""
     while isinstance(command, click.Group) and words and words[0] in command.commands:
         command, words = command.commands[words[0]], words[1:]
     if command is None:
         return
     parser = command.make_parser(click.Context(command, parent, resilient_parsing=True))
-    values, _, given = parser.parse_args(list(words))
-    for option, times in Counter(given).items():
+    values, _, occurrences = parser.parse_args(list(words))
+    for option, times in Counter(occurrences).items():
         if times > 1 and _takes_one_value(option):
             yield (
                 f"Warning: {max(option.opts, key=len)} takes one value, and is given {times} "

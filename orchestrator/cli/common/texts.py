@@ -34,10 +34,10 @@ def read_manifest_text(path: Path) -> str:
     """
     if not is_stream(path):
         return _read_text(path)
-    kept: dict[Path, str] = click.get_current_context().meta.setdefault(__name__, {})
-    if path not in kept:
-        kept[path] = _read_text(path)
-    return kept[path]
+    cached_texts: dict[Path, str] = click.get_current_context().meta.setdefault(__name__, {})
+    if path not in cached_texts:
+        cached_texts[path] = _read_text(path)
+    return cached_texts[path]
 
 
 def encoding_of(content: bytes) -> str:

@@ -46,8 +46,10 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     from orchestrator.console import documents, styled
     from orchestrator.model.daemons import roster
 
-    facts = gather_facts(workstation := quiet_workstation(target))
+    workstation = quiet_workstation(target)
+    facts = gather_facts(workstation)
     with opened_shell(target, workstation) as shell:
+        # `completed` adds to each row what the facts lack, and only the shell can find out.
         ceph_daemons = shell.completed(
             [row for row in roster.rows(facts) if row.type in (types or TYPES)]
         )
@@ -80,6 +82,7 @@ def quiet_workstation(target: options.Target, *, plans: bool = False) -> on_host
 def opened_shell(
     target: options.Target, workstation: on_hosts.Workstation
 ) -> Iterator[shells.Shell]:
+    """Open a connection that runs commands in the cluster: in a pod, or over SSH on hosts."""
     from orchestrator.cli.common import kubernetes
 
     if kubernetes.is_targeted(target):
@@ -96,6 +99,7 @@ def opened_shell(
 
 
 def gather_facts(workstation: on_hosts.Workstation) -> Facts:
+    """Return the cluster's facts, and save the daemons' names for shell completion."""
     from orchestrator.model.daemons import roster
     from orchestrator.stores import files
     from orchestrator.workstation.procedures import mon_playbooks
@@ -123,7 +127,7 @@ def named(rows: Sequence[Listed], name: str) -> list[Listed]:
     return matches
 
 
-def complete(_context: click.Context, _option: click.Parameter, begun: str) -> list[str]:
+def complete(_context: click.Context, _option: click.Parameter, prefix: str) -> list[str]:
     """Complete a daemon name from cached facts, because shell completion cannot wait for hosts."""
     from orchestrator.stores import files
 
@@ -131,4 +135,4 @@ def complete(_context: click.Context, _option: click.Parameter, begun: str) -> l
     for path in files.state_home(os.environ).glob("*/*/hints.json"):
         with suppress(OSError, ValueError):
             names.update(json.loads(path.read_text()).get("daemons", ()))
-    return sorted(name for name in names if name.startswith(begun))
+    return sorted(name for name in names if name.startswith(prefix))

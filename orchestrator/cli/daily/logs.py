@@ -19,6 +19,7 @@ _USUAL_LINES = 200
 
 
 def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | None) -> int:
+    """Convert an age such as `1h30m`, or a timestamp, to seconds before now. 0 if not given."""
     if text is None:
         return 0
     if re.fullmatch(r"(?:[0-9]{1,6}[smhd]){1,4}", text):
@@ -42,8 +43,10 @@ class _Command(click.Command):
             looks_like_path = not word.startswith("-") and any(mark in word for mark in marks)
             return word == "-" or looks_like_path or os.path.lexists(word)
 
-        pairs = zip(args, [*args[1:], ""], strict=False)
-        words = ["--follow" if a == "-f" and not is_manifest(b) else a for a, b in pairs]
+        words = [
+            "--follow" if word == "-f" and not is_manifest(next_word) else word
+            for word, next_word in zip(args, [*args[1:], ""], strict=False)
+        ]
         return super().parse_args(ctx, words)
 
 
@@ -74,10 +77,9 @@ def logs(  # noqa: PLR0913 - one for each option
 
     workstation = daemons.quiet_workstation(target)
     facts = daemons.gather_facts(workstation)
-    row, *others = rows = daemons.named(
-        [*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon
-    )
-    if any(other.name != row.name for other in others):
+    rows = daemons.named([*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon)
+    row = rows[0]
+    if any(other.name != row.name for other in rows):
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")
     if tail is None:
         tail = -1 if since else _USUAL_LINES

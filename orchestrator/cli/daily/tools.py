@@ -9,6 +9,7 @@ import click
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
 
+# The arguments with which each program reads or writes a local file.
 _WITH_FILES = {
     "ceph": {"-i", "-o", "--in-file", "--out-file"},
     "rbd": {"export", "import", "export-diff", "import-diff"},

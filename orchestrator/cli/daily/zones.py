@@ -32,10 +32,8 @@ def arguments(words: Sequence[str], workstation: on_hosts.Workstation) -> list[s
         or any(word.replace("_", "-").startswith(_FLAGS_THAT_NEED_NO_ZONE) for word in words)
     ):
         return []
-    facts, children = (
-        daemons.gather_facts(workstation),
-        workstation.world.children(workstation.cluster),
-    )
+    facts = daemons.gather_facts(workstation)
+    children = workstation.world.children(workstation.cluster)
     stores = [child.key.name for child in children if child.key.kind == planning.KIND]
     return of_only_store(stores, facts)
 
@@ -56,11 +54,9 @@ def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
 
 
 def _flags(store: str, facts: Facts) -> tuple[str, ...]:
-    site = dict.fromkeys(("realm", "zonegroup", "zone"), store) | foreign_gateways.realm_input(
-        store, facts
-    )
-    return (
-        ()
-        if "external" in site
-        else tuple(f"--rgw-{part}={name}" for part, name in site.items() if name)
-    )
+    """Return the flags for a store's realm, zone group and zone. Empty for an external store."""
+    defaults = dict.fromkeys(("realm", "zonegroup", "zone"), store)
+    site = defaults | foreign_gateways.realm_input(store, facts)
+    if "external" in site:
+        return ()
+    return tuple(f"--rgw-{part}={name}" for part, name in site.items() if name)

@@ -2,6 +2,9 @@
 
 A command shows a request, such as an OSD drain, and asks for confirmation. Then it stores
 the request in the mons and reconciles the cluster.
+
+`propose` builds the request from the facts, as a `RequestChange`. That object describes the
+request, gives the step that stores it, and tells when it is carried out.
 """
 
 import math
@@ -52,19 +55,21 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     reconcile the cluster.
     """
     session = _Session(call, propose)
-    others = tuple(step for step in session.plan.steps if not isinstance(step, DecommissionStep))
-    if others or session.plan.blocked:
-        rest = Plan(steps=others, blocked=session.plan.blocked)
+    other_steps = tuple(
+        step for step in session.plan.steps if not isinstance(step, DecommissionStep)
+    )
+    if other_steps or session.plan.blocked:
+        rest = Plan(steps=other_steps, blocked=session.plan.blocked)
         call.say(
             f"\nThe rest of the plan for {plans.plan_text(session.workstation.cluster.key, rest)}"
         )
     if call.check:
         sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
-    if session.step or others:
+    if session.step or other_steps:
         confirm(yes=call.yes)
     session.store()
     ending.if_interrupted(_STORED)
-    session.finish(session.work())
+    session.finish(session.reconcile())
 
 
 def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoReturn:
@@ -144,7 +149,7 @@ class _Session:
         if not outcome.ok:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 
-    def work(self) -> Result:
+    def reconcile(self) -> Result:
         """Reconcile the cluster once, or with `--wait` until the request has ended."""
         limit = math.inf if self._call.timeout is None else self._call.timeout
         timeout = WaitLimit(

@@ -103,7 +103,7 @@ def reboot(
 
     if cancel and check:
         raise click.UsageError("--cancel has no --check")
-    if not cancel and bool(arguments["names"]) == every:
+    if not cancel and bool(arguments["names"]) == every:  # exactly one of the two is needed
         raise click.UsageError("name hosts, or use --all")
     timeout = arguments.pop("timeout")
     call = reboot_dialog.build(target, RebootOptions(**arguments), timeout)

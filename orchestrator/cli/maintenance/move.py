@@ -41,6 +41,10 @@ def undo(target: options.Target) -> NoReturn:
 
 
 def _request(target: options.Target, action: str, final_message: str) -> NoReturn:
+    """Store the request to pause, resume or undo the backfill in the mons, and exit.
+
+    On hosts, first try the host that ran Ceph's commands last time, which needs no fresh facts.
+    """
     from orchestrator.cli.common import reading, workstations
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
@@ -48,8 +52,10 @@ def _request(target: options.Target, action: str, final_message: str) -> NoRetur
     from orchestrator.workstation.procedures import mon_playbooks
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view())
-    given = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
-    if target.inventories and mon_playbooks.store_on_last_host(workstation, "objects.yml", given):
+    variables = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
+    if target.inventories and mon_playbooks.store_on_last_host(
+        workstation, "objects.yml", variables
+    ):
         ending.stop(ending.CONVERGED, final_message)
     cluster, plan = daemons.gather_facts(workstation).cluster, workstation.plan()[0]
     if not (cluster and plan.admin_host) or not cluster.requests.are_known:

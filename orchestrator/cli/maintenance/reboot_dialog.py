@@ -19,6 +19,7 @@ from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, RebootOpti
 
 
 def build(target: options.Target, arguments: RebootOptions, timeout: float) -> Reboot:
+    """Check the user's playbooks, refuse Kubernetes nodes, and return the reboot procedure."""
     for path in filter(None, (arguments.before, arguments.after)):
         _require_playbook(path)
     workstation = workstations.build_workstation(target, reading.quiet_progress_view())
@@ -50,6 +51,6 @@ def _require_playbook(path: Path) -> None:
         plays = yaml.load(path.read_bytes(), yaml.BaseLoader)  # noqa: S506 - it makes only text
     except yaml.YAMLError as error:
         raise click.UsageError(f"{path} is not YAML: {error}") from None
-    marks = {"hosts", "import_playbook", "ansible.builtin.import_playbook"}
-    if not (isinstance(plays, list) and plays and all(marks & {*play} for play in plays)):
+    play_keys = {"hosts", "import_playbook", "ansible.builtin.import_playbook"}
+    if not (isinstance(plays, list) and plays and all(play_keys & {*play} for play in plays)):
         raise click.UsageError(f"{path} is no playbook; it must begin like `- hosts: all`")

@@ -64,13 +64,15 @@ def restart(  # noqa: PLR0913 - one for each option
     chosen = (
         sorted(facts.requests.restarts) if cancel else _choose(workstation, facts, names, types)
     )
-    request = {"cancel" if cancel else "restart": chosen}
-    text = f"{next(iter(request))}: {', '.join(chosen) or 'nothing is requested'}"
+    action = "cancel" if cancel else "restart"
+    request = {action: chosen}
+    text = f"{action}: {', '.join(chosen) or 'nothing is requested'}"
     echo(documents.dumps_line("request", request) if output == "json" else text)
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [StoredRequests.restarts.key(name) for name in chosen]
-    stored = workstation.store_requests(plan, [] if cancel else keys, keys if cancel else [])
+    keys_to_add, keys_to_remove = ([], keys) if cancel else (keys, [])
+    stored = workstation.store_requests(plan, keys_to_add, keys_to_remove)
     mon_playbooks.require_ok(workstation, stored)
     if cancel:
         ending.print_to_stderr("a restart that has already begun goes on")
@@ -97,6 +99,11 @@ def restart(  # noqa: PLR0913 - one for each option
 def _choose(
     workstation: on_hosts.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
 ) -> list[str]:
+    """Return the names of the daemons to restart, in order.
+
+    Exit if one of them cannot be restarted. Warn if no other daemon can serve its clients
+    meanwhile.
+    """
     from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
     from orchestrator.planning.decommissioning import in_service

@@ -51,16 +51,18 @@ def status(target: options.Target, output: str) -> NoReturn:
         )
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
             facts = workstation.world.cache.facts.get(workstation.cluster.key)
-            ahead = pauses(workstation.cluster.annotations, facts.cluster if facts else None)
+            upcoming_pauses = pauses(
+                workstation.cluster.annotations, facts.cluster if facts else None
+            )
             lines += [
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
-                for before, remedy in ahead
+                for before, remedy in upcoming_pauses
             ]
         lines += plans.blocked_lines(plan.blocked)
         echo(escaping.lines(lines))
     else:
-        whole = documents.plan_document(plan)
-        echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))
+        document = documents.plan_document(plan)
+        echo(documents.dumps({key: document.get(key) for key in ("upgrade", "blocked")}, output))
     sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
 
 
@@ -107,15 +109,21 @@ def resume(target: options.Target) -> None:
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
+    """Store or end the pause in the mons of a cluster on hosts, and return its manifest.
+
+    First try the host that ran Ceph's commands last time. If that fails, gather facts to find one.
+    """
     from orchestrator.cli.common import reading, workstations
     from orchestrator.workstation.procedures import mon_playbooks
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    given = {"upgrade_paused": paused, "upgrade_pause_before": before}
-    if not mon_playbooks.store_on_last_host(workstation, "upgrade_pause.yml", given):
+    variables = {"upgrade_paused": paused, "upgrade_pause_before": before}
+    if not mon_playbooks.store_on_last_host(workstation, "upgrade_pause.yml", variables):
         why = (
             "the pause is stored in the mons, and they do not answer; try again, or use the "
             f"annotation {PAUSE_ANNOTATION}"
         )
-        mon_playbooks.gather_and_run(workstation, "upgrade_pause.yml", given, without_quorum=why)
+        mon_playbooks.gather_and_run(
+            workstation, "upgrade_pause.yml", variables, without_quorum=why
+        )
     return workstation.cluster

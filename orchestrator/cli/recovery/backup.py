@@ -139,6 +139,11 @@ def _public_keys(given: str) -> list[str]:
 
 
 def _saver(target: options.Target) -> Callable[..., ClusterKey]:
+    """Return the function that writes a backup of this cluster, on hosts or in Kubernetes.
+
+    It takes the file and the recipients' keys. With `recorded`, the cluster stores the backup's
+    time.
+    """
     from orchestrator.cli.common import kubernetes, reading, workstations
     from orchestrator.workstation.procedures.backup import save_from_host
 

@@ -15,6 +15,7 @@ from orchestrator.workstation.procedures import backup_on_nodes
 
 
 def save(target: Target, file: Path, recipients: Sequence[str], *, recorded: bool) -> ClusterKey:
+    """Write the backup to `file`. With `recorded`, the cluster stores the backup's time."""
     cluster = kubernetes.stored_cluster(target)
     key = clusters.key_of(cluster)
     if value_at(cluster, "spec", "external", "enable"):
@@ -31,7 +32,7 @@ def save(target: Target, file: Path, recipients: Sequence[str], *, recorded: boo
     except backup_on_nodes.WriteError as error:
         raise click.ClickException(str(error)) from error
     except FactsError as error:
-        is_other = "No module named" in str(error)
+        is_older_operator = "No module named" in str(error)
         remedy = "; this operator makes no backups, install that of this release"
-        raise click.ClickException(f"{error}{remedy if is_other else ''}") from error
+        raise click.ClickException(f"{error}{remedy if is_older_operator else ''}") from error
     return key

@@ -24,6 +24,12 @@ FRESH_SECONDS = 30.0
 
 @dataclass(frozen=True)
 class Command:
+    """One call of `orchestrator recover`, with its options.
+
+    `lost` names the mons, OSDs and hosts that are gone for good. `patience` is --timeout in
+    seconds.
+    """
+
     target: options.Target
     backup: Backup | None
     lost: Sequence[str]
@@ -68,9 +74,9 @@ class Command:
         return plan
 
     def _ask(self, recover: Recover, plan: Recovery) -> None:
-        asked = time.monotonic()
+        prompted_at = time.monotonic()
         confirmation.require_name(self.target, recover.workstation.cluster.key.name)
-        if time.monotonic() - asked > FRESH_SECONDS and recover.propose().steps != plan.steps:
+        if time.monotonic() - prompted_at > FRESH_SECONDS and recover.propose().steps != plan.steps:
             raise RefusedError(
                 "the hosts have changed since this plan was made; run the command again"
             )

@@ -43,6 +43,10 @@ def recover(  # noqa: PLR0913 - one for each option
     lost: Sequence[str],
     patience: float,
 ) -> NoReturn:
+    """Prepare the mons for their start, wait until the operator has done the rest, and exit.
+
+    `lost` names what is gone for good, and `patience` is --timeout in seconds.
+    """
     kubernetes.refuse_options_for_hosts(target)
     if not target.kubeconfig:
         raise click.UsageError("the operator's account may not recover; use --kubeconfig")
@@ -67,7 +71,7 @@ def recover(  # noqa: PLR0913 - one for each option
         raise
     if check:
         sys.exit(ending.PENDING)
-    if not uid_of(cluster):
+    if not uid_of(cluster):  # the CephCluster came from -f, and is not in Kubernetes yet
         then = "the operator starts all daemons, and `orchestrator plan` says what is left"
         echo(f"the mons are ready to start. Apply your manifests now; {then}")
         sys.exit(ending.CONVERGED)
@@ -95,6 +99,7 @@ def _await_operator(target: options.Target, backup: Backup | None, timeout: floa
 
 
 def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecoveryRunner:
+    """Return the object that runs the recovery's pods on the nodes."""
     connection = connect(target.kubeconfig)
     stored = on_nodes.stored_settings(connection, target.operator_namespace)
     settings = operator_settings.read(stored)
