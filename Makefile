@@ -49,7 +49,7 @@ LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 TIERS := $(PYTHON) -m tests.tiers
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-more test-long lint bench molecule reliability \
-  test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes image chart \
+  promtool test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes image chart \
   can-run-labs $(LINTERS:%=lint-%)
 
 help: ## show this list
@@ -179,6 +179,13 @@ packages:
 	fi
 
 venv: $(READY)
+
+# It is only unpacked: the package would start a Prometheus. Since Debian 13, it has a package of its own.
+promtool: venv
+	@test -x .venv/bin/promtool || { \
+	  folder=$$(mktemp -d); trap 'rm -r $$folder' EXIT; \
+	  (cd $$folder; apt-get download promtool 2>/dev/null || apt-get download prometheus; dpkg-deb --extract ./*.deb .); \
+	  install $$folder/usr/bin/promtool .venv/bin/; }
 
 $(READY): pyproject.toml
 	@$(MAKE) packages PACKAGES='$(PYTHON_PACKAGES)'

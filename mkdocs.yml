@@ -108,6 +108,7 @@ nav:
       - Rotate cephx keys: keys.md
       - Key types (aes256k): key-types.md
       - Monitoring: monitoring.md
+      - Alerts: alerts.md
       - Uninstall: uninstall.md
   - Recover:
       - Troubleshoot by symptom: troubleshooting-by-symptom.md

@@ -19,6 +19,22 @@ data:
   # What tenants may write into additionalConfig of their bucket claims.
   ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
 ---
+# Prometheus finds the operator's metrics here, through the ServiceMonitor of each cluster.
+apiVersion: v1
+kind: Service
+metadata:
+  name: rook-ceph-operator
+  namespace: rook-ceph
+  labels:
+    app: rook-ceph-operator
+spec:
+  clusterIP: None
+  selector:
+    app: rook-ceph-operator
+  ports:
+    - name: metrics
+      port: 8080
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:

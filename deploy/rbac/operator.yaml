@@ -174,6 +174,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors]
     verbs: [get, list, watch, create, update, patch, delete]
+  # Prometheus finds the alert rules here.
+  - apiGroups: [monitoring.coreos.com]
+    resources: [prometheusrules]
+    verbs: [get, create, update, delete]
   # The addresses of the mgrs of an external cluster, whose Service has no pods.
   - apiGroups: [""]
     resources: [endpoints]

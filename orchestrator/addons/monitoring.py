@@ -1,7 +1,7 @@
-"""Describes the monitoring add-ons: node-exporter, Prometheus and Alertmanager.
+"""Describes the monitoring add-ons: node-exporter, Prometheus, Alertmanager and the probe exporter.
 
 Annotations of the CephCluster enable them. node-exporter runs on all hosts of the cluster, and the
-other two on the hosts that the user names.
+others on the hosts that the user names.
 """
 
 import re
@@ -12,30 +12,27 @@ from typing import Any
 
 import yaml
 
-from orchestrator.addons import wanted
+from orchestrator.addons import alerts, probe, probe_targets, wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests, certificates, unreadable_secrets
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import prometheus
 from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning.options import module_options
+from orchestrator.planning.options import config_hashes, module_options
 from orchestrator.planning.upgrades import releases
 
 EXPORTER, PROMETHEUS, ALERTMANAGER = "node-exporter", "prometheus", "alertmanager"
-PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093}
+PROBE = "probe"
+PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093, PROBE: probe.PORT}
 ROUTES = SecretKey(name="ceph-alertmanager", key="alertmanager.yaml")
 _GOSSIP_PORT = 9094
 _WITHOUT_COUNTERS = 18
 """From this Ceph release on, the mgr no longer exports the daemons' perf counters by default."""
-_EXPIRY_RULE = {
-    "alert": "CephCertificateExpires",
-    "expr": f"min by (cluster, secret) ({certificates.METRIC}) - time() < 14 * 86400",
-    "labels": {"severity": "warning"},
-    "annotations": {"summary": "The certificate of {{ $labels.secret }} ends within 14 days"},
-}
 _MGR_JOB = "ceph-mgr"
 _ANY_MGR_UP_RULE = {
     "record": "up",
@@ -49,7 +46,8 @@ down without harm.
 """
 
 
-def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
+def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    cluster = objects.cluster
     if addon_requests.has_host_metrics(cluster.annotations):
         hosts = (
             host for host in _monitored_hosts(cluster, facts) if not _has_foreign_exporter(host)
@@ -57,7 +55,7 @@ def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
         expiry_dates = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
         yield Group(names=(EXPORTER,), addons=[_exporter(host, expiry_dates) for host in hosts])
     if errors := tuple(_validation_errors(cluster, facts)):
-        yield Group(names=(PROMETHEUS, ALERTMANAGER), refused=errors)
+        yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), refused=errors)
         return
     chosen = _prometheus_hosts(cluster, facts)
     peers = _addresses(chosen, ALERTMANAGER, facts)
@@ -65,8 +63,11 @@ def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
         yield Group(names=(ALERTMANAGER,), refused=[unreadable])
     else:
         yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in chosen])
+    yield Group(names=(PROBE,), addons=list(_probe_exporters(chosen, objects, facts)))
     yield Group(
-        names=(PROMETHEUS,), addons=[_prometheus(host, peers, cluster, facts) for host in chosen]
+        names=(PROMETHEUS,),
+        addons=[_prometheus(host, peers, cluster, facts) for host in chosen],
+        notices=tuple(_redundancy_notices(cluster, facts)),
     )
 
 
@@ -129,13 +130,31 @@ def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]
 
 
 def _prometheus_hosts(cluster: CephCluster, facts: Facts) -> list[Host]:
+    """Return the hosts that run Prometheus. A drained host keeps it only if no other has it."""
     names = map(HostName, addon_requests.prometheus_hosts(cluster.annotations))
-    return [facts.hosts[name] for name in names if name in facts.hosts]
+    named = [facts.hosts[name] for name in names if name in facts.hosts]
+    return [host for host in named if not decommissioning.is_drained(facts, host.name)] or named
+
+
+def _redundancy_notices(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
+    field = addon_requests.PROMETHEUS_HOSTS
+    for name in map(HostName, addon_requests.prometheus_hosts(cluster.annotations)):
+        if decommissioning.is_drained(facts, name):
+            text = f"{field} names {name}, which is drained; name another host in its place"
+            yield Reason(code="PrometheusHostDrained", message=text)
+    chosen = _prometheus_hosts(cluster, facts)
+    if len(chosen) == 1 and len(_monitored_hosts(cluster, facts)) > 1:
+        text = (
+            f"only {chosen[0].name} runs Prometheus, so no alert comes if that host fails; "
+            f"name a second host in {field}"
+        )
+        yield Reason(code="PrometheusAlone", message=text)
 
 
 def _monitored_hosts(cluster: CephCluster, facts: Facts) -> list[Host]:
-    chosen = addon_requests.prometheus_hosts(cluster.annotations)
-    return [host for host in facts.hosts.values() if host.daemons or host.name in chosen]
+    without_daemons = {host.name for host in _prometheus_hosts(cluster, facts)}
+    without_daemons |= decommissioning.hosts_awaiting_disks(facts)
+    return [host for host in facts.hosts.values() if host.daemons or host.name in without_daemons]
 
 
 def _has_foreign_exporter(host: Host) -> bool:
@@ -151,7 +170,7 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
         addon_requests.prometheus_hosts(cluster.annotations),
         addon_requests.PROMETHEUS_HOSTS,
     )
-    for name in (name for name in names if name not in facts.hosts):
+    for name in decommissioning.unknown_hosts(names, facts):
         text = (
             f"{field} names {name}, which is no host of the inventory; correct it, or add the host"
         )
@@ -192,8 +211,11 @@ def _exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
         f"{datetime.fromisoformat(end).timestamp():.0f}\n"
         for name, end in expiry_dates.items()
     )
+    flags = [f"--collector.textfile.directory={folder}"]
+    if host.packages.manager == "dnf":  # Debian's build reports the state of units by default
+        flags.append("--collector.systemd")
     return replace(
-        _server(EXPORTER, host, [f"--collector.textfile.directory={folder}"]),
+        _server(EXPORTER, host, flags),
         files={
             f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
         },
@@ -222,6 +244,49 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     )
 
 
+def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> Iterator[Addon]:
+    if not hosts:
+        return
+    installed = (addon for host in facts.hosts.values() for addon in host.addons)
+    stored_texts = [
+        addon.described.get("targets", "") for addon in installed if addon.name == PROBE
+    ]
+    probed = probe_targets.find(objects, facts, stored_texts)
+    mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
+    folder, program = wanted.folder(PROBE), probe.program_files()
+    files = {**program, probe.TARGETS: probe.targets_file(probed, mgr_urls)}
+    # It reads its targets at each scrape. Only a new program changes the unit, and so restarts it.
+    service = (
+        "User=nobody",
+        f"StateDirectory={probe.REPORTS.removeprefix('/var/lib/')}",
+        f"Environment=PROGRAM={config_hashes.config_hash(program=program)}",
+    )
+    arguments = (str(probe.PORT), f"{folder}/{probe.TARGETS}", probe.REPORTS)
+    command = ("/usr/bin/python3", "-B", f"{folder}/{probe.PROGRAM}", *arguments)
+    for host in hosts:
+        yield Addon(
+            name=PROBE,
+            host=host,
+            reason=f"on port {probe.PORT}; it tells Prometheus whether S3, NFS and CephFS answer",
+            unit=wanted.render("unit", about="probes of Ceph", command=command, service=service),
+            files={f"{folder}/{name}": text for name, text in files.items()},
+            shown={"targets": probe_targets.to_text(probed), "mgrs": " ".join(mgr_urls)},
+            probe=f"http://localhost:{probe.PORT}/",
+            ports=(probe.PORT,),
+        )
+
+
+def _own_targets(peers: Mapping[str, str], facts: Facts) -> Iterator[dict[str, Any]]:
+    """Yield the scrape targets on the hosts with Prometheus, so that each watches the others."""
+    fsid = str(facts.cluster.fsid if facts.cluster else "")
+    for program in (PROMETHEUS, ALERTMANAGER, PROBE):
+        for host, address in peers.items():
+            yield {
+                "targets": [wanted.endpoint(address, PORTS[program])],
+                "labels": {"cluster": fsid, "job": f"ceph-{program}", "instance": host},
+            }
+
+
 def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
     """Yield the rules that drop muted health checks. The mgr exports them, so they would alert."""
     for code, mute in cluster.spec.health_check.mute_health_warning.items():
@@ -236,7 +301,7 @@ def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
 def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, facts: Facts) -> Addon:
     folder = wanted.folder(PROMETHEUS)
     alertmanagers = [wanted.endpoint(address, PORTS[ALERTMANAGER]) for address in peers.values()]
-    scraped = targets(cluster, facts, _MGR_JOB)
+    scraped, rules = targets(cluster, facts, _MGR_JOB), [*alerts.rules(), _ANY_MGR_UP_RULE]
     files = {
         "prometheus.yml": {
             "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
@@ -246,12 +311,12 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
                 {
                     "job_name": "ceph",
                     "honor_labels": True,
-                    "static_configs": scraped,
+                    "static_configs": [*scraped, *_own_targets(peers, facts)],
                     "metric_relabel_configs": list(_muted_checks(cluster)),
                 }
             ],
         },
-        "own.rules.yml": {"groups": [{"name": "own", "rules": [_EXPIRY_RULE, _ANY_MGR_UP_RULE]}]},
+        "own.rules.yml": {"groups": [{"name": "own", "rules": rules}]},
     }
     flags = (
         f"--config.file={folder}/prometheus.yml",
@@ -261,6 +326,10 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
         _server(PROMETHEUS, host, flags),
         packages=(PROMETHEUS, "ceph-prometheus-alerts"),
         files={f"{folder}/{name}": yaml.safe_dump(content) for name, content in files.items()},
-        shown={"mgrs": " ".join(scraped[0]["targets"]), "alertmanagers": " ".join(peers)},
+        shown={
+            "mgrs": " ".join(scraped[0]["targets"]),
+            "alertmanagers": " ".join(peers),
+            "rules": config_hashes.config_hash(rules=rules)[:6],
+        },
         peers=_scraped(cluster, facts),
     )

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from orchestrator.addons import wanted
+from orchestrator.addons import monitoring, wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests
@@ -141,6 +141,7 @@ def snapshot(
                 }
                 for row in rows.get(host.name, ())
                 if row.name not in host.containers.unmanaged  # Ceph would need their full specs
+                if row.type != monitoring.PROBE  # Ceph refuses a type that it does not know
             ],
             "devices": [_device(host, decision, facts) for decision in disks.get(host.name, ())],
         }

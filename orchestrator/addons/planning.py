@@ -70,7 +70,7 @@ def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     reserved: dict[HostName, list[HeldPort]] = {}
     for asked in (
         *virtual_addresses.groups(objects, facts),
-        *monitoring.groups(objects.cluster, facts),
+        *monitoring.groups(objects, facts),
         orch_backend.group(objects.cluster, facts),
         needrestart.group(facts),
     ):
@@ -93,7 +93,7 @@ def _with_later_work(
     listed = {(change.subject, change.host) for change in (*now, *proposal.later)}
     later = (change for change in (*work, *switches) if (change.subject, change.host) not in listed)
     blocked = (why for group in groups for why in group.refused)
-    notices = (notice for group in groups for notice in _closed_ports(group))
+    notices = (notice for group in groups for notice in _notices(group))
     return replace(
         proposal,
         later=(*proposal.later, *later),
@@ -117,7 +117,7 @@ def _present_work(
         later=tuple(change for _, later in parts for change, _ in later),
         package_queries=dict(_queries(groups, view)),
         blocked=tuple(why for group in groups for why in group.refused or _outages(view, group)),
-        notices=tuple(notice for group in groups for notice in _closed_ports(group)),
+        notices=tuple(notice for group in groups for notice in _notices(group)),
     )
 
 
@@ -243,7 +243,8 @@ def _blocked_ports(addon: Addon) -> tuple[str, ...]:
     return firewall.blocked_ports(addon.host, [f"{port}/tcp" for port in addon.ports])
 
 
-def _closed_ports(group: Group) -> Iterator[Reason]:
+def _notices(group: Group) -> Iterator[Reason]:
+    yield from group.notices
     for addon in group.addons:
         if not addon.host.firewall_managed and (closed := _blocked_ports(addon)):
             yield firewall.closed_ports_notice(addon.host, closed, f"{addon.name} is served")

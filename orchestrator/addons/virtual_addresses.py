@@ -17,6 +17,7 @@ from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.object_stores.rgw import gateways, options
 from orchestrator.model import addon_requests, adoption, certificates, confirmations
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
@@ -227,7 +228,7 @@ class _Address:
             yield f"{other.service} has {other.address}; each needs one with another last byte"
         for host in (host for host in self._hosts_with_address if not self._is_set_up(host)):
             yield f"{host.name} has it already; choose a free address"
-        for name in (name for name in self._requested_host_names if name not in self.facts.hosts):
+        for name in decommissioning.unknown_hosts(self._requested_host_names, self.facts):
             yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
         near = self._hosts or list(self.facts.hosts.values())
         outside = [host for host in near if not self._own_address(host)]

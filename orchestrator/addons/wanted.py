@@ -76,6 +76,7 @@ class Group:
     addons: Sequence[Addon] = ()
     refused: Sequence[Reason] = ()
     outages: Sequence[Reason] = ()
+    notices: Sequence[Reason] = ()
 
 
 def folder(name: str) -> str:

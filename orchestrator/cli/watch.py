@@ -29,6 +29,7 @@ from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
 from orchestrator.workstation.watching.pace import Pace
+from orchestrator.workstation.watching.pass_metrics import PassMetrics
 from orchestrator.workstation.watching.systemd import Notifier
 
 
@@ -114,7 +115,7 @@ def watch(
             workstation=lambda cluster: reader.workstation(cluster, view, given),
             run=run,
             conclude=_summarize_run,
-            back_up=backups.after_run,
+            back_up=partial(_back_up_and_report, PassMetrics(interval=interval)),
             tell=_message_printer(output),
         ),
     )
@@ -140,6 +141,17 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
 def _summarize_run(workstation: on_hosts.Workstation, result: Result) -> Conclusion:
     code, words = ending.exit_code_and_messages(workstation, result)
     return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
+
+
+def _back_up_and_report(
+    metrics: PassMetrics, workstation: on_hosts.Workstation, result: Result
+) -> str:
+    """Take the backup, and then report on it and on the run to Prometheus. Return any warnings."""
+    warning = backups.after_run(workstation, result)
+    converged = _summarize_run(workstation, result).converged
+    notices = metrics.store(workstation, result, converged=converged, backup_failed=bool(warning))
+    warnings = (warning, *(f"Warning: {notice.code}: {notice.message}" for notice in notices))
+    return "\n".join(filter(None, warnings))
 
 
 def _message_printer(output: str) -> Callable[[str], None]:

@@ -134,10 +134,5 @@ def metrics(labels: Mapping[str, str], facts: Facts | None) -> str:
         for host in (facts.hosts.values() if facts else ())
         for daemon in host.containers.others
     ]
-    return _gauge(audit.METRIC, audit.METRIC_HELP, severities) + _gauge(*_UNMANAGED, others)
-
-
-def _gauge(name: str, about: str, samples: Sequence[tuple[Mapping[str, str], int]]) -> str:
-    lines = [f"# HELP {name} {about}", f"# TYPE {name} gauge"]
-    lines += (f"{name}{prometheus.labels(labels)} {value}" for labels, value in samples)
-    return "\n".join(lines) + "\n"
+    findings_text = prometheus.gauge(audit.METRIC, audit.METRIC_HELP, severities)
+    return findings_text + prometheus.gauge(*_UNMANAGED, others)

@@ -12,6 +12,7 @@ from functools import partial
 
 from orchestrator.controller import object_changes
 from orchestrator.controller.background import csi_drivers
+from orchestrator.controller.background.alerting import AlertingLoop
 from orchestrator.controller.background.backups import Backups
 from orchestrator.controller.background.budget_loop import WATCHED, BudgetLoop
 from orchestrator.controller.background.discovery_role import DiscoveryRole
@@ -171,6 +172,13 @@ class Manager:
         threading.Thread(target=drivers.run, args=(self._stopped,), name="csi", daemon=True).start()
         run_role_loop = partial(self.discovery_role.run, self._stopped)
         threading.Thread(target=run_role_loop, name="discovery's role", daemon=True).start()
+        alerting = AlertingLoop(
+            connection=self.inputs.connection,
+            operator_namespace=self.inputs.operator_namespace,
+            metrics=self.inputs.metrics,
+        )
+        run_alerting = partial(alerting.run, drivers.clusters, self._stopped)
+        threading.Thread(target=run_alerting, name="alerting", daemon=True).start()
         if self.inputs.backups:
             run_backups = partial(self.inputs.backups.run, drivers.clusters, self._stopped)
             threading.Thread(target=run_backups, name="backups", daemon=True).start()

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 import structlog
 
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.next_pass import Ending, PassResult
+from orchestrator.controller.next_pass import RESYNC_SECONDS, Ending, PassResult
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.queue import Backoff, WorkQueue
@@ -111,6 +111,9 @@ class Worker:
         return pass_result.again
 
     def _run_pass_with_metrics(self, key: ClusterKey) -> PassResult:
+        if self.managed_cluster_of(key):  # a first pass that never ends must raise an alert too
+            self.metrics.pass_interval.labels(key.namespace, key.name).set(RESYNC_SECONDS)
+            self.metrics.last_good_pass.labels(key.namespace, key.name)
         began = time.monotonic()
         with self.metrics.at_work.track_inprogress():
             pass_result = self._run_pass(key)
@@ -120,6 +123,8 @@ class Worker:
         if pass_result.ending is not Ending.GONE and self.managed_cluster_of(key):
             current = pass_result.ending is Ending.CONVERGED
             self.metrics.ready.labels(key.namespace, key.name).set(current)
+            if current:
+                self.metrics.last_good_pass.labels(key.namespace, key.name).set_to_current_time()
         log.info(
             "pass ended",
             result=pass_result.ending.value,

@@ -49,6 +49,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
 from orchestrator.stores import files, optional_writes
+from orchestrator.workstation import metrics_files
 
 
 @dataclass(slots=True)
@@ -100,7 +101,14 @@ class Workstation:
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
             result = self.recorder.end(converge(self.cluster.key, self.world, timeout))
-            return self._update_orch_backend(result)
+            return self._report_operations(self._update_orch_backend(result))
+
+    def _report_operations(self, result: one_round.Result) -> one_round.Result:
+        """Tell Prometheus which operations are open, if the hosts have one."""
+        if result.facts is None or self.interruption.event.is_set():
+            return result
+        notices = metrics_files.store_operations(self.cluster, result.facts, self.world)
+        return replace(result, plan=replace(result.plan, notices=(*result.plan.notices, *notices)))
 
     def _update_orch_backend(self, result: one_round.Result) -> one_round.Result:
         """Store a snapshot of the cluster for our `ceph orch` backend, if that is enabled."""

@@ -17,6 +17,7 @@ WITHOUT_A_STEP = {
     "request",
     "reboot",
     "snapshot",
+    "metrics",
     "recover",
     "credentials",
     "upgrade_pause",

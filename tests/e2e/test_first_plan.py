@@ -52,6 +52,6 @@ def test_the_addons_are_listed(site, tmp_path):
     plan = json.loads(site.orchestrator("plan", "-o", "json", manifest=file).out)
     assert {change["subject"] for change in plan["later"]} == {
         *(f"{program}.rgw.objects" for program in ("haproxy", "drain", "keepalived")),
-        *("node-exporter", "prometheus", "alertmanager"),
+        *("node-exporter", "prometheus", "alertmanager", "probe"),
         *("orch-backend", "mgr module ceph_orchestrator"),
     }

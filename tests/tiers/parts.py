@@ -59,7 +59,7 @@ SHARED = {
             "kubernetes",
             k8s_cluster="birth backups beside cluster docs hotplug",  # it needs empty nodes
             k8s_mending="leadership mending monitoring",
-            k8s_applications="nfs resources workloads",
+            k8s_applications="alerts nfs resources workloads",
             k8s_buckets="buckets notifications sites",
             k8s_mirroring="mirror_daemons mirroring peers",
             k8s_daily="daily published",
@@ -91,6 +91,7 @@ SHARED = {
         addons="monitoring orch",
         addresses="virtual_addresses",
         nfs_address="virtual_nfs",
+        alerts="alerts grafana",
     ),
     "ceph-20": _on_three_hosts(20),
     "ceph-16": _on_three_hosts(16),

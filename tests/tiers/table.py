@@ -94,7 +94,14 @@ def more() -> list[Job]:
         pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
         pytest("control-plane", "not long", plane, "kubernetes"),
         pytest("packaging", "not long", ["tests/packaging"], twenty),
-        pytest("integration", "not long", [*integration, *files("e2e", "refusals")], twenty),
+        make("promtool", VENV),
+        pytest(
+            "integration",
+            "not long",
+            [*integration, *files("e2e", "refusals")],
+            twenty,
+            "promtool",
+        ),
         # It has no time limit, so it can take what the last labs leave of the processors.
         Job("lint-ansible", ["nice", "-n19", "make", "lint-ansible"], (VENV,)),
     ]

@@ -49,8 +49,11 @@ class Backups:
         except (BackupError, StoreError, OSError) as error:
             log.warning("the backup failed", cluster=str(key), why=str(error))
             self.metrics.failures.labels(key.namespace, key.name, "backup").inc()
+            self.metrics.backup_succeeded.labels(key.namespace, key.name).set(0)
             self.tell(cluster, WARNING, "BackupFailed", str(error), "backup")
             return
+        if self.environment.get(destination.FOLDER):
+            self.metrics.backup_succeeded.labels(key.namespace, key.name).set(1)
         if file:
             self.tell(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
 

@@ -7,6 +7,7 @@ from functools import partial
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
 from orchestrator import audit
+from orchestrator.addons import alerts
 from orchestrator.model import certificates
 from orchestrator.model.applications.replication import Health
 from orchestrator.model.names import ClusterKey
@@ -75,6 +76,15 @@ class Metrics:
             "The copy has all that was written before this time",
             REPLICATED,
         )
+        self.last_good_pass, self.pass_interval, self.backup_succeeded = (
+            gauge(name, alerts.HELP[name], CLUSTER)
+            for name in (alerts.LAST_GOOD_PASS, alerts.PASS_INTERVAL, alerts.BACKUP_SUCCEEDED)
+        )
+        self.operations = gauge(
+            alerts.OPERATION_OPEN,
+            alerts.HELP[alerts.OPERATION_OPEN],
+            (*CLUSTER, "kind", "subject", "progress"),
+        )
 
     def text(self) -> bytes:
         """Return all metrics in the text format of Prometheus."""
@@ -108,6 +118,20 @@ class Metrics:
         for code, severity in severities.items():
             self.findings.labels(key.namespace, key.name, code).set(severity)
 
+    def set_operations(self, key: ClusterKey, operations: Iterable[Mapping[str, str]]) -> None:
+        """Replace the cluster's open operations.
+
+        Those that stay are not removed meanwhile: a scrape without one would begin its wait again.
+        """
+        cluster = {"namespace": key.namespace, "name": key.name}
+        wanted = [{**cluster, **operation} for operation in operations]
+        for labels in wanted:
+            self.operations.labels(**labels).set(1)
+        for family in self.operations.collect():
+            for sample in family.samples:
+                if cluster.items() <= sample.labels.items() and sample.labels not in wanted:
+                    self.operations.remove_by_labels(sample.labels)
+
     def forget(self, key: ClusterKey) -> None:
         """Remove the gauges of a deleted cluster. Its counters stay."""
         for gauge in (
@@ -117,5 +141,9 @@ class Metrics:
             self.findings,
             self.replication_health,
             self.last_copy,
+            self.last_good_pass,
+            self.pass_interval,
+            self.backup_succeeded,
+            self.operations,
         ):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

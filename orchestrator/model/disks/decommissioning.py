@@ -8,6 +8,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.stored_requests.retirements import (
     HostGoal,
     HostRequest,
+    OsdGoal,
     OsdRequest,
     Request,
 )
@@ -65,6 +66,21 @@ def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:
 def is_drained(facts: Facts, host: HostName) -> bool:
     request = host_request(facts, host)
     return request is not None and request.goal is HostGoal.DRAIN
+
+
+def unknown_hosts(names: Iterable[str], facts: Facts) -> list[str]:
+    """Return the names that mean no host. A drained host is known, even if a view leaves it out."""
+    hosts = map(HostName, names)
+    return [name for name in hosts if name not in facts.hosts and not is_drained(facts, name)]
+
+
+def hosts_awaiting_disks(facts: Facts) -> set[HostName]:
+    """Return the hosts on which an OSD is being replaced. They may have no daemon meanwhile."""
+    return {
+        request.host
+        for request in osd_requests(facts)
+        if request.goal is OsdGoal.REPLACE and not (request.done or is_drained(facts, request.host))
+    }
 
 
 def out_of_service_reason(facts: Facts, host: HostName) -> str:

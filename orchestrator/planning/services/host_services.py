@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Host, Service
 from orchestrator.model.names import HostName
 from orchestrator.model.phases import Phase
@@ -149,7 +150,8 @@ def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
     hosts = context.view.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     present = {host.name for host in known if any(_is_ours(host, context))}
-    return present | {setup.host for setup in outlook.setups}
+    planned = {setup.host for setup in outlook.setups}
+    return present | planned | decommissioning.hosts_awaiting_disks(context.view)
 
 
 def _is_ours(host: Host, context: Context) -> Iterator[bool]:

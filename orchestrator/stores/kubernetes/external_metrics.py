@@ -67,30 +67,30 @@ class Metrics:
         body["metadata"]["ownerReferences"] = [ownership.reference(meta)]
         live = self.connection.get(kind, namespace, name)
         if not present:
-            if live and _is_ours(live, uid_of(self.raw)):
+            if live and is_ours(live, uid_of(self.raw)):
                 self.connection.delete(kind, namespace, name)
         elif live is None:
             whole = {"apiVersion": kind.api_version, "kind": kind.name, **body}
             whole["metadata"]["namespace"] = namespace
             self.connection.create(kind, whole)
-        elif not _has_wanted_values(live, body):
+        elif not has_wanted_values(live, body):
             self.connection.patch(kind, namespace, name, body)
 
 
-def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
+def is_ours(live: Mapping[str, Any], uid: str) -> bool:
     owners = metadata(live).get("ownerReferences") or ()
     return any(owner.get("uid") == uid for owner in owners)
 
 
-def _has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+def has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     """Return whether the existing object has all the desired values. It may have more fields."""
     if isinstance(wanted, Mapping):
         fields = live if isinstance(live, Mapping) else {}
-        return all(_has_wanted_values(fields.get(key), value) for key, value in wanted.items())
+        return all(has_wanted_values(fields.get(key), value) for key, value in wanted.items())
     if isinstance(wanted, list):
         same = isinstance(live, list) and len(live) == len(wanted)
         return same and all(
-            _has_wanted_values(live_item, wanted_item)
+            has_wanted_values(live_item, wanted_item)
             for live_item, wanted_item in zip(live, wanted, strict=True)
         )
     return bool(live == wanted)

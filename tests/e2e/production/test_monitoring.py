@@ -63,7 +63,7 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
     printed = [one for group in json.loads(admin("monitoring targets")) for one in group["targets"]]
     assert len(printed) == 7
     eventually(
-        lambda: query(admin, 'count(up{instance!=""})'),
+        lambda: query(admin, 'count(up{job=~"node|ceph-mgr"})'),
         60,
         good=lambda text: "=> 7 " in text,
         pause=3,

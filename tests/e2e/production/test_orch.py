@@ -22,7 +22,8 @@ def backend(admin):
 def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
     ceph = admin.site.ceph
     assert set(CORE) <= {host["hostname"] for host in ceph("orch host ls")}
-    assert {one["daemon_name"] for one in ceph("orch ps")} == admin.daemons().keys()
+    known_to_ceph = {name for name in admin.daemons() if not name.startswith("probe.")}
+    assert {one["daemon_name"] for one in ceph("orch ps")} == known_to_ceph
     assert ceph("orch ls mon")[0]["status"]["running"] == 3
     tables = "set -e; for list in ps ls 'device ls' 'host ls'; do ceph orch $list; done"
     assert admin.site.ssh("ceph-1", tables).count(" ago") >= 14

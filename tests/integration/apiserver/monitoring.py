@@ -1,9 +1,10 @@
-"""Adds the kind ServiceMonitor to an API server, with the fields that we use.
+"""Adds the kinds ServiceMonitor and PrometheusRule to an API server, with the fields that we use.
 
 The field names are from the documentation of the Prometheus operator. The server drops fields that
 aren't defined, so a test notices a wrong name.
 """
 
+import copy
 from pathlib import Path
 from typing import Any
 
@@ -21,13 +22,21 @@ def fields(**properties: Any) -> dict[str, Any]:
     return {"type": "object", "properties": properties}
 
 
-RELABELING = fields(targetLabel=STRING, replacement=STRING)
+DURATION = {"type": "string", "pattern": "^([0-9]+(ms|s|m|h|d|w|y))+$"}
+RELABELING = fields(
+    targetLabel=STRING,
+    replacement=STRING,
+    action=STRING,
+    regex=STRING,
+    sourceLabels={"type": "array", "items": STRING},
+)
 ENDPOINT = fields(
     port=STRING,
     path=STRING,
-    interval={"type": "string", "pattern": "^([0-9]+(ms|s|m|h|d|w|y))+$"},
+    interval=DURATION,
     honorLabels={"type": "boolean"},
     relabelings={"type": "array", "items": RELABELING},
+    metricRelabelings={"type": "array", "items": RELABELING},
 )
 SPEC = fields(
     namespaceSelector=fields(matchNames={"type": "array", "items": STRING}),
@@ -70,3 +79,14 @@ def serve(kubeconfig: Path) -> None:
     connection = connect(kubeconfig)
     made(connection, CRD, DEFINITION)
     eventually(lambda: SERVICE_MONITOR in connection.served(SERVICE_MONITOR.api_version))
+
+
+RULE = fields(alert=STRING, record=STRING, expr=STRING, labels=STRINGS, annotations=STRINGS)
+RULE["properties"]["for"] = DURATION
+GROUP = fields(name=STRING, rules={"type": "array", "items": RULE})
+RULE_DEFINITION = copy.deepcopy(DEFINITION)
+RULE_DEFINITION["metadata"]["name"] = "prometheusrules.monitoring.coreos.com"
+RULE_DEFINITION["spec"]["names"] = {"kind": "PrometheusRule", "plural": "prometheusrules"}
+RULE_DEFINITION["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = fields(
+    groups={"type": "array", "items": GROUP}
+)

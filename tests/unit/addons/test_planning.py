@@ -289,7 +289,8 @@ def test_both_repositories_that_prometheus_lacks_are_named():
         MONITORED, on_all(facts.healthy(), packages=Packages(manager="dnf", offers=offers))
     )
 
-    assert {change.subject.name for change in planned.changes} == {"node-exporter", "alertmanager"}
+    installed = {change.subject.name for change in planned.changes}
+    assert installed == {"node-exporter", "alertmanager", "probe"}
     (why,) = planned.blocked
     assert (why.code, why.host, planned.package_queries) == ("PackageUnavailable", "store-a", {})
     assert why.message == (

@@ -107,3 +107,11 @@ def test_each_manifest_points_editors_to_the_schema(orchestrator, monkeypatch, t
         comment, _, target = path.read_text().splitlines()[0].partition("$schema=")
         assert comment == "# yaml-language-server: "
         assert json.loads((path.parent / target).read_text()) == schema
+
+
+@pytest.mark.parametrize(
+    ("hosts", "proposed"), [(HOSTS, "store-a, store-b"), (HOSTS[:1], "store-a")]
+)
+def test_two_hosts_are_proposed_for_prometheus(hosts, proposed):
+    texts = discovery._texts("ceph", {host: {} for host in hosts}, {}, dict.fromkeys(hosts, ()))
+    assert f"prometheus-hosts: {proposed}  #" in texts["manifests/cluster.yaml"]

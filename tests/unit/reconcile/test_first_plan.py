@@ -45,7 +45,7 @@ def test_all_addons_are_listed_with_their_packages():
     assert places(plan.later) == {
         *(f"{name} {host}" for name in (*on_two, "orch-backend") for host in NAMES[:2]),
         *(f"node-exporter {host}" for host in NAMES),
-        *(f"{name} store-c" for name in ("prometheus", "alertmanager", "needrestart")),
+        *(f"{name} store-c" for name in ("prometheus", "alertmanager", "probe", "needrestart")),
         "mgr module ceph_orchestrator",
     }
     reasons = {change.subject: change.reason for change in plan.later}

@@ -10,6 +10,22 @@ data:
   {{- $drivers := ternary (dict) (dict "CEPH_ORCHESTRATOR_CREATE_DRIVERS" "true") (empty (include "bringsDrivers" .)) }}
   {{- toYaml (merge $scope .Values.config $drivers) | nindent 2 }}
 ---
+# Prometheus finds the operator's metrics here, through the ServiceMonitor of each cluster.
+apiVersion: v1
+kind: Service
+metadata:
+  name: rook-ceph-operator
+  namespace: {{ .Release.Namespace }}
+  labels:
+    app: rook-ceph-operator
+spec:
+  clusterIP: None
+  selector:
+    app: rook-ceph-operator
+  ports:
+    - name: metrics
+      port: 8080
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:

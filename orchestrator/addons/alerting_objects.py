@@ -1,0 +1,195 @@
+"""Builds the Kubernetes objects that give a cluster alerts, for the Prometheus operator.
+
+These are the rules, the probe exporter, and the ServiceMonitors of that exporter and our operator.
+"""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from orchestrator.addons import alerts, probe
+from orchestrator.addons.probe import Target
+from orchestrator.kinds.object_stores.rgw import addresses
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning.options import config_hashes
+from orchestrator.shared import kube_objects
+
+Object = dict[str, Any]
+
+PROBE, OPERATOR = "rook-ceph-probe", "rook-ceph-operator"
+"""The names of two Services. Prometheus takes them for the label `job`, which our rules use."""
+OUR_RULES, CEPH_RULES = "ceph-orchestrator-alerts", "ceph-orchestrator-ceph-alerts"
+DAEMON_LABELS = "app in (rook-ceph-mds,rook-ceph-mgr,rook-ceph-nfs,rook-ceph-rgw)"
+"""Selects the Deployments and Services from which the targets of the probe exporter are taken."""
+
+_PROMETHEUS_API = "monitoring.coreos.com/v1"
+_RESOURCE_LABELS = {"mds": "rook_file_system", "nfs": "ceph_nfs", "rgw": "rook_object_store"}
+_RULE_LABELS = {"prometheus": "rook-prometheus", "role": "alert-rules"}
+"""The Prometheus of Rook's examples selects its rules by these labels."""
+_FOLDER, _NOBODY = "/etc/probe", 65534
+
+
+def probe_targets(deployments: Sequence[Raw], services: Sequence[Raw]) -> Iterator[Target]:
+    """Yield a target for each Deployment of an MDS, an NFS server or the RGWs of a store."""
+    for deployment in deployments:
+        labels = mapping_at(deployment, "spec", "template", "metadata", "labels")
+        daemon_type = text_at(labels, "app").removeprefix("rook-ceph-")
+        if daemon_type not in _RESOURCE_LABELS or _is_starting_or_leaving(deployment):
+            continue
+        urls = (_url(service) for service in services if _selects(service, labels))
+        yield Target(
+            service=f"{daemon_type}.{text_at(labels, _RESOURCE_LABELS[daemon_type])}",
+            daemon=f"{daemon_type}.{text_at(labels, 'ceph_daemon_id')}",
+            url=next(filter(None, urls), ""),
+        )
+
+
+def _is_starting_or_leaving(deployment: Raw) -> bool:
+    """Return whether a Deployment is being deleted, or may still wait for its first pod."""
+    if text_at(deployment, "metadata", "deletionTimestamp"):
+        return True
+    conditions = value_at(deployment, "status", "conditions") or ()
+    reasons = {condition.get("reason") for condition in conditions}
+    has_settled = bool(reasons & {"NewReplicaSetAvailable", "ProgressDeadlineExceeded"})
+    return value_at(deployment, "metadata", "generation") == 1 and not has_settled
+
+
+def _selects(service: Raw, pod_labels: Raw) -> bool:
+    selector = mapping_at(service, "spec", "selector")
+    return bool(selector) and selector.items() <= pod_labels.items()
+
+
+def _url(service: Raw) -> str:
+    """Return the URL at which clients use a Service, or "" if it is not for clients."""
+    ports = {port.get("name"): port["port"] for port in value_at(service, "spec", "ports") or ()}
+    scheme = next((name for name in ("http", "https", "nfs") if name in ports), "")
+    return addresses.url(scheme, _address(service), ports[scheme]) if scheme else ""
+
+
+def _address(service: Raw) -> str:
+    cluster_ip, metadata = text_at(service, "spec", "clusterIP"), mapping_at(service, "metadata")
+    is_headless = cluster_ip in {"", "None"}
+    return f"{metadata['name']}.{metadata['namespace']}.svc" if is_headless else cluster_ip
+
+
+def _mgr_urls(services: Sequence[Raw]) -> list[str]:
+    return [
+        addresses.url("http", _address(service), port["port"])
+        for service in services
+        for port in value_at(service, "spec", "ports") or ()
+        if port.get("name") == "http-metrics"
+    ]
+
+
+def probe_objects(
+    cluster: CephCluster, image: str, deployments: Sequence[Raw], services: Sequence[Raw]
+) -> list[Object]:
+    """Return the ConfigMap, the Deployment and the Service of the probe exporter."""
+    targets = probe.targets_file(probe_targets(deployments, services), _mgr_urls(services))
+    files, labels = {**probe.program_files(), probe.TARGETS: targets}, {"app": PROBE}
+    # A new pod gets new files at once, while a running one may see the old ones for minutes.
+    annotations = {"ceph-orchestrator/files": config_hashes.config_hash(files=files)}
+    template = {
+        "metadata": {"labels": labels, "annotations": annotations},
+        "spec": _probe_pod(cluster, image),
+    }
+    deployment = {"replicas": 1, "selector": {"matchLabels": labels}, "template": template}
+    ports = [{"name": "metrics", "port": probe.PORT}]
+    service = {"clusterIP": "None", "selector": labels, "ports": ports}
+    return [
+        _object("v1", "ConfigMap", PROBE, labels, data=files),
+        _object("apps/v1", "Deployment", PROBE, labels, spec=deployment),
+        _object("v1", "Service", PROBE, labels, spec=service),
+    ]
+
+
+def _probe_pod(cluster: CephCluster, image: str) -> Object:
+    """Return the spec of the exporter's pod. It needs only the Python of Ceph's image."""
+    arguments = [str(probe.PORT), f"{_FOLDER}/{probe.TARGETS}", _FOLDER]
+    container = {
+        "name": "probe",
+        "image": image,
+        "command": ["python3", "-B", f"{_FOLDER}/{probe.PROGRAM}", *arguments],
+        "ports": [{"name": "metrics", "containerPort": probe.PORT}],
+        "readinessProbe": {"tcpSocket": {"port": probe.PORT}},
+        "resources": {"requests": {"cpu": "10m", "memory": "32Mi"}, "limits": {"memory": "128Mi"}},
+        "volumeMounts": [{"name": "files", "mountPath": _FOLDER}],
+        "securityContext": {
+            "allowPrivilegeEscalation": False,
+            "capabilities": {"drop": ["ALL"]},
+            "readOnlyRootFilesystem": True,
+        },
+    }
+    placement = cluster.spec.placement.get("all")
+    tolerations = [
+        toleration.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+        for toleration in (placement.tolerations if placement else ())
+    ]
+    return {
+        "serviceAccountName": "rook-ceph-default",  # it has the Secrets that pull the image
+        "automountServiceAccountToken": False,
+        "terminationGracePeriodSeconds": 1,
+        "securityContext": {
+            "runAsNonRoot": True,
+            "runAsUser": _NOBODY,
+            "seccompProfile": {"type": "RuntimeDefault"},
+        },
+        **({"tolerations": tolerations} if tolerations else {}),
+        "containers": [container],
+        "volumes": [{"name": "files", "configMap": {"name": PROBE}}],
+    }
+
+
+def service_monitors(cluster: CephCluster, operator_namespace: str) -> list[Object]:
+    """Return the ServiceMonitors of the probe exporter and of the operator."""
+    namespace, user_labels = cluster.key.namespace, _monitoring_labels(cluster)
+    # A probe may take 6 seconds, and Prometheus ends a scrape when the next one is due.
+    endpoint = kube_objects.metrics_endpoint(namespace, "metrics", "15s", user_labels)
+    # The operator may have other clusters, which have their own ServiceMonitor.
+    only_this_cluster = [{"action": "keep", "sourceLabels": ["namespace"], "regex": namespace}]
+    scraped = (
+        (PROBE, namespace, endpoint),
+        (OPERATOR, operator_namespace, {**endpoint, "metricRelabelings": only_this_cluster}),
+    )
+    return [
+        _object(
+            _PROMETHEUS_API,
+            "ServiceMonitor",
+            name,
+            {"team": "rook", **user_labels},
+            spec={
+                "namespaceSelector": {"matchNames": [service_namespace]},
+                "selector": {"matchLabels": {"app": name}},
+                "endpoints": [service_endpoint],
+            },
+        )
+        for name, service_namespace, service_endpoint in scraped
+    ]
+
+
+def prometheus_rules(cluster: CephCluster, ceph_groups: Sequence[Raw]) -> list[Object]:
+    """Return the PrometheusRule with our alerts, and the one with Ceph's if there are any."""
+    # Ceph's rules expect the mgrs in the job `ceph`, but a job has the name of its Service.
+    renamed = json.dumps(ceph_groups).replace(r"job=\"ceph\"", r"job=\"rook-ceph-mgr\"")
+    groups_by_name = {
+        OUR_RULES: [{"name": "ceph-orchestrator", "rules": alerts.rules()}],
+        CEPH_RULES: json.loads(renamed),
+    }
+    labels = {**_RULE_LABELS, **_monitoring_labels(cluster)}
+    return [
+        _object(_PROMETHEUS_API, "PrometheusRule", name, labels, spec={"groups": groups})
+        for name, groups in groups_by_name.items()
+        if groups
+    ]
+
+
+def _monitoring_labels(cluster: CephCluster) -> dict[str, str]:
+    return dict(cluster.spec.labels.get("monitoring") or {})
+
+
+def _object(
+    api_version: str, kind: str, name: str, labels: Mapping[str, str], **content: object
+) -> Object:
+    metadata = {"name": name, "labels": dict(labels)}
+    return {"apiVersion": api_version, "kind": kind, "metadata": metadata, **content}

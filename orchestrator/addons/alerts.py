@@ -1,0 +1,59 @@
+"""Provides our alert rules, and the metrics in which the orchestrator reports on its own work."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import yaml
+
+from orchestrator.addons import wanted
+from orchestrator.model.facts import Facts
+from orchestrator.model.formats import prometheus
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import HostGoal
+from orchestrator.planning import operations
+
+PAGE = "https://github.com/ceph-orchestrator/ceph-orchestrator/blob/main/docs/alerts.md"
+"""It does not follow ORCHESTRATOR_DOCS: all workstations must plan the same rules."""
+
+LAST_GOOD_PASS = "ceph_orchestrator_last_good_pass_timestamp_seconds"  # noqa: S105 - no password
+PASS_INTERVAL = "ceph_orchestrator_pass_interval_seconds"  # noqa: S105
+BACKUP_SUCCEEDED = "ceph_orchestrator_backup_succeeded"
+OPERATION_OPEN = "ceph_orchestrator_operation_open"
+HELP = {
+    LAST_GOOD_PASS: "When a pass last found nothing left to do; 0 if none has since the start",
+    PASS_INTERVAL: "The longest pause between two passes",
+    BACKUP_SUCCEEDED: "Whether the last automatic backup was saved, or was still current",
+    OPERATION_OPEN: "An operation that has begun and is not finished, such as a drain",
+}
+
+Labels = Mapping[str, str]
+
+
+def rules() -> list[dict[str, Any]]:
+    """Return the alert rules, each with the link to its section of the manual."""
+    alerts: list[dict[str, Any]] = yaml.safe_load(wanted.source("alerts.yml"))
+    for alert in alerts:
+        alert["annotations"]["runbook_url"] = f"{PAGE}#{alert['alert'].lower()}"
+    return alerts
+
+
+def open_operations(spec: CephClusterSpec, facts: Facts) -> list[Labels] | None:
+    """Return the labels of the operations that should advance or end, or None if they are unknown.
+
+    A finished drain stays open for ever, and a throttled backfill may rest for most of the day.
+    """
+    unfinished = operations.find_open(spec, facts)
+    if unfinished is None:
+        return None
+    if facts.cluster and facts.cluster.move and not facts.cluster.move.is_time:
+        return []
+    return [
+        {"kind": str(operation.kind), "subject": operation.subject, "progress": operation.progress}
+        for operation in unfinished
+        if operation.resume or operation.kind == HostGoal.MAINTENANCE
+    ]
+
+
+def gauge_text(name: str, samples: Iterable[tuple[Labels, float]]) -> str:
+    """Format one of the metrics above for Prometheus."""
+    return prometheus.gauge(name, HELP[name], samples)

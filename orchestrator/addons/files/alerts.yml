@@ -1,0 +1,117 @@
+---
+# The alerts for what Ceph's own rules do not cover. They are the same on hosts and in Kubernetes.
+# Each has a section in docs/alerts.md. Several exporters may report one series: the best answer counts.
+- alert: CephObjectStoreDown
+  expr: max by (cluster, service) (ceph_orchestrator_daemon_serves{type="rgw"}) == 0
+  for: 1m
+  labels: {severity: critical}
+  annotations: {summary: "No RGW of {{ $labels.service }} answers"}
+
+- alert: CephNfsDown
+  expr: max by (cluster, service) (ceph_orchestrator_daemon_serves{type="nfs"}) == 0
+  for: 1m
+  labels: {severity: critical}
+  annotations: {summary: "No NFS server of {{ $labels.service }} answers"}
+
+- alert: CephMetadataServersDown
+  expr: max by (cluster, service) (ceph_orchestrator_daemon_serves{type="mds"}) == 0
+  for: 1m
+  labels: {severity: critical}
+  annotations: {summary: "No MDS of {{ $labels.service }} answers"}
+
+- alert: CephDaemonNotServing
+  expr: >-
+    max by (cluster, service, daemon) (ceph_orchestrator_daemon_serves) == 0
+    and on (cluster, service) ceph_orchestrator_daemon_serves == 1
+  for: 5m
+  labels: {severity: warning}
+  annotations: {summary: "{{ $labels.daemon }} does not answer"}
+
+- alert: CephVirtualAddressDown
+  expr: max by (cluster, service, address) (ceph_orchestrator_address_serves) == 0
+  for: 1m
+  labels: {severity: critical}
+  annotations: {summary: "{{ $labels.service }} does not answer at {{ $labels.address }}"}
+
+- alert: CephUnitInactive
+  expr: >-
+    max by (cluster, instance, name) (node_systemd_unit_state{cluster!="", state="active",
+    name=~"(ceph-orchestrator-(haproxy|keepalived)[.]|ceph.*(mirror|nfs)[@.]).+[.]service"}) == 0
+  for: 5m
+  labels: {severity: warning}
+  annotations: {summary: "{{ $labels.name }} does not run on {{ $labels.instance }}"}
+
+- alert: CephCertificateExpires
+  expr: min by (cluster, secret) (ceph_orchestrator_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+  labels: {severity: warning}
+  annotations: {summary: "The certificate of {{ $labels.secret }} ends within 14 days"}
+
+- alert: CephBackupFailing
+  expr: max by (cluster) (ceph_orchestrator_backup_succeeded) == 0
+  for: 15m
+  labels: {severity: warning}
+  annotations: {summary: The automatic backup fails}
+
+# A new process reports the time 0 until its first good pass, so the history counts. An operation
+# explains the missing pass only as long as it advances.
+- alert: CephOrchestratorNoGoodPass
+  expr: >-
+    (
+      time() - max by (cluster) (max_over_time(ceph_orchestrator_last_good_pass_timestamp_seconds[1d]))
+      > 900 + max by (cluster) (ceph_orchestrator_pass_interval_seconds)
+    )
+    unless on (cluster) (
+      max by (cluster, kind, subject, progress) (ceph_orchestrator_operation_open)
+      unless max by (cluster, kind, subject, progress) (ceph_orchestrator_operation_open offset 1h)
+    )
+    unless on (cluster) (
+      ceph_orchestrator_operation_open and on (cluster) ceph_pg_backfilling > 0
+    )
+  for: 30m
+  labels: {severity: warning}
+  annotations: {summary: The orchestrator has stopped or cannot make the cluster match its manifest}
+
+- alert: CephOperatorAbsent
+  expr: >-
+    max by (cluster) (up{job="rook-ceph-probe"})
+    unless on (cluster) ceph_orchestrator_pass_interval_seconds
+  for: 5m
+  labels: {severity: warning}
+  annotations: {summary: No operator reports on this cluster}
+
+# Any progress changes the label, and so begins the wait again. A drain advances while PGs backfill.
+- alert: CephOperationStalled
+  expr: >-
+    max by (cluster, kind, subject, progress) (ceph_orchestrator_operation_open)
+    unless on (cluster) ceph_pg_backfilling > 0
+  for: 3h
+  labels: {severity: warning}
+  annotations: {summary: "No progress for 3 hours: {{ $labels.kind }} {{ $labels.subject }}, {{ $labels.progress }}"}
+
+# In Kubernetes a Deployment without pods has no target, so the operator says that there should be one.
+- alert: CephMonitoringDown
+  expr: >-
+    max by (cluster, job, instance) (up{job=~"ceph-prometheus|ceph-alertmanager|(rook-)?ceph-probe"}) == 0
+    or (max by (cluster) (ceph_orchestrator_pass_interval_seconds{job="rook-ceph-operator"})
+    unless on (cluster) up{job="rook-ceph-probe"})
+  for: 1m
+  labels: {severity: critical}
+  annotations:
+    summary: '{{ or $labels.job "rook-ceph-probe" }} does not answer{{ with $labels.instance }} on {{ . }}{{ end }}'
+
+- alert: CephHostNotWatched
+  expr: max by (cluster, instance) (up{job="node", cluster!=""}) == 0
+  for: 5m
+  labels: {severity: warning}
+  annotations: {summary: "node-exporter does not answer on {{ $labels.instance }}"}
+
+- alert: CephAlertingFails
+  expr: >-
+    max by (cluster, job, instance) (
+      prometheus_config_last_reload_successful{job="ceph-prometheus"} == 0
+      or increase(prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}[15m]) > 0
+      or increase(alertmanager_notifications_failed_total{job="ceph-alertmanager"}[15m]) > 0
+    )
+  for: 15m
+  labels: {severity: warning}
+  annotations: {summary: "{{ $labels.job }} on {{ $labels.instance }} cannot load, evaluate or deliver alerts"}

@@ -1,0 +1,63 @@
+"""Describes the probe exporter: its program, and the format of its targets.
+
+It runs beside each Prometheus on hosts, and as a Deployment in Kubernetes.
+"""
+
+import json
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from importlib.resources import files
+
+from orchestrator import shared
+from orchestrator.addons import wanted
+from orchestrator.model.formats import prometheus
+
+PORT = 9096
+PROGRAM, TARGETS = "probe_exporter.py", "targets.json"
+REPORTS = "/var/lib/ceph-probe"
+"""The folder on hosts in which the orchestrator puts the metrics of its own work."""
+DAEMON_SERVES = "ceph_orchestrator_daemon_serves"
+ADDRESS_SERVES = "ceph_orchestrator_address_serves"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Target:
+    """A daemon or a virtual IP to probe.
+
+    - `service`: such as `rgw.objects`
+    - `daemon`: such as `rgw.objects.a`; empty for a virtual IP
+    - `url`: with the scheme http, https or nfs. It is empty for an MDS, and if it is unknown.
+    """
+
+    service: str
+    daemon: str = ""
+    url: str = ""
+
+    @property
+    def daemon_type(self) -> str:
+        return self.service.partition(".")[0]
+
+    @property
+    def series(self) -> str:
+        """The name and the labels of the metric that has the result."""
+        if not self.daemon:
+            return ADDRESS_SERVES + prometheus.labels(
+                {"service": self.service, "address": self.url}
+            )
+        labels = {"type": self.daemon_type, "service": self.service, "daemon": self.daemon}
+        return DAEMON_SERVES + prometheus.labels(labels)
+
+
+def program_files() -> dict[str, str]:
+    """Return the text of the exporter's Python files, by name."""
+    probes = (files(shared) / "probes.py").read_text("utf-8")
+    return {PROGRAM: wanted.source(PROGRAM), "probes.py": probes}
+
+
+def targets_file(targets: Iterable[Target], mgr_urls: Sequence[str]) -> str:
+    """Return the text of the file that tells the exporter what to probe."""
+    urls = {
+        target.series: f"mds:{target.daemon}" if target.daemon_type == "mds" else target.url
+        for target in targets
+    }
+    return json.dumps({"urls": urls, "mgrs": mgr_urls}, indent=1, sort_keys=True)

@@ -1,0 +1,153 @@
+"""Finds the daemons and virtual IPs on hosts that the probe exporter watches.
+
+The addresses come from the facts, because an edit of the manifest may wait or fail. A daemon that
+is stopped or on an unreachable host keeps its earlier address, so that a run never ends its alert.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from ipaddress import ip_address
+from urllib.parse import urlsplit
+
+from orchestrator.addons.probe import Target
+from orchestrator.kinds.object_stores.rgw import addresses, options
+from orchestrator.model import addon_requests
+from orchestrator.model.daemons import overview, roster
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.objects import Objects
+
+PROBED_TYPES = (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS)
+_USUAL_NFS_PORT, _USUAL_TLS_PORTS = 2049, (443, 8443)
+
+
+def to_text(targets: Iterable[Target]) -> str:
+    """Return the targets as a plan shows them, and as the hosts store them with the add-on."""
+    return " ".join("=".join(filter(None, (target.daemon, target.url))) for target in targets)
+
+
+def find(objects: Objects, facts: Facts, stored_texts: Iterable[str]) -> list[Target]:
+    """Return all targets. `stored_texts` has what `to_text` returned for the running exporters."""
+    words = (word.partition("=") for text in stored_texts for word in text.split())
+    earlier_urls = {daemon: url for daemon, _, url in words}
+    virtual_ips = list(_virtual_ips(objects, facts))
+    # Behind a virtual IP, the NFS servers take turns, and a standby listens only on loopback.
+    active_servers = {
+        target.service: replace(target, daemon=f"{target.service}.active")
+        for target in virtual_ips
+        if target.daemon_type == DaemonType.NFS
+    }
+    existing = list(_existing_daemons(objects, facts, earlier_urls))
+    daemons = {
+        active_servers.get(target.service, target)
+        for target in (*existing, *_vanished_daemons(objects, facts, existing, earlier_urls))
+    }
+    reachable = (target for target in daemons if not _is_loopback(target.url))
+    return [*sorted(reachable, key=lambda target: (target.daemon, target.url)), *virtual_ips]
+
+
+def _existing_daemons(
+    objects: Objects, facts: Facts, earlier_urls: Mapping[str, str]
+) -> Iterator[Target]:
+    for row in roster.rows(facts):
+        if row.type not in PROBED_TYPES:
+            continue
+        url = earlier_urls.get(row.name, "")
+        if row.host and row.type is not DaemonType.MDS:
+            url = _daemon_url(row, facts.hosts[row.host], objects, url)
+        # Ceph may still have the user of a daemon that was removed long ago.
+        if row.host or row.name in earlier_urls or _manifest_has(row.service, objects):
+            yield Target(service=row.service, daemon=row.name, url=url)
+
+
+def _vanished_daemons(
+    objects: Objects, facts: Facts, existing: Sequence[Target], earlier_urls: Mapping[str, str]
+) -> Iterator[Target]:
+    """Yield the earlier daemons that the facts lack, but that must still be watched.
+
+    These are the daemons of a resource that has none left, such as after a drain, and those that
+    may be on an unreachable host while Ceph does not list their users.
+    """
+    names, services = {each.daemon for each in existing}, {each.service for each in existing}
+    has_unreachable_host = not all(host.reachable for host in facts.hosts.values())
+    users = [user.entity for user in facts.cluster.auth] if facts.cluster else []
+    for daemon, url in earlier_urls.items():
+        type_name, _, daemon_id = daemon.partition(".")
+        if daemon in names or type_name not in PROBED_TYPES:
+            continue
+        row = roster.Row(type=DaemonType(type_name), id=daemon_id)
+        has_users = any(user.startswith(row.type.about.entity("")) for user in users)
+        is_lost = row.service not in services and _manifest_has(row.service, objects)
+        if is_lost or (has_unreachable_host and not has_users and row.service in services):
+            yield Target(service=row.service, daemon=daemon, url=url)
+
+
+def _manifest_has(service: str, objects: Objects) -> bool:
+    """Return whether the manifest asks for daemons of this service."""
+    type_name, _, name = service.partition(".")
+    kind, daemon_count = overview.SETS[DaemonType(type_name)]
+    resources = objects.named(kind, name)
+    return any(not resource.deleting and daemon_count(resource.spec) for resource in resources)
+
+
+def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str) -> str:
+    """Return the URL at which an RGW or NFS server listens, or will listen once it runs."""
+    listeners = {held.port: held.address for held in host.held_ports if held.daemon == row.name}
+    if not listeners and earlier_url:
+        return earlier_url
+    schemes = _expected_ports(row, objects)
+    is_nfs = row.type is DaemonType.NFS
+    # Ganesha has more ports, such as one for its metrics.
+    preferred = [urlsplit(earlier_url).port, *schemes, _USUAL_NFS_PORT] if is_nfs else [*schemes]
+    ports = [port for port in preferred if port in listeners] or sorted(listeners) or [*schemes]
+    if not (port := ports[0] if ports else 0):
+        return ""
+    guessed_scheme = "nfs" if is_nfs else "https" if port in _USUAL_TLS_PORTS else "http"
+    address = listeners.get(port, "")
+    if not address or addon_requests.holds(host, address):
+        address = addresses.of_host(host)
+    return addresses.url(schemes.get(port, guessed_scheme), address, port)
+
+
+def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:
+    """Return the ports that the manifest gives this daemon, each with its scheme."""
+    resources = objects.named(overview.SETS[row.type][0], row.service.partition(".")[2])
+    if not resources:
+        return {}
+    resource = resources[0]
+    if row.type is DaemonType.NFS:
+        return {resource.spec.server.port: "nfs"}
+    schemes = {options.http_port(resource.spec): "http", resource.spec.gateway.secure_port: "https"}
+    return {port: scheme for port, scheme in schemes.items() if port}
+
+
+def _is_loopback(url: str) -> bool:
+    """Return whether only the daemon's own host can reach it, as behind a local proxy."""
+    try:
+        return ip_address((urlsplit(url).hostname or "").removeprefix("::ffff:")).is_loopback
+    except ValueError:
+        return False
+
+
+def _virtual_ips(objects: Objects, facts: Facts) -> Iterator[Target]:
+    """Yield the virtual IPs as they are installed, or else as the manifest asks for them."""
+    installed = {
+        addon.name: addon.described for host in facts.hosts.values() for addon in host.addons
+    }
+    for store in objects.of("CephObjectStore"):
+        service = f"rgw.{store.key.name}"
+        port, secure_port = addon_requests.ports(store.annotations)
+        settings = installed.get(f"haproxy.{service}") or {
+            "address": addon_requests.address(store.annotations),
+            "port": port,
+            "secure_port": secure_port if options.has_https_on_hosts(store.spec) else 0,
+        }
+        if addon_requests.address(store.annotations) and not store.deleting:
+            for scheme, key in (("http", "port"), ("https", "secure_port")):
+                if number := int(settings.get(key, 0)):
+                    url = addresses.url(scheme, str(settings["address"]), number)
+                    yield Target(service=service, url=url)
+    for nfs in objects.of("CephNFS"):
+        service = f"nfs.{nfs.key.name}"
+        if (requested := addon_requests.address(nfs.annotations)) and not nfs.deleting:
+            address = installed.get(f"keepalived.{service}", {}).get("address", requested)
+            yield Target(service=service, url=addresses.url("nfs", address, nfs.spec.server.port))

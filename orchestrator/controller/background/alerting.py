@@ -1,0 +1,86 @@
+"""Keeps each cluster's alert rules, probes and metrics of operations current, in its own thread.
+
+No reconcile pass does this: alerts matter most while a pass takes long or fails.
+"""
+
+import threading
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cache
+from pathlib import Path
+
+import yaml
+
+from orchestrator.addons import alerts
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.process.logs import log
+from orchestrator.controller.process.metrics import Metrics
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.manifest import SpecError, parse_object
+from orchestrator.model.spec import CephCluster
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.alerting import Alerting
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, uid_of
+from orchestrator.stores.kubernetes.connection import Connection
+
+PAUSE_SECONDS = 20.0
+"""A deleted object store must leave the targets before its alert has waited for a minute."""
+CEPH_RULES = Path("/etc/prometheus/ceph")
+"""The folder of the package ceph-prometheus-alerts, in the operator's image."""
+
+
+@cache
+def read_ceph_groups(folder: Path) -> list[Raw]:
+    """Return the groups of Ceph's own alert rules."""
+    files = sorted(folder.glob("*.yml"))
+    if not files:
+        log.warning("Ceph's own alerts are missing in the operator's image", folder=str(folder))
+    return [group for file in files for group in yaml.safe_load(file.read_bytes())["groups"]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AlertingLoop:
+    """Looks after all clusters. `_cleared` has the uids of those whose objects are deleted."""
+
+    connection: Connection
+    operator_namespace: str
+    metrics: Metrics
+    _cleared: set[str] = field(default_factory=set)
+
+    def run(self, clusters: Callable[[], Iterable[ManagedCluster]], end: threading.Event) -> None:
+        while not end.wait(PAUSE_SECONDS):
+            for managed in clusters():
+                try:
+                    with suppress(SpecError):  # the pass reports it, and the objects stay
+                        self._update(managed)
+                except StoreError as error:
+                    log.warning("alerts are outdated", cluster=str(managed.key), why=str(error))
+                except Exception:  # noqa: BLE001 - logged; the loop must go on
+                    log.exception("the update of alerts broke", cluster=str(managed.key))
+
+    def _update(self, managed: ManagedCluster) -> None:
+        raw = managed.source.latest
+        if not raw or is_being_deleted(raw) or cluster_view(raw).skipped:
+            return
+        cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
+        facts = managed.world.cache.facts.get(managed.key)
+        if facts and (operations := alerts.open_operations(cluster.spec, facts)) is not None:
+            self.metrics.set_operations(managed.key, operations)
+        # `raw` is from before the last status was written, so it may lack a new cluster's fsid.
+        exists = (facts and facts.cluster) or text_at(raw, "status", "ceph", "fsid")
+        if exists and not cluster.spec.external.enable:
+            self._update_objects(cluster, raw)
+
+    def _update_objects(self, cluster: CephCluster, raw: Raw) -> None:
+        alerting, monitoring = Alerting(self.connection, raw), cluster.spec.monitoring
+        if monitoring.enabled and not monitoring.metrics_disabled:
+            self._cleared.discard(uid_of(raw))
+            if alerting.is_served():
+                operator_namespace = self.operator_namespace or cluster.key.namespace
+                alerting.ensure(cluster, operator_namespace, read_ceph_groups(CEPH_RULES))
+        elif uid_of(raw) not in self._cleared:
+            if alerting.is_served():
+                alerting.delete_all()
+            self._cleared.add(uid_of(raw))

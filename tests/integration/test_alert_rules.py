@@ -1,0 +1,168 @@
+"""`promtool` evaluates each alert rule, with series that raise it and with series that do not.
+
+`make promtool` puts that program into .venv.
+"""
+
+import re
+import subprocess
+from dataclasses import dataclass
+
+import pytest
+import yaml
+
+from orchestrator.addons import alerts
+from tests.contract.paths import ROOT
+
+HOUR = 60
+GOOD_PASS, INTERVAL = "last_good_pass_timestamp_seconds", "pass_interval_seconds"
+DRAIN = 'operation_open{kind="drain",subject="osd.1",progress="moves"}'
+OPERATOR = f'{INTERVAL}{{job="rook-ceph-operator"}}'
+HAPROXY = "ceph-orchestrator-haproxy.rgw.s3.service"
+
+
+@dataclass(frozen=True)
+class Case:
+    """Series by name, with a constant or a value per minute, and the alerts after some minutes."""
+
+    series: dict[str, int | str]
+    minutes: int
+    firing: str = ""
+
+
+def daemons(daemon_type, *values):
+    labels = f'type="{daemon_type}",service="{daemon_type}.x"'
+    return {
+        f'daemon_serves{{{labels},daemon="{number}"}}': value for number, value in enumerate(values)
+    }
+
+
+def unit(name, value):
+    return {f'node_systemd_unit_state{{instance="a",state="active",name="{name}"}}': value}
+
+
+def up(job, value):
+    return {f'up{{job="{job}",instance="a"}}': value}
+
+
+def address(*values):
+    return {
+        f'address_serves{{service="nfs.x",address="a",instance="{number}"}}': value
+        for number, value in enumerate(values)
+    }
+
+
+EXPIRY = 'certificate_expiry_timestamp_seconds{secret="s3"}'
+NO_PASS = {GOOD_PASS: 0, INTERVAL: 300}
+RELOAD = 'prometheus_config_last_reload_successful{job="ceph-prometheus"}'
+EVALUATIONS = 'prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}'
+NOTIFICATIONS = 'alertmanager_notifications_failed_total{job="ceph-alertmanager"}'
+CASES = {
+    "all RGWs are down": Case(daemons("rgw", 0, 0), 6, "CephObjectStoreDown"),
+    "all NFS servers are down": Case(daemons("nfs", 0, 0), 1, "CephNfsDown"),
+    "all MDSs are down": Case(daemons("mds", 0, 0), 1, "CephMetadataServersDown"),
+    "all serve": Case(daemons("rgw", 1) | daemons("nfs", 1) | daemons("mds", 1), 10),
+    "the only RGW restarts": Case(daemons("rgw", "1 0 1"), 2),
+    "one RGW is down": Case(daemons("rgw", 0, 1), 5, "CephDaemonNotServing"),
+    "one MDS is down": Case(daemons("mds", 1, 0), 5, "CephDaemonNotServing"),
+    "one NFS server is down for a reboot": Case(daemons("nfs", 0, 1), 4),
+    "nobody reaches the address": Case(address(0, 0), 1, "CephVirtualAddressDown"),
+    "one exporter reaches the address": Case(address(0, 1), 10),
+    "an NFS standby has stopped": Case(unit("ceph-nfs@x.b.service", 0), 5, "CephUnitInactive"),
+    "haproxy has stopped": Case(unit(HAPROXY, 0), 5, "CephUnitInactive"),
+    "rbd-mirror has stopped": Case(unit("ceph-rbd-mirror@a.service", 0), 5, "CephUnitInactive"),
+    "a container has stopped": Case(
+        unit("ceph-1@cephfs-mirror.a.service", 0), 5, "CephUnitInactive"
+    ),
+    "other units have stopped": Case(
+        unit(HAPROXY, 1) | unit("haproxy.service", 0) | unit("ceph-rbd-mirror.target", 0), 10
+    ),
+    "a certificate has 13 days": Case({EXPIRY: 13 * 86400}, 1, "CephCertificateExpires"),
+    "a certificate has 15 days": Case({EXPIRY: 15 * 86400}, 1),
+    "backups fail": Case({"backup_succeeded": 0}, 15, "CephBackupFailing"),
+    "one backup has failed": Case({"backup_succeeded": "1 0x5 1x20"}, 20),
+    "no pass converges": Case(NO_PASS, HOUR, "CephOrchestratorNoGoodPass"),
+    "the service has stopped": Case(
+        {GOOD_PASS: "0+60x10 600x60", INTERVAL: 300}, 65, "CephOrchestratorNoGoodPass"
+    ),
+    "passes converge": Case({GOOD_PASS: "0+60x120", INTERVAL: 300}, 2 * HOUR),
+    "the interval is long": Case({GOOD_PASS: 0, INTERVAL: 7200}, 2 * HOUR),
+    "the process restarts": Case({GOOD_PASS: "0+60x60 0x40", INTERVAL: 300}, 100),
+    "a drain backfills": Case({**NO_PASS, DRAIN: 1, "ceph_pg_backfilling": 3}, 4 * HOUR),
+    "an upgrade advances": Case(
+        {
+            **NO_PASS,
+            'operation_open{kind="upgrade",progress="1"}': "1x50 stale",
+            'operation_open{kind="upgrade",progress="2"}': "_x51 1x50",
+        },
+        100,
+    ),
+    "a drain stands still": Case(
+        {DRAIN: 1, "ceph_pg_backfilling": 0}, 3 * HOUR, "CephOperationStalled"
+    ),
+    "a drain stands still and blocks passes": Case(
+        {**NO_PASS, DRAIN: 1}, 2 * HOUR, "CephOrchestratorNoGoodPass"
+    ),
+    "the operator is gone": Case(up("rook-ceph-probe", 1), 5, "CephOperatorAbsent"),
+    "the exporter has no pod": Case({OPERATOR: 600}, 1, "CephMonitoringDown"),
+    "operator and exporter run": Case({OPERATOR: 600, **up("rook-ceph-probe", 1)}, 10),
+    "hosts have no service": Case(up("ceph-probe", 1) | up("ceph-prometheus", 1), 2 * HOUR),
+    **{
+        f"{job} is down": Case(up(job, 0), 1, "CephMonitoringDown")
+        for job in ("ceph-prometheus", "ceph-alertmanager", "ceph-probe", "rook-ceph-probe")
+    },
+    "node-exporter is down": Case(up("node", 0), 5, "CephHostNotWatched"),
+    "a standby mgr is down": Case(up("ceph-mgr", 0) | up("node", 1), 10),
+    "a reload has failed": Case({RELOAD: 0}, 15, "CephAlertingFails"),
+    "a rule fails": Case({EVALUATIONS: "0+1x20"}, 20, "CephAlertingFails"),
+    "a receiver is down": Case({NOTIFICATIONS: "0+1x20"}, 20, "CephAlertingFails"),
+    "a receiver was down once": Case({RELOAD: 1, EVALUATIONS: 0, NOTIFICATIONS: "0 1x30"}, 30),
+}
+
+
+def input_series(name, values, minutes):
+    metric, _, labels = name.removesuffix("}").partition("{")
+    is_ours = not metric.startswith(("up", "node_", "ceph_", "prometheus_", "alertmanager_"))
+    return {
+        "series": f'{"ceph_orchestrator_" * is_ours}{metric}{{cluster="c",{labels}}}',
+        "values": values if isinstance(values, str) else f"{values}x{minutes}",
+    }
+
+
+def promtool_test(name, case):
+    """Return a test which demands that the expected alert fires, and no other."""
+    samples = [{"labels": f'{{alertname="{case.firing}"}}', "value": 1}] if case.firing else []
+    firing = {
+        "expr": 'count by (alertname) (ALERTS{alertstate="firing", cluster="c"})',
+        "eval_time": f"{case.minutes}m",
+        "exp_samples": samples,
+    }
+    series = [input_series(*pair, case.minutes) for pair in case.series.items()]
+    return {"name": name, "interval": "1m", "input_series": series, "promql_expr_test": [firing]}
+
+
+def test_each_case_raises_exactly_its_alert(tmp_path):
+    rules = {"groups": [{"name": "own", "rules": alerts.rules()}]}
+    tests = [promtool_test(name, case) for name, case in CASES.items()]
+    (tmp_path / "rules.yml").write_text(yaml.safe_dump(rules))
+    (tmp_path / "tests.yml").write_text(
+        yaml.safe_dump({"rule_files": ["rules.yml"], "tests": tests})
+    )
+
+    command = [ROOT / ".venv/bin/promtool", "test", "rules", "tests.yml"]
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
+def test_each_alert_has_a_case():
+    names = {rule["alert"] for rule in alerts.rules()}
+    assert {case.firing for case in CASES.values()} == names | {""}
+
+
+@pytest.mark.parametrize("rule", alerts.rules(), ids=lambda rule: rule["alert"])
+def test_each_alert_links_to_a_section_with_its_severity(rule):
+    repository = yaml.safe_load((ROOT / "galaxy.yml").read_text())["repository"]
+    link = rule["annotations"]["runbook_url"].removeprefix(f"{repository}/blob/main/")
+    page, _, anchor = link.partition("#")
+    heading = rf"^### {anchor}\n\n{rule['labels']['severity']}"
+    assert re.search(heading, (ROOT / page).read_text(), re.IGNORECASE | re.MULTILINE)

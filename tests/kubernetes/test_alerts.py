@@ -1,0 +1,80 @@
+"""The probe exporter sees an RGW, an NFS server and MDSs fail, while no operator runs."""
+
+import json
+from collections.abc import Iterator
+from functools import partial
+
+import pytest
+
+from orchestrator.addons import alerts
+from tests.applications import use
+from tests.integration.apiserver.monitoring import DEFINITION, RULE_DEFINITION
+from tests.kubernetes.site import Site, until
+from tests.kubernetes.test_resources import until_ready
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+NFS = {
+    "apiVersion": "ceph.rook.io/v1",
+    "kind": "CephNFS",
+    "metadata": {"name": "files"},
+    "spec": {"server": {"active": 1}},
+}
+DAEMONS = ("mds.files-a", "mds.files-b", "nfs.files-a", "rgw.objects")
+SERVERS = "app in (rook-ceph-mds,rook-ceph-nfs,rook-ceph-rgw)"
+FETCH = "import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read().decode())"
+
+
+@pytest.fixture
+def watched(built: Site) -> Iterator[Site]:
+    definitions = "\n".join(map(json.dumps, (DEFINITION, RULE_DEFINITION)))
+    built.kubectl("apply", "--filename", "-", stdin=definitions)
+    built.kubectl("apply", "--filename", str(use.RESOURCES))
+    until_ready(built)
+    built.kubectl("apply", "--filename", "-", stdin=json.dumps(NFS))
+    built.patch({"monitoring": {"enabled": True}})
+    yield built
+    built.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=1")
+    built.patch({"monitoring": {"enabled": False}})
+    until(lambda: not built.names("deployments", "app=rook-ceph-probe"), 180, "the probe is gone")
+    built.kubectl("delete", "--filename", "-", stdin=definitions)
+    eventually(lambda: len(ready_servers(built)) == len(DAEMONS), 300, pause=3)
+    built.kubectl("delete", "cephnfs", "files", timeout=300)
+    built.kubectl("delete", "--filename", str(use.RESOURCES), timeout=600)
+    built.healthy()
+
+
+def ready_servers(site: Site) -> list[object]:
+    deployments = site.get("deployments", "--selector", SERVERS)["items"]
+    return [deployment for deployment in deployments if deployment["status"].get("readyReplicas")]
+
+
+def scrape(site: Site, service: str) -> str:
+    """Return the metrics of the one pod behind a Service, as Prometheus finds it, or ""."""
+    slices = site.get("endpointslices", "--selector", f"kubernetes.io/service-name={service}")
+    urls = [
+        f"http://{endpoint['addresses'][0]}:{endpoint_slice['ports'][0]['port']}/metrics"
+        for endpoint_slice in slices["items"]
+        for endpoint in endpoint_slice["endpoints"] or ()
+    ]
+    fetch = ("bash", "-c", 'python3 -c "$0" "$1" || true', FETCH)
+    return site.toolbox(*fetch, *urls) if len(urls) == 1 else ""
+
+
+def serving(site: Site) -> dict[str, str]:
+    samples = (line for line in scrape(site, "rook-ceph-probe").splitlines() if line)
+    return dict(line.partition('daemon="')[2].split('"} ') for line in samples)
+
+
+def test_probes_need_no_operator(watched: Site) -> None:
+    wait_for_probes = partial(eventually, partial(serving, watched), 300, pause=3)
+    wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "1"))
+    assert f'{alerts.LAST_GOOD_PASS}{{name="rook-ceph"' in scrape(watched, "rook-ceph-operator")
+    assert "ceph-orchestrator-alerts" in watched.names("prometheusrules.monitoring.coreos.com")
+
+    watched.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=0")
+    until(lambda: not watched.names("pods", "app=rook-ceph-operator"), 120, "the operator is gone")
+    watched.kubectl("scale", "deployments", "--selector", SERVERS, "--replicas=0")
+
+    wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "0"))

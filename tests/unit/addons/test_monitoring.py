@@ -1,0 +1,199 @@
+"""Which hosts and servers are watched, also while they are stopped, dead or drained."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.addons import alerts, monitoring, probe_targets
+from orchestrator.kinds.nfs.spec import NfsSpec
+from orchestrator.model import addon_requests
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import DaemonType, HeldPort
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.stored_requests.retirements import (
+    HostGoal,
+    HostRequest,
+    OsdGoal,
+    OsdRequest,
+)
+from tests.fakes import facts
+from tests.unit.addons.test_planning import ADDRESS, converged, on_hosts, plan, wish, with_gateways
+from tests.unit.planning.services import test_host_services as host_services
+
+HOSTS = addon_requests.PROMETHEUS_HOSTS
+ON_TWO_HOSTS = wish("", **{HOSTS: "store-a, store-c"})
+RGW_A, RGW_B = "rgw.s3.a=http://store-a:8080", "rgw.s3.b=http://store-b:8080"
+
+
+def targets(objects, state, earlier=""):
+    return probe_targets.to_text(probe_targets.find(objects, state, [earlier])).split()
+
+
+def with_host(state, name, **values):
+    return facts.changed(state, replace(state.hosts[name], **values))
+
+
+def with_request(state, request):
+    return decommissioning.with_requests(state, [request])
+
+
+def changes(proposal):
+    return {f"{change.action} {change.subject.name} {change.host}" for change in proposal.changes}
+
+
+def listener(port, address=""):
+    return HeldPort(port=port, address=address, daemon="rgw.s3.a")
+
+
+@pytest.mark.parametrize(
+    ("held_ports", "earlier", "expected"),
+    [
+        ((), "", [RGW_A]),
+        ((listener(443), listener(8080)), "", [RGW_A]),
+        # The edit to port 8080 waits, or has failed.
+        ((listener(7480),), "", ["rgw.s3.a=http://store-a:7480"]),
+        ((), "rgw.s3.a=http://store-a:7480", ["rgw.s3.a=http://store-a:7480"]),
+        ((listener(443, "2001:db8::1"),), "", ["rgw.s3.a=https://[2001:db8::1]:443"]),
+        ((listener(8080, "127.0.0.1"),), "", []),
+        ((listener(8080, "::ffff:127.0.0.1"),), "", []),
+    ],
+)
+def test_an_rgw_is_probed_where_it_listens_or_last_listened(held_ports, earlier, expected):
+    state = with_host(with_gateways(facts.healthy(), "a"), "store-a", held_ports=held_ports)
+    assert targets(wish(""), state, earlier) == expected
+
+
+def test_an_rgw_of_a_dead_host_stays_a_target_and_a_removed_one_does_not():
+    state, earlier = with_gateways(facts.healthy(), "a"), f"{RGW_A} {RGW_B}"
+    assert targets(wish(""), facts.changed(state, facts.silent("store-b")), earlier) == [
+        *(RGW_A, RGW_B)
+    ]
+    assert targets(wish(""), state, earlier) == [RGW_A]
+
+
+def test_a_store_that_has_lost_all_rgws_is_watched_until_it_leaves_the_manifest():
+    assert targets(wish(""), facts.healthy(), RGW_A) == [RGW_A]
+    assert targets(replace(wish(""), children=()), facts.healthy(), RGW_A) == []
+
+
+def test_a_virtual_ip_is_probed_where_it_is_installed():
+    assert targets(wish("192.0.2.101"), converged(wish()))[-1] == f"http://{ADDRESS}:80"
+
+
+def ceph_nfs(annotations):
+    spec = NfsSpec.model_validate({"server": {"active": 2}})
+    return Child(key=ObjectKey("CephNFS", "rook-ceph", "n"), spec=spec, annotations=annotations)
+
+
+@pytest.mark.parametrize("active", ["a", "b"])
+def test_a_failover_of_nfs_changes_no_target(active):
+    state, url = facts.healthy(), f"nfs://{ADDRESS}:2049"
+    for letter in "ab":
+        address = "" if letter == active else "::ffff:127.0.0.1"
+        port = HeldPort(port=2049, address=address, daemon=f"nfs.n.{letter}")
+        server = facts.daemon(DaemonType.NFS, f"n.{letter}")
+        state = with_host(state, f"store-{letter}", daemons=(server,), held_ports=(port,))
+    objects = replace(ON_TWO_HOSTS, children=(ceph_nfs({addon_requests.ADDRESS: ADDRESS}),))
+    assert targets(objects, state) == [f"nfs.n.active={url}", url]
+
+
+def test_nfs_servers_and_mdss_reach_the_exporter():
+    nfs = ceph_nfs({})
+    daemons = (facts.daemon(DaemonType.NFS, "n.a"), facts.daemon(DaemonType.MDS, "files-a"))
+    ports = tuple(HeldPort(port=port, daemon="nfs.n.a") for port in (875, 2049))
+    state = with_host(facts.healthy(), "store-b", daemons=daemons, held_ports=ports)
+
+    groups = monitoring.groups(replace(ON_TWO_HOSTS, children=(nfs,)), state)
+
+    exporter = next(group for group in groups if group.names == ("probe",)).addons[0]
+    urls = json.loads(exporter.files["/etc/ceph-orchestrator/probe/targets.json"])["urls"]
+    assert {series.removeprefix("ceph_orchestrator_"): url for series, url in urls.items()} == {
+        'daemon_serves{type="mds",service="mds.files",daemon="mds.files-a"}': "mds:mds.files-a",
+        'daemon_serves{type="nfs",service="nfs.n",daemon="nfs.n.a"}': "nfs://store-b:2049",
+    }
+
+
+@pytest.mark.parametrize(
+    ("hosts", "codes"), [("store-a", ["PrometheusAlone"]), ("store-a store-b", [])]
+)
+def test_one_prometheus_gets_a_warning(hosts, codes):
+    proposal = plan(wish("", **{HOSTS: hosts}), facts.healthy())
+    assert [notice.code for notice in proposal.notices] == codes
+
+
+def drained(state, name, condition):
+    """Return the facts with a drained host that is reachable, dead, or no more in the inventory."""
+    state = with_request(state, HostRequest(host=name, goal=HostGoal.DRAIN, done=True))
+    if condition == "reachable":
+        return with_host(state, name, daemons=())
+    if condition == "dead":
+        return facts.changed(state, facts.silent(name))
+    return state.with_hosts({other: host for other, host in state.hosts.items() if other != name})
+
+
+@pytest.mark.parametrize("condition", ["reachable", "dead", "unlisted"])
+def test_a_drained_host_is_called_drained_and_the_other_prometheus_follows(condition):
+    proposal = plan(ON_TWO_HOSTS, drained(converged(ON_TWO_HOSTS), "store-c", condition))
+
+    assert proposal.blocked == ()
+    assert [notice.code for notice in proposal.notices] == [
+        "PrometheusHostDrained",
+        "PrometheusAlone",
+    ]
+    assert "names store-c, which is drained" in proposal.notices[0].message
+    assert "update prometheus store-a" in changes(proposal)
+    assert ("remove prometheus store-c" in changes(proposal)) == (condition == "reachable")
+
+
+def test_the_only_prometheus_stays_on_its_drained_host():
+    objects = wish("", **{HOSTS: "store-c"})
+    proposal = plan(objects, drained(converged(objects), "store-c", "reachable"))
+    assert [change for change in changes(proposal) if change.startswith("remove")] == []
+
+
+def test_a_drained_host_does_not_freeze_a_virtual_ip():
+    state = drained(with_gateways(facts.healthy(), "ab"), "store-c", "dead")
+    assert plan(on_hosts("store-a store-c"), state).blocked == ()
+
+
+def osd_request(goal, **values):
+    return OsdRequest(id=1, uuid=facts.uuid(1), goal=goal, host="store-b", disks={}, **values)
+
+
+@pytest.mark.parametrize(
+    ("request_of_osd", "stays"),
+    [
+        (osd_request(OsdGoal.REPLACE), True),
+        (osd_request(OsdGoal.REPLACE, done=True), False),
+        (osd_request(OsdGoal.REMOVE), False),
+    ],
+)
+def test_a_host_that_waits_for_a_disk_stays_watched(request_of_osd, stays):
+    collector = host_services.ready(facts.spec(), "crash")
+    state = with_host(converged(ON_TWO_HOSTS), "store-b", daemons=(), services=(collector,))
+    state = with_request(state, request_of_osd)
+
+    scraped = json.dumps(monitoring.targets(ON_TWO_HOSTS.cluster, state))
+
+    assert ("store-b:9100" in scraped) == stays
+    assert ("remove node-exporter store-b" not in changes(plan(ON_TWO_HOSTS, state))) == stays
+    assert (host_services.lines(state) == []) == stays
+
+
+@pytest.mark.parametrize(
+    ("host_request", "kinds"),
+    [
+        (HostRequest(host="store-b", goal=HostGoal.DRAIN), ["drain"]),
+        (HostRequest(host="store-b", goal=HostGoal.DRAIN, done=True), []),
+        (HostRequest(host="store-b", goal=HostGoal.MAINTENANCE), ["maintenance"]),
+    ],
+)
+def test_only_operations_that_should_end_can_stall(host_request, kinds):
+    operations = alerts.open_operations(facts.spec(), with_request(facts.healthy(), host_request))
+    assert [operation["kind"] for operation in operations] == kinds
+
+
+def test_operations_are_unknown_without_a_quorum():
+    assert alerts.open_operations(facts.spec(), replace(facts.healthy(), cluster=None)) is None
