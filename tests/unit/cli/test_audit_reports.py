@@ -312,7 +312,8 @@ def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
     assert growth["fullest_osd"]["days_left"] == pytest.approx(days_left, abs=0.1)
     text = run("audit", today, *words, "--report", "audit.html").stdout
     line = "the cluster is at 40% and grows by 81.9 GiB a day: full (95%) in 55 days, on 2026-05-05"
-    assert line in text
+    page = Path("audit.html").read_text()
+    assert (line in text, line in page, "2026-03-11" in page) == (True, True, True)
 
 
 @pytest.mark.parametrize(
