@@ -46,6 +46,10 @@ def converge(key: ClusterKey, world: World, patience: WaitLimit) -> Result:
 
 
 def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
+    """Repeat rounds. After a failure, skip the failed hosts or changes and continue if possible.
+
+    The result has the failures of all attempts.
+    """
     world.memory.failed_hosts.clear()
     world.memory.given_up.clear()
     failures: tuple[Failure, ...] = ()
@@ -53,10 +57,12 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
         result = _repeat_rounds(key, world, timeout)
         if not (result.failed and result.outcome):
             break
-        earlier, failures = failures, (*failures, *result.outcome.failures)
-        if not _skip_failed_hosts(result, world) and not _skip_failed_changes(
-            result, world, earlier
-        ):
+        earlier_failures = failures
+        failures = (*earlier_failures, *result.outcome.failures)
+        can_continue = _skip_failed_hosts(result, world)
+        if not can_continue:
+            can_continue = _skip_failed_changes(result, world, earlier_failures)
+        if not can_continue:
             break
         last_failed_outcome = result.outcome
     if not failures:
@@ -112,7 +118,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
     ):
         return False
-    tried = (result.plan.first if result.without_effect else None) or step
+    tried = step
+    if result.without_effect and result.plan.first:  # the step succeeded, but is needed again
+        tried = result.plan.first
     no_effect_message = "its run succeeded, and it is needed again"
     causes = {
         key: no_effect_message if result.without_effect else _error_of(change, outcome.failures)
@@ -161,6 +169,8 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             waited += max(PAUSE_SECONDS, timeout.clock() - began)
             world.cache.facts.pop(key, None)
         elif _is_same_work(result.plan.first, result.step):
+            # The step succeeded but is planned again. The facts may be outdated, so gather them
+            # once more before this counts as a failure.
             if has_regathered:
                 return _no_progress_failure(result)
             has_regathered = True
@@ -186,9 +196,9 @@ def _is_progress(step: Step, done: Collection[skipped_steps.ChangeKey]) -> bool:
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:
-    return next_step is not None and skipped_steps.change_keys(
-        next_step
-    ) == skipped_steps.change_keys(done)
+    if next_step is None:
+        return False
+    return skipped_steps.change_keys(next_step) == skipped_steps.change_keys(done)
 
 
 def _no_progress_failure(result: Result) -> Result:
