@@ -3,20 +3,22 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
 from orchestrator import audit
 from orchestrator.audit.findings import Finding
 from orchestrator.console import escaping
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats import prometheus
 from orchestrator.model.formats.raw import text_at
-from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.shared.wording import pluralize
 
 _UNMANAGED = "ceph_orchestrator_unmanaged_daemon_up", "1 while a daemon that cephadm has left runs"
-_DETAILED_FINDINGS, _MOST_LINES = 2, 3
-"""How many findings are shown in detail, and how many lines per list, to fit on one screen."""
+_DETAILED_FINDINGS, _LISTED_FINDINGS, _MOST_LINES = 2, 6, 3
+"""How many findings are shown in detail or as a line, and the lines per list, to fit one screen."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,6 +36,11 @@ class AuditReport:
     @property
     def severity(self) -> str:
         return str(self.findings[0].severity) if self.findings else "none"
+
+    @property
+    def versions_note(self) -> str:
+        age = pluralize(_versions_age_days(), "day")
+        return f"known faults and ends of life are as of {known_versions.CHECKED_ON}, {age} ago"
 
     @property
     def headline(self) -> str:
@@ -65,17 +72,31 @@ def _count(findings: Sequence[Finding]) -> str:
 
 
 def text(shown: AuditReport, *, whole: bool) -> str:
-    findings = shown.findings
-    full, rest = (
-        (findings, ()) if whole else (findings[:_DETAILED_FINDINGS], findings[_DETAILED_FINDINGS:])
-    )
-    paragraphs = (
-        [shown.headline],
-        *(list(_in_full(finding, None if whole else _MOST_LINES)) for finding in full),
-        [*map(line, rest), *(["With --all, each finding has its remedy."] if rest else [])],
-        [f"not known: {subject}" for subject in shown.unknown],
-    )
-    return "\n\n".join(escaping.lines(lines) for lines in paragraphs if lines)
+    """Format the audit. Unless `whole`, the worst findings get the screen, and hints are folded."""
+    if whole:
+        paragraphs = [list(_in_full(finding, None)) for finding in shown.findings]
+    else:
+        paragraphs = list(_folded(shown.findings))
+    footer = [*(f"not known: {subject}" for subject in shown.unknown), shown.versions_note]
+    return "\n\n".join(escaping.lines(lines) for lines in ([shown.headline], *paragraphs, footer))
+
+
+def _folded(findings: Sequence[Finding]) -> Iterator[list[str]]:
+    """Yield the paragraphs: the worst findings in full, then a line each, then only their codes."""
+    serious = [finding for finding in findings if finding.severity > audit.Severity.HINT]
+    detailed = serious[:_DETAILED_FINDINGS]
+    yield from (list(_in_full(finding, _MOST_LINES)) for finding in detailed)
+    listed = (serious or findings)[len(detailed) :][:_LISTED_FINDINGS]
+    lines = list(map(line, listed))
+    rest = findings[len(detailed) + len(listed) :]
+    for severity, group in grouped(rest, lambda finding: finding.severity).items():
+        lines.append(f"{severity!s:<9}{', '.join(finding.check.name for finding in group)}")
+    if lines:
+        yield [*lines, "With --all, each finding has its evidence and remedy."]
+
+
+def _versions_age_days() -> int:
+    return max(0, (datetime.now(UTC).date() - known_versions.CHECKED_ON).days)
 
 
 def line(finding: Finding) -> str:
@@ -90,7 +111,9 @@ def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
         *(("also", evidence) for evidence in _first(finding.evidence[1:], most and most - 1)),
         ("danger", check.danger),
         ("remedy", check.remedy),
+        *(("first", step) for step in _first(finding.first, most and 1)),
         *(("", command) for command in _first(finding.commands, most)),
+        *(("effect", effect) for effect in finding.effects[: most and 1]),
         ("field", check.field),
     )
     yield from (f"  {name:<7}{value}" for name, value in rows)
@@ -108,6 +131,10 @@ def document(shown: AuditReport) -> dict[str, Any]:
         "findings": list(map(_document, shown.findings)),
         "accepted": list(map(_document, shown.accepted)),
         "unknown": list(shown.unknown),
+        "versionsTable": {
+            "date": known_versions.CHECKED_ON.isoformat(),
+            "ageDays": _versions_age_days(),
+        },
     }
 
 
@@ -120,6 +147,8 @@ def _document(finding: Finding) -> dict[str, Any]:
         "danger": finding.check.danger,
         "remedy": finding.check.remedy,
         "commands": list(finding.commands),
+        "effects": list(finding.effects),
+        "first": list(finding.first),
         "field": finding.check.field,
     }
 
