@@ -3,7 +3,8 @@
 `host.held_ports` has the ports that are in use (`listens`) or reserved for a daemon.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
@@ -18,6 +19,12 @@ def of_daemon(host: Host, name: str) -> list[int]:
     return sorted({port.port for port in host.held_ports if port.daemon == name})
 
 
+def stored_port(described: Mapping[str, object], setting: str = "port") -> int:
+    """Return a port from the settings of a process's last successful start, or 0 if unknown."""
+    text = str(described.get(setting, ""))
+    return int(text) if re.fullmatch(r"[0-9]{1,5}", text) else 0
+
+
 def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int] = ()) -> int:
     """Return the port at which clients reach a daemon, whose manifest asks for the port `wanted`.
 
@@ -26,7 +33,7 @@ def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int
     """
     own_ports = [port for port in host.held_ports if port.daemon == daemon.name]
     listening = [port.port for port in own_ports if port.listens]
-    last_started = [int(daemon.described.get("port", 0))]
+    last_started = [stored_port(daemon.described)]
     configured = [port.port for port in own_ports]
     for candidates in (listening, last_started, configured):
         if usable := sorted(set(candidates) - {0, *ignored}):

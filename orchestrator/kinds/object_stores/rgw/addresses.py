@@ -1,5 +1,6 @@
 """The URLs of gateways on hosts."""
 
+from orchestrator.kinds.daemon_sets import ports
 from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests
@@ -25,7 +26,7 @@ def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
     for proxy in (addon for host in holders for addon in host.addons if addon.name == name):
         if proxy.running and not proxy.not_serving:
             wanted_port = addon_requests.ports(store.annotations)[0]
-            return url("http", address, int(proxy.described.get("port", wanted_port)))
+            return url("http", address, ports.stored_port(proxy.described) or wanted_port)
     return ""
 
 

@@ -100,7 +100,7 @@ def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
     section = host.conf.sections.get(DaemonType.RGW.about.entity(gateway.id), {})
     endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
-    last_started = int(gateway.described.get("securePort", 0))
+    last_started = ports.stored_port(gateway.described, "securePort")
     return {last_started, *(endpoint.port for endpoint in endpoints if endpoint.tls)} - {0}
 
 
@@ -133,7 +133,7 @@ def _is_advertised_endpoint_served(
     wanted_port = spec.gateway.secure_port if endpoint.use_tls else options.http_port(spec)
     lacks_port = endpoint.port == wanted_port and served_ports.get(scheme) != wanted_port
     # If a gateway has DNS names, it takes any other name for that of a bucket.
-    dns_names = gateway.described.get("rgw_dns_name", endpoint.dns_name).split(",")
+    dns_names = str(gateway.described.get("rgw_dns_name", endpoint.dns_name)).split(",")
     return not lacks_port and endpoint.dns_name in dns_names
 
 
