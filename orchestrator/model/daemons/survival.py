@@ -62,7 +62,7 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
         if host.labels.get(label)
     }
     mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
-    of_mon = {}
+    of_mon: dict[str, str] = {}
     for mon in cluster.mons:
         if mon.name in mons:
             pairs = [text.split("=") for text in mon.location.split(",")]
