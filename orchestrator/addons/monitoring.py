@@ -47,6 +47,7 @@ down without harm.
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    """Yield the desired add-ons, in groups. A group with errors (`refused`) is left as it is."""
     cluster = objects.cluster
     if addon_requests.has_host_metrics(cluster.annotations):
         hosts = (
@@ -57,16 +58,16 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     if errors := tuple(_validation_errors(cluster, facts)):
         yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), refused=errors)
         return
-    chosen = _prometheus_hosts(cluster, facts)
-    peers = _addresses(chosen, ALERTMANAGER, facts)
-    if chosen and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
+    servers = _prometheus_hosts(cluster, facts)
+    peers = _addresses(servers, ALERTMANAGER, facts)
+    if servers and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
         yield Group(names=(ALERTMANAGER,), refused=[unreadable])
     else:
-        yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in chosen])
-    yield Group(names=(PROBE,), addons=list(_probe_exporters(chosen, objects, facts)))
+        yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in servers])
+    yield Group(names=(PROBE,), addons=list(_probe_exporters(servers, objects, facts)))
     yield Group(
         names=(PROMETHEUS,),
-        addons=[_prometheus(host, peers, cluster, facts) for host in chosen],
+        addons=[_prometheus(host, peers, cluster, facts) for host in servers],
         notices=tuple(_redundancy_notices(cluster, facts)),
     )
 
@@ -94,19 +95,16 @@ def url(name: str, cluster: CephCluster, facts: Facts) -> str:
 
 def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[str, Any]]:
     """Return a file for Prometheus' `file_sd_configs`. Ceph's rules expect these labels."""
-    hosts, labels = (
-        _scraped(cluster, facts),
-        {"cluster": str(facts.cluster.fsid if facts.cluster else "")},
-    )
+    hosts = _scraped(cluster, facts)
+    labels = {"cluster": str(facts.cluster.fsid if facts.cluster else "")}
     port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
     # Scrape unreachable hosts too: we don't know whether they have a mgr, and it may become active
     # when the host returns.
-    mgrs = [
-        wanted.endpoint(address, port)
-        for name, address in hosts.items()
-        for host in [facts.hosts[HostName(name)]]
-        if port and (host.daemons_of(DaemonType.MGR) or not host.reachable)
-    ]
+    mgrs = []
+    for name, address in hosts.items():
+        host = facts.hosts[HostName(name)]
+        if port and (host.daemons_of(DaemonType.MGR) or not host.reachable):
+            mgrs.append(wanted.endpoint(address, port))
     nodes = (
         {
             "targets": [wanted.endpoint(address, PORTS[EXPORTER])],
@@ -166,10 +164,8 @@ def _has_foreign_exporter(host: Host) -> bool:
 
 
 def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
-    names, field = (
-        addon_requests.prometheus_hosts(cluster.annotations),
-        addon_requests.PROMETHEUS_HOSTS,
-    )
+    names = addon_requests.prometheus_hosts(cluster.annotations)
+    field = addon_requests.PROMETHEUS_HOSTS
     for name in decommissioning.unknown_hosts(names, facts):
         text = (
             f"{field} names {name}, which is no host of the inventory; correct it, or add the host"
@@ -179,7 +175,7 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
         text = f"{field} needs Ceph's metrics; remove spec.monitoring.metricsDisabled"
         yield Reason(code="MonitoringRefused", message=text)
     if any(
-        ROUTES.key not in host.secrets.get(ROUTES.name, [ROUTES.key])
+        ROUTES.name in host.secrets and ROUTES.key not in host.secrets[ROUTES.name]
         for host in _prometheus_hosts(cluster, facts)
     ):
         text = f"the Secret {ROUTES.name} of ceph_secrets needs the key {ROUTES.key}"
@@ -189,8 +185,8 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
 def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
     program = name if name == PROMETHEUS else f"prometheus-{name}"
     command = (f"/usr/bin/{program}", f"--web.listen-address=:{PORTS[name]}", *flags)
-    keeps_data = (f"StateDirectory=ceph-{name}", "ExecReload=/bin/kill -HUP $MAINPID")
-    service = ("User=prometheus", *(() if name == EXPORTER else keeps_data))
+    stateful_settings = (f"StateDirectory=ceph-{name}", "ExecReload=/bin/kill -HUP $MAINPID")
+    service = ("User=prometheus", *(() if name == EXPORTER else stateful_settings))
     field = addon_requests.HOST_METRICS if name == EXPORTER else addon_requests.PROMETHEUS_HOSTS
     return Addon(
         name=name,
@@ -232,12 +228,12 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
         f"--cluster.listen-address={local_peer if gossip else ''}",
         *(f"--cluster.peer={peer}" for peer in gossip.values()),
     )
-    nowhere = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
-    is_given = ROUTES.name in host.secrets
+    config_without_receivers = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
+    has_user_config = ROUTES.name in host.secrets
     return replace(
         _server(ALERTMANAGER, host, flags),
-        files={} if is_given else {conf: yaml.safe_dump(nowhere)},
-        given_files={conf: (ROUTES,)} if is_given else {},
+        files={} if has_user_config else {conf: yaml.safe_dump(config_without_receivers)},
+        given_files={conf: (ROUTES,)} if has_user_config else {},
         check=("amtool", "check-config", conf),
         ports=(PORTS[ALERTMANAGER], *([_GOSSIP_PORT] if gossip else [])),
         peers=peers,

@@ -85,7 +85,7 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
 
 
-def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
+def enable_or_disable_changes(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns the module on or off, if that is needed."""
     is_requested = _is_requested(cluster)
     is_enabled, is_selected = is_on(facts), _backend(facts) == ORCH_MODULE
@@ -103,7 +103,11 @@ def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
 
 def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonStep]:
     is_known = facts.cluster and not facts.cluster.unanswered
-    if layout.admin_host and is_known and (changes := tuple(switches(cluster, facts))):
+    if (
+        layout.admin_host
+        and is_known
+        and (changes := tuple(enable_or_disable_changes(cluster, facts)))
+    ):
         roles = {"orch_backend": {"orch_backend_enabled": _is_requested(cluster)}}
         yield AddonStep(
             changes=changes,

@@ -1,7 +1,8 @@
 """Plans the add-ons, such as haproxy, by comparing the desired ones with those on the hosts.
 
 They are deployed after Ceph's own daemons. A `Group` has the add-ons for one purpose, on all hosts.
-`views.in_service` has the gathered facts, without the hosts that have left the cluster.
+A group with errors (`refused`) is left as it is. A `View` has the gathered facts, together with
+what is under way, such as an upgrade.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -28,6 +29,7 @@ from orchestrator.planning.options import config_hashes
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 Work = tuple[Change, Addon | None]
+"""A change, with the add-on that it sets up. The add-on is None for a removal."""
 _SOURCES = {
     "ceph-prometheus-alerts": "set ceph_package_repository in the inventory (such as: upstream)",
     **dict.fromkeys(("haproxy", "keepalived"), "enable AppStream on the host"),
@@ -38,9 +40,12 @@ _SOURCES = {
 def with_options(objects: Objects, facts: Facts) -> Objects:
     """Add the mgr options that add-ons need. Options in the manifest take precedence."""
     cluster, config = objects.cluster, objects.cluster.spec.ceph_config
-    if facts.platform.has_services or not (more := dict(monitoring.mgr_options(cluster, facts))):
+    if facts.platform.has_services:  # Kubernetes, where there are no add-ons
         return objects
-    merged = {**config, "mgr": {**more, **config.get("mgr", {})}}
+    addon_options = dict(monitoring.mgr_options(cluster, facts))
+    if not addon_options:
+        return objects
+    merged = {**config, "mgr": {**addon_options, **config.get("mgr", {})}}
     spec = cluster.spec.model_copy(update={"ceph_config": merged})
     return replace(objects, cluster=replace(cluster, spec=spec))
 
@@ -53,7 +58,9 @@ def propose(inputs: Inputs) -> Proposal:
     if view.platform.has_services or layout.admin_host is None:
         return Proposal(notices=ignored)
     groups = list(_groups(objects, view)) if view.cluster else []
-    proposal = _present_work(layout, groups, objects, view) if view.cluster else NOTHING
+    proposal = (
+        _proposal_for_current_daemons(layout, groups, objects, view) if view.cluster else NOTHING
+    )
     proposal = replace(proposal, notices=(*ignored, *proposal.notices))
     if planned_daemons := new_daemons.with_own_ports(
         inputs.outlook.new_daemons, inputs.spec, layout.mons
@@ -68,14 +75,17 @@ def propose(inputs: Inputs) -> Proposal:
 def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     """Yield all groups. The ports of one group's new add-ons are reserved against later groups."""
     reserved: dict[HostName, list[HeldPort]] = {}
-    for asked in (
+    for desired_group in (
         *virtual_addresses.groups(objects, facts),
         *monitoring.groups(objects, facts),
         orch_backend.group(objects.cluster, facts),
         needrestart.group(facts),
     ):
-        yield (group := _with_missing_packages(_with_port_conflicts(asked, reserved)))
-        for addon in (addon for addon in group.addons if not _installed(addon)):
+        group = _with_missing_packages(_with_port_conflicts(desired_group, reserved))
+        yield group
+        for addon in group.addons:
+            if _installed(addon):
+                continue
             addon_ports = (
                 HeldPort(port=port, daemon=addon.name, listens=False) for port in addon.ports
             )
@@ -87,11 +97,19 @@ def _with_later_work(
 ) -> Proposal:
     """Add the changes and blockers that a later plan will have. `view` has the new daemons."""
     groups = [group for group in _groups(objects, view) if group.names[0] not in refused]
-    work = (change for group in groups for part in _work(view, group) for change, _ in part)
-    switches = () if view.cluster else orch_backend.switches(objects.cluster, view)
-    now = (change for step in proposal.steps for change in step.changes)
-    listed = {(change.subject, change.host) for change in (*now, *proposal.later)}
-    later = (change for change in (*work, *switches) if (change.subject, change.host) not in listed)
+    addon_changes = (
+        change for group in groups for part in _now_and_later(view, group) for change, _ in part
+    )
+    module_changes = (
+        () if view.cluster else orch_backend.enable_or_disable_changes(objects.cluster, view)
+    )
+    planned_changes = (change for step in proposal.steps for change in step.changes)
+    listed = {(change.subject, change.host) for change in (*planned_changes, *proposal.later)}
+    later = (
+        change
+        for change in (*addon_changes, *module_changes)
+        if (change.subject, change.host) not in listed
+    )
     blocked = (why for group in groups for why in group.refused)
     notices = (notice for group in groups for notice in _notices(group))
     return replace(
@@ -105,12 +123,12 @@ def _with_later_work(
     )
 
 
-def _present_work(
+def _proposal_for_current_daemons(
     layout: Layout, groups: Sequence[Group], objects: Objects, view: View
 ) -> Proposal:
     removals = list(_removals(groups, objects, view))
     # Each group gets its own step, so that a failure does not block the other groups.
-    parts = [(removals, []), *(_work(view, group) for group in groups)]
+    parts = [(removals, []), *(_now_and_later(view, group) for group in groups)]
     steps = [_step(now, layout, view) for now, _ in parts if now]
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
@@ -138,18 +156,20 @@ def _installed(addon: Addon) -> FoundAddon | None:
 
 
 def _is_usable(view: View, host: Host) -> bool:
+    """Return whether the host is reachable and none of its daemons is suspended."""
     return host.reachable and not any(view.directive(host, daemon).rest for daemon in host.daemons)
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
-    conflicts = [
-        ports.in_use(addon.host, addon.name, in_use, _port_field(addon, in_use.port))
-        for addon in group.addons
-        for installed in [_installed(addon)]
-        for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ()))
-        if in_use.port in addon.ports
-        and not (installed and installed.running and in_use.port in installed.ports)
-    ]
+    """Return the group, or a refused group if another program has the port of an add-on."""
+    conflicts = []
+    for addon in group.addons:
+        installed = _installed(addon)
+        own_ports = installed.ports if installed and installed.running else ()
+        for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ())):
+            if in_use.port in addon.ports and in_use.port not in own_ports:
+                field = _port_field(addon, in_use.port)
+                conflicts.append(ports.in_use(addon.host, addon.name, in_use, field))
     return replace(group, addons=(), refused=conflicts) if conflicts else group
 
 
@@ -169,13 +189,15 @@ def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Pa
     an upgrade there are no queries: a host answers only one, and the upgrade needs it for Ceph's
     packages.
     """
+    if view.upgrade:
+        return
     new = (
         addon
         for group in groups
         for addon in group.addons
         if addon.packages and not _installed(addon)
     )
-    for name, addons in grouped(() if view.upgrade else new, lambda addon: addon.host.name).items():
+    for name, addons in grouped(new, lambda addon: addon.host.name).items():
         host = view.hosts[name]
         if _is_usable(view, host) and host.packages.manager == "dnf" and not host.packages.offers:
             others = tuple(sorted({package for addon in addons for package in addon.packages}))
@@ -203,7 +225,7 @@ def _missing_text(addon: Addon) -> str:
     return text if names else ""
 
 
-def _work(view: View, group: Group) -> tuple[list[Work], list[Work]]:
+def _now_and_later(view: View, group: Group) -> tuple[list[Work], list[Work]]:
     """Return the work for the next step, and the work that must wait until after it."""
     pending = [
         (change, addon)
@@ -222,11 +244,11 @@ def _change(addon: Addon) -> Change | None:
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
-    news = addon.news and f"; {addon.news}"
+    news = f"; {addon.news}" if addon.news else ""  # what has changed in its Secrets
     if installed is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
         return replace(change, reason=f"{addon.reason}{packages}{news}")
-    if installed.record != addon.record:
+    if installed.record != addon.record:  # the hashes of the applied and the desired config
         text, differs = config_hashes.compare(addon.record, installed.described)
         return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
     if installed.drifted:
@@ -259,20 +281,16 @@ def _outages(view: View, group: Group) -> Iterator[Reason]:
 
 
 def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Work]:
-    kept = {name for group in groups if group.refused for name in group.names}
-    kept |= virtual_addresses.of_unlisted(objects, view)
-    placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
+    protected_names = {name for group in groups if group.refused for name in group.names}
+    protected_names |= virtual_addresses.of_unlisted(objects, view)
+    desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
     for host in (host for host in view.hosts.values() if _is_usable(view, host)):
         for installed in reversed(host.addons):  # by name, so keepalived is removed before haproxy
-            if installed.name not in kept and (host.name, installed.name) not in placed:
-                subject, why = (
-                    Subject(Noun.SERVICE, installed.name),
-                    "the manifest does not ask for it here",
-                )
-                yield (
-                    Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why),
-                    None,
-                )
+            if installed.name not in protected_names and (host.name, installed.name) not in desired:
+                subject = Subject(Noun.SERVICE, installed.name)
+                why = "the manifest does not ask for it here"
+                change = Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
+                yield change, None
 
 
 def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:

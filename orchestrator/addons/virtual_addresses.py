@@ -75,6 +75,7 @@ def _is_confined(host: Host, name: str) -> bool:
     nor send VRRP. An existing unit is left as it is, because changing it would restart the NFS
     server.
     """
+    # `described` has the settings with which the installed add-on was set up.
     described = next((addon.described for addon in host.addons if addon.name == name), None)
     return "selinux" in described if described else host.system.selinux
 
@@ -93,6 +94,8 @@ def _uses_multicast(host: Host, name: str) -> bool:
 
 @dataclass(frozen=True)
 class _Address:
+    """The virtual address of one resource (`child`), which is a CephObjectStore or a CephNFS."""
+
     child: Child[Any]
     facts: Facts
 
@@ -110,6 +113,7 @@ class _Address:
 
     @property
     def router(self) -> int:
+        """The VRRP router id: the last byte of the address, or 255 if that is 0."""
         return int(ip_address(self.address)) % 256 or 255
 
     @cached_property
@@ -131,11 +135,9 @@ class _Address:
             for host in self.facts.hosts.values()
             if host.name in self._requested_host_names and host.reachable
         ]
-        return (
-            named
-            if self._requested_host_names and self._daemons_with_hosts
-            else [host for host, _ in self._daemons_with_hosts]
-        )
+        if self._requested_host_names and self._daemons_with_hosts:
+            return named
+        return [host for host, _ in self._daemons_with_hosts]
 
     @cached_property
     def _hosts(self) -> list[Host]:
@@ -143,15 +145,9 @@ class _Address:
 
         An RGW's host always runs haproxy, which tells the other proxies when to avoid that RGW.
         """
-        return list(
-            {
-                host.name: host
-                for host in (
-                    *self._keepalived_hosts,
-                    *(host for host, _ in self._daemons_with_hosts),
-                )
-            }.values()
-        )
+        daemon_hosts = [host for host, _ in self._daemons_with_hosts]
+        hosts_by_name = {host.name: host for host in (*self._keepalived_hosts, *daemon_hosts)}
+        return list(hosts_by_name.values())
 
     def _own_address(self, host: Host) -> str:
         """Return the host's own address in the network of the virtual one, with its prefix."""
@@ -209,10 +205,8 @@ class _Address:
         for text in self._validation_errors(others):
             yield Reason(code="VirtualAddressRefused", message=f"{where}: {text}")
         if self.is_store and self._ports["secure_port"]:
-            name, user = (
-                self.child.spec.gateway.ssl_certificate_ref,
-                f"object store {self.child.key.name}",
-            )
+            name = self.child.spec.gateway.ssl_certificate_ref
+            user = f"object store {self.child.key.name}"
             if refused := list(certificates.refusals(name, user, self.facts)):
                 yield from refused
             elif name not in certificates.by_secret(self.facts):
@@ -230,26 +224,30 @@ class _Address:
             yield f"{host.name} has it already; choose a free address"
         for name in decommissioning.unknown_hosts(self._requested_host_names, self.facts):
             yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
-        near = self._hosts or list(self.facts.hosts.values())
-        outside = [host for host in near if not self._own_address(host)]
-        if outside and (self._daemons_with_hosts or outside == near):
+        candidates = self._hosts or list(self.facts.hosts.values())
+        outside = [host for host in candidates if not self._own_address(host)]
+        if outside and (self._daemons_with_hosts or outside == candidates):
             has = ", ".join(outside[0].addresses)
             yield f"it is in no network of {outside[0].name} ({has}); choose one that is"
-        networks = {ip_interface(cidr).network for cidr in map(self._own_address, near) if cidr}
+        networks = {
+            ip_interface(cidr).network for cidr in map(self._own_address, candidates) if cidr
+        }
         if any(ip_address(self.address) in {network[0], network[-1]} for network in networks):
             yield "that is the first or last address of its network; choose another"
         if self.child.annotations.get(adoption.DAEMONS):
             yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
         used = [port for port in self._ports.values() if port] if self.is_store else []
-        if twice := [port for port in used if used.count(port) > 1]:
+        if duplicates := [port for port in used if used.count(port) > 1]:
             yield (
-                f"haproxy and RGWs share hosts, and both want port {twice[0]}; change it in "
+                f"haproxy and RGWs share hosts, and both want port {duplicates[0]}; change it in "
                 f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
             )
         yield from self._selinux_errors([port for port in used if port not in _HTTP_PORTS])
 
     def _selinux_errors(self, unusual: Sequence[int]) -> Iterator[str]:
-        for host in self._hosts if unusual else ():
+        if not unusual:
+            return
+        for host in self._hosts:
             if host.system.limits_haproxy and _is_confined(host, f"haproxy.{self.service}"):
                 yield (
                     f"SELinux keeps haproxy on {host.name} from port {unusual[0]}; run `setsebool "
@@ -274,17 +272,21 @@ class _Address:
         is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
         daemons = {host.name: daemon for host, daemon in self._daemons_with_hosts}
         for index, host in enumerate(self._hosts):
-            joins = host.name in self._peers and not self._is_set_up(host)
-            late, tried = (index > 0, self.address) if is_new else (joins, "")
+            if is_new:
+                late, must_be_unused = index > 0, self.address
+            else:
+                joins = host.name in self._peers and not self._is_set_up(host)
+                late, must_be_unused = joins, ""
             for addon in self._addons_on_host(host, daemons.get(host.name)):
-                yield replace(addon, late=late, free_address=tried)
+                yield replace(addon, late=late, free_address=must_be_unused)
 
     def _addons_on_host(self, host: Host, daemon: Daemon | None) -> Iterator[Addon]:
         watched_unit = f"{supervisor.unit_name(daemon)}.service" if daemon else ""
         runtime_dir = f"/run/ceph-nfs-{daemon.id}" if daemon else ""
         if self.is_store:
             yield self._haproxy(host)
-            yield from [self._drain(host, watched_unit)] if daemon else ()
+            if daemon:
+                yield self._drain(host, watched_unit)
             watched_unit = supervisor.addon_unit(f"haproxy.{self.service}")
             runtime_dir = self._socket.rpartition("/")[0]
         if host.name in self._peers:
@@ -349,7 +351,8 @@ class _Address:
 
         systemd's ordering of units triggers it, so it also covers a restart by hand.
         """
-        folder = wanted.folder(name := f"drain.{self.service}")
+        name = f"drain.{self.service}"
+        folder = wanted.folder(name)
         given = {
             "socket": self._socket,
             "own": self._gateways[host.name],
@@ -373,7 +376,9 @@ class _Address:
         name, cidr = f"keepalived.{self.service}", self._own_address(host)
         conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
         reason, files = f"one host of {self.service} has the address {self.address}", {}
-        confined, follow = _is_confined(host, name), ""
+        confined = _is_confined(host, name)
+        # Only for NFS: keepalived runs `follow` to make the server active, or let it stand by.
+        follow = probe = ""
         multicast = len(self._peers) == 1 and _uses_multicast(host, name)
         if not self.is_store:
             reason += "; the servers then restart, and all but one stand by"
@@ -383,6 +388,7 @@ class _Address:
             script = f"{_SCRIPTS}/{name}" if confined else f"{wanted.folder(name)}/follow.sh"
             files[script] = f"#!/usr/bin/bash\n{text}" if confined else text
             follow = script if confined else f"/usr/bin/bash {script}"
+            probe = f"nfs://{wanted.endpoint(self.address, self.child.spec.server.port)}"
         files[conf] = wanted.render(
             "keepalived.conf",
             follow=follow,
@@ -424,7 +430,7 @@ class _Address:
             packages=("keepalived",),
             unit=unit,
             files=files,
-            probe=follow and f"nfs://{wanted.endpoint(self.address, self.child.spec.server.port)}",
+            probe=probe,
             protocol="vrrp",
             peers=self._peers,
         )

@@ -43,17 +43,21 @@ class Addon:
 
     @property
     def record(self) -> str:
+        """The hash of the add-on's config and Secrets, with the settings that a plan shows."""
         sources = (source for listed in self.given_files.values() for source in listed)
         digests = [self.host.secrets.get(source.name, {}).get(source.key) for source in sources]
-        given = {"its Secret": config_hashes.config_hash(digests=digests)[:6]} if digests else {}
-        shown = {**self.shown, "hosts": " ".join(self.peers), **given}
+        secret_hash = (
+            {"its Secret": config_hashes.config_hash(digests=digests)[:6]} if digests else {}
+        )
+        shown = {**self.shown, "hosts": " ".join(self.peers), **secret_hash}
         whole = config_hashes.config_hash(
-            unit=self.unit, files=self.files, probe=self.probe, **given
+            unit=self.unit, files=self.files, probe=self.probe, **secret_hash
         )
         return Description(whole, config_hashes.as_texts(shown))
 
     @property
     def entry(self) -> dict[str, Any]:
+        """The add-on as an item of the module's option `addons`."""
         plain = ("name", "record", "unit", "files", "owner", "probe", "protocol", "peers")
         return {
             **{name: getattr(self, name) for name in (*plain, "free_address")},
@@ -123,11 +127,13 @@ def with_unreachable_peers(
     An unreachable host remains in the configuration files, because it may return at any time.
     """
     unreachable = {host.name for host in facts.hosts.values() if not host.reachable}
-    alike = (addon for host in facts.hosts.values() for addon in host.addons if addon.name == name)
-    kept = [
+    installed = (
+        addon for host in facts.hosts.values() for addon in host.addons if addon.name == name
+    )
+    unreachable_peers = [
         (host, address)
-        for addon in alike
+        for addon in installed
         for host, address in addon.peers.items()
         if host in unreachable
     ]
-    return {str(host): address for host, address in sorted((*kept, *peers))}
+    return {str(host): address for host, address in sorted((*unreachable_peers, *peers))}

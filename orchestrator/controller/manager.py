@@ -134,6 +134,9 @@ class Manager:
 
     Each informer reports its changes one after the other, but informers run in parallel.
     `resource_threads` has one thread for each CephCluster (by uid), for its child resources.
+
+    `queue.add` requests a pass at once, and `queue.wake` after a delay. `queue.nudge` also waits
+    for the end of the backoff that follows a failed pass.
     """
 
     inputs: ManagerInputs
@@ -463,10 +466,13 @@ class Manager:
             self._wake_child_reconcilers(key_of(raw).namespace)
 
     def _wake_child_reconcilers(self, namespace: str, only: affected_claims.Claims = None) -> None:
+        """Start a pass over the child resources of the namespace's clusters.
+
+        `only` limits the ObjectBucketClaims that the pass must read. None means all of them.
+        """
         for key, managed in tuple(self.managed_clusters.items()):
-            if key.namespace == namespace and (
-                resource_thread := self.resource_threads.get(managed.uid)
-            ):
+            resource_thread = self.resource_threads.get(managed.uid)
+            if resource_thread and key.namespace == namespace:
                 resource_thread.wake(only)
 
     def _on_child(self, kind: str, change: ChangeType, raw: Raw) -> None:
@@ -493,13 +499,12 @@ class Manager:
         """
         self._wake_all_child_reconcilers(kind.name, change, raw)
         if change is not ChangeType.DELETED and is_being_deleted(raw):
-            watched_namespace = self.inputs.namespace
+            if self.inputs.namespace:  # the operator manages only this namespace
+                namespaces = frozenset({self.inputs.namespace})
+            else:
+                namespaces = self.inputs.awaited_namespaces(kind)
             with ExitStack() as releases:  # runs every callback, even if one raises
-                for namespace in (
-                    {watched_namespace}
-                    if watched_namespace
-                    else self.inputs.awaited_namespaces(kind)
-                ):
+                for namespace in namespaces:
                     releases.callback(self._release_orphans, namespace)
 
     def _wake_all_child_reconcilers(self, kind: str, change: ChangeType, raw: Raw) -> None:

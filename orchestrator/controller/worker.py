@@ -41,14 +41,14 @@ class PassLocks:
     _running: set[ClusterKey] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def taken(self, key: ClusterKey) -> bool:
+    def try_acquire(self, key: ClusterKey) -> bool:
         """Try to reserve a cluster for a reconcile pass. Returns False if a pass is running."""
         with self._lock:
             free = key not in self._running
             self._running.add(key)
             return free
 
-    def over(self, key: ClusterKey) -> None:
+    def release(self, key: ClusterKey) -> None:
         with self._lock:
             self._running.discard(key)
 
@@ -137,7 +137,7 @@ class Worker:
         managed = self.managed_cluster_of(key)
         if managed is None:
             return PassResult(ending=Ending.GONE)
-        if not self.pass_locks.taken(key):
+        if not self.pass_locks.try_acquire(key):
             return PassResult(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
         try:
             return self.make_pass(managed, managed.cancellation.begin())
@@ -149,4 +149,4 @@ class Worker:
             log.exception("the pass broke")
             return PassResult(ending=Ending.ERROR, backoff=True, text=type(error).__name__)
         finally:
-            self.pass_locks.over(key)
+            self.pass_locks.release(key)

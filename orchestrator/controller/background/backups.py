@@ -41,6 +41,7 @@ class Backups:
                     log.exception("the backup broke", cluster=str(managed.key))
 
     def keep(self, cluster: Raw) -> None:
+        """Back up one CephCluster if it has changed, and report the result in an Event."""
         if not _has_own_mons(cluster):
             return
         key = key_of(cluster)
