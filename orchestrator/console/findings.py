@@ -10,7 +10,7 @@ from orchestrator import audit
 from orchestrator.audit.findings import Finding
 from orchestrator.console import escaping
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats import prometheus
 from orchestrator.model.formats.raw import text_at
 from orchestrator.planning.upgrades import known_versions, releases
@@ -28,6 +28,7 @@ class AuditReport:
     `unknown` lists what could not be checked.
     """
 
+    facts: Facts
     cluster: Cluster
     findings: Sequence[Finding]
     accepted: Sequence[Finding]
@@ -46,18 +47,30 @@ class AuditReport:
     def headline(self) -> str:
         codes = ", ".join(dict.fromkeys(finding.check.name for finding in self.accepted))
         accepted = f"; accepted: {codes}" if codes else ""
-        return f"{_heading(self.cluster)}. Audit: {_count(self.findings)}{accepted}"
+        return f"{_heading(self.facts, self.cluster)}. Audit: {_count(self.findings)}{accepted}"
 
 
-def _heading(cluster: Cluster) -> str:
+def _heading(facts: Facts, cluster: Cluster) -> str:
     versions = sorted(releases.count_daemons_by_version(cluster, "overall"))
-    hosts = pluralize(len({osd.host for osd in cluster.osds}), "host")
+    hosts = pluralize(_count_machines(facts, cluster), "host")
     parts = (
         f"Ceph {', '.join(map(releases.format_version, versions)) or '?'}",
         f"{pluralize(len(cluster.osds), 'OSD')} on {hosts}",
         text_at(cluster.status, "health", "status") or "health not known",
     )
     return ", ".join(parts)
+
+
+def _count_machines(facts: Facts, cluster: Cluster) -> int:
+    """Count the machines with OSDs. One machine may have several hosts in the CRUSH map."""
+    machines = {
+        daemon.id: host.name
+        for host in facts.hosts.values()
+        for daemon in host.daemons_of(DaemonType.OSD)
+    }
+    located = [osd for osd in cluster.osds if str(osd.id) in machines]
+    unseen = {osd.host for osd in cluster.osds} - {"", *(osd.host for osd in located)}
+    return len({machines[str(osd.id)] for osd in located}) + len(unseen)
 
 
 def _count(findings: Sequence[Finding]) -> str:

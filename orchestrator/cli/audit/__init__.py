@@ -81,6 +81,7 @@ def audit(  # noqa: PLR0913 - one for each option
         shows_hints = whole or bool(page) or output != "text"
         audited = checks.audit(source.facts, source.cluster, source.ask, advises_hints=shows_hints)
     shown = audit_history.DatedAuditReport(
+        facts=source.facts,
         cluster=source.cluster,
         findings=[finding for finding in audited.findings if finding.check.name not in codes],
         accepted=[finding for finding in audited.findings if finding.check.name in codes],

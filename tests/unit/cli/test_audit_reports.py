@@ -268,6 +268,13 @@ def test_an_unpacked_bundle_is_searched():
     assert CliRunner().invoke(cli, ["audit", "bundle"]).exit_code == 4
 
 
+def test_hosts_are_counted_as_machines():
+    report = report_of()
+    for about in report["osd_metadata"]:
+        about["hostname"] = about["hostname"].replace("h3", "h2")
+    assert "8 OSDs on 3 hosts" in run("audit", report).stdout
+
+
 def since(report):
     Path("earlier.json").write_text(json.dumps(report))
     return "--since", "earlier.json"
