@@ -336,6 +336,7 @@ host:
           from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
         - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many
           seconds ago the map changed. Both are -1 if unknown.
+        - An OSD's C(changed_at) is the Unix time at which the roles last changed its unit, or null.
         - C(uptime) and C(memory_bytes) are the age in seconds and the size of any daemon's process.
         - C(unreached) lists members to which a running mon without a quorum cannot connect.
         - OSDs also have C(key_digest), the digest of their key. It shows whether the key has

@@ -78,6 +78,7 @@ class Daemon(Supervised):
     For OSDs:
 
     - `key_digest`: the digest of the OSD's key, for comparison with the key in Ceph
+    - `changed_at`: when we last changed its systemd unit, as a Unix time; None if unknown
     - `grown`: one of the OSD's devices has grown since the OSD started
     - `growth_error`: why the OSD could not expand to the new device size at its last start
     - `replace_request`, `replace_stage`: the values of Rook's annotations for replacing the OSD
@@ -108,6 +109,7 @@ class Daemon(Supervised):
     pod_settings: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)
     made_seconds: float = -1.0
     key_digest: str = ""
+    changed_at: float | None = None
     grown: bool = False
     growth_error: str = ""
     replace_request: str = ""

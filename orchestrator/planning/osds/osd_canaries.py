@@ -6,14 +6,18 @@ host after another would lose its OSDs.
 
 The test stores no extra state. Each OSD already has a hash of the configuration that it
 started with, and Ceph reports which OSDs are up.
+
+In a large cluster, disks die all the time. So an OSD counts against the new options only if it ran
+before it got them. And once many OSDs run with them, a few losses do not stop the restarts.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
@@ -21,7 +25,12 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.upgrades import parts
-from orchestrator.shared.wording import pluralize
+from orchestrator.shared.wording import join_limited, pluralize
+
+MOST_TOLERATED_LOSSES = 10
+SUCCESSES_FOR_A_LOSS = 4
+"""A lost OSD is tolerated only if this many others run with the same options."""
+_CLOCK_MARGIN_SECONDS = 300
 
 
 def startup_options_hash(record: str) -> str:
@@ -51,11 +60,13 @@ class CanaryResults:
     - `wanted`: the startup options that each OSD should have
     - `proven`: options that are known to work, because an OSD is up with them
     - `lost`: OSDs that got their new options and did not come up
+    - `tolerated`: such OSDs, if they are so few that the options cannot be the cause
     """
 
     wanted: Mapping[OsdId, str]
     proven: frozenset[str]
     lost: tuple[tuple[OsdId, Host], ...]
+    tolerated: tuple[OsdId, ...] = ()
 
     def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
         """Return the OSDs in `batch` that may restart now.
@@ -86,6 +97,13 @@ class CanaryResults:
         )
         return Reason(code="OsdNotBack", host=host.name, message=text, transient=True)
 
+    def notices(self) -> Iterator[Reason]:
+        """Name the lost OSDs despite which the restarts go on."""
+        if self.tolerated:
+            names = join_limited([f"osd.{osd}" for osd in self.tolerated], MOST_TOLERATED_LOSSES)
+            text = f"not up: {names}. The restarts go on, because many OSDs run with the same "
+            yield Reason(code="OsdLossTolerated", message=f"{text}settings and version")
+
 
 def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> CanaryResults:
     """Find the startup options that work, and the OSDs that stayed down after a restart.
@@ -95,7 +113,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     """
     known = context.known_osds or {}
     wanted: dict[OsdId, str] = {}
-    proven: set[str] = set()
+    successes: Counter[str] = Counter()
     lost: dict[OsdId, HostName] = {}
     for host, daemon in context.view.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
@@ -103,7 +121,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         is_suspended = bool(directive.rest)
         if osd is None or osd.uuid != daemon.osd_uuid or is_suspended:
             continue
-        if parts.died_before_upgrade(osd, context.view):
+        if parts.died_before_upgrade(osd, context.view) or _was_down_before_setup(osd, daemon):
             continue  # it is down, but not because of its options
         if drained_nodes.awaits_uncordon(host, daemon):
             continue  # likewise
@@ -116,14 +134,28 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         if directive.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
             has_new_options = False  # it has not run the new Ceph version or runtime yet
         if has_new_options and osd.up:
-            proven.add(wanted[osd.id])
+            successes[wanted[osd.id]] += 1
         elif not osd.up and (
             has_new_options or did_not_come_back(daemon, expected_hash, directive)
         ):
             lost[osd.id] = host.name
+    proven = frozenset(successes)
+    if _are_few(Counter(wanted[osd] for osd in lost), successes):
+        return CanaryResults(wanted=wanted, proven=proven, lost=(), tolerated=tuple(sorted(lost)))
     hosts = context.view.hosts
-    return CanaryResults(
-        wanted=wanted,
-        proven=frozenset(proven),
-        lost=tuple((osd, hosts[name]) for osd, name in sorted(lost.items())),
+    lost_with_hosts = tuple((osd, hosts[name]) for osd, name in sorted(lost.items()))
+    return CanaryResults(wanted=wanted, proven=proven, lost=lost_with_hosts)
+
+
+def _was_down_before_setup(osd: Osd, daemon: Daemon) -> bool:
+    """Return whether the OSD went down before we last changed its files. False if unknown."""
+    if osd.down_since is None or daemon.changed_at is None:
+        return False
+    return osd.down_since < daemon.changed_at - _CLOCK_MARGIN_SECONDS
+
+
+def _are_few(losses: Counter[str], successes: Counter[str]) -> bool:
+    """Return whether the losses are few. Both arguments count OSDs by their startup options."""
+    return losses.total() <= MOST_TOLERATED_LOSSES and all(
+        successes[options] >= SUCCESSES_FOR_A_LOSS * count for options, count in losses.items()
     )

@@ -83,7 +83,7 @@ def plan_round(
         # `policy.asked` is false if the ok-to-stop check is skipped for this cluster.
         next=replace(restarts, waiting=tuple(remaining)) if policy.asked else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
-        notices=(reason,) if batch.osds and remaining else (),
+        notices=(*((reason,) if batch.osds and remaining else ()), *canaries.notices()),
     )
 
 

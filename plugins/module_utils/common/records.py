@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -44,6 +45,15 @@ class SetupRecord:
         If the hash is unchanged, the stored settings are kept.
         """
         return self.described if text == self.text else settings_by_hash.get(text, {})
+
+    def unit_changed_at(self) -> float | None:
+        """Return when our files for systemd last changed, as a Unix time, or None."""
+        times = []
+        for path in self.files:
+            if "/systemd/" in path:
+                with suppress(OSError):
+                    times.append(Path(path).stat().st_mtime)
+        return max(times, default=None)
 
     def drifted(self) -> list[str]:
         """Describe each file that has changed or disappeared since we wrote it."""

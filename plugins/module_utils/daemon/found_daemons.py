@@ -86,6 +86,7 @@ class Mon(Daemon):
 @dataclass
 class Osd(Daemon):
     key_digest: str = ""
+    changed_at: float | None = None
     grown: bool = False
     growth_error: str = ""
 
@@ -264,6 +265,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         daemon.fsid, daemon.osd_uuid = _read_text(folder / "ceph_fsid"), _read_text(folder / "fsid")
         key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{daemon_id}")
         daemon.key_digest = owned.digest(key) if key else ""
+        daemon.changed_at = record.unit_changed_at()
         daemon.grown, daemon.growth_error = osd_sizes.compare(daemon_id)
     return daemon
 

@@ -1,0 +1,75 @@
+"""Dead disks do not stop the restarts of a large cluster, but settings that break OSDs do."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import DaemonType, Osd
+from orchestrator.planning.osds import osds
+from tests.fakes import facts
+from tests.fakes.osds import stoppable
+
+CHANGED_AT = 1_800_000_000.0
+TRIED = {"record": "old.net", "drifted": ("x.conf: changed",), "changed_at": CHANGED_AT}
+
+
+def plan_with(successes, losses, down_since=None, **of_the_lost):
+    """Plan while osd.0 awaits its restart, and store-c has more OSDs that are up or down."""
+    gathered = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, record="old.net")
+    for name in ("store-b", "store-c"):
+        gathered = facts.with_daemon(gathered, name, DaemonType.OSD, record="old.net")
+    host, in_map = gathered.hosts["store-c"], list(gathered.cluster.osds)
+    daemons = list(host.daemons)
+    for number in range(3, 3 + successes + losses):
+        is_up = number < 3 + successes
+        state = {} if is_up else {"active": "failed", **of_the_lost}
+        daemons.append(replace(facts.osd(number, host), **state))
+        since = None if is_up else down_since
+        in_map.append(Osd(id=number, uuid=facts.uuid(number), up=is_up, down_since=since))
+    cluster = facts.view(osds=tuple(in_map), ok_to_stop=(stoppable(0),))
+    gathered = facts.changed(gathered, replace(host, daemons=tuple(daemons)), cluster=cluster)
+    return osds.plan_osds(facts.context(gathered))
+
+
+def outcome(plan):
+    restarts = [osd for step in plan.steps for host in step.hosts for osd in host.restarts]
+    codes = {reason.code for reason in (*plan.blocked, *plan.notices)}
+    return restarts, codes & {"OsdNotBack", "OsdLossTolerated"}
+
+
+GOES_ON, STOPS = ([0], {"OsdLossTolerated"}), ([], {"OsdNotBack"})
+
+
+@pytest.mark.parametrize("lost", [{}, TRIED], ids=["died later", "never started"])
+@pytest.mark.parametrize(
+    ("successes", "losses", "expected"),
+    [
+        (0, 1, STOPS),
+        (3, 1, STOPS),
+        (4, 1, GOES_ON),
+        (7, 2, STOPS),
+        (40, 10, GOES_ON),
+        (100, 11, STOPS),
+    ],
+)
+def test_few_losses_among_many_successes_are_tolerated(successes, losses, expected, lost):
+    assert outcome(plan_with(successes, losses, **lost)) == expected
+
+
+def test_the_tolerated_osds_are_named():
+    notices = plan_with(8, 2).notices
+    (text,) = (notice.message for notice in notices if notice.code == "OsdLossTolerated")
+    assert text.startswith("not up: osd.11, osd.12. The restarts go on")
+
+
+@pytest.mark.parametrize(
+    ("down_since", "expected"),
+    [
+        (CHANGED_AT - 86400, ([0], set())),
+        (CHANGED_AT - 60, STOPS),  # the clocks of host and mon may differ
+        (CHANGED_AT + 1, STOPS),
+        (None, STOPS),
+    ],
+)
+def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
+    assert outcome(plan_with(0, 1, down_since, **TRIED)) == expected
