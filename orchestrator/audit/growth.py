@@ -79,7 +79,8 @@ def _of_osds(
     has_classes = bool(earlier.used_by_class) and all(
         osd.device_class in today.used_by_class for osd in measured
     )
-    for name, group in grouped(measured, lambda osd: osd.device_class * has_classes).items():
+    groups = grouped(measured, lambda osd: osd.device_class if has_classes else "")
+    for name, group in groups.items():
         gain = today.used - earlier.used
         if has_classes:
             gain = today.used_by_class[name] - earlier.used_by_class.get(name, 0)

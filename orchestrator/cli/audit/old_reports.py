@@ -56,7 +56,7 @@ def _health(health: Json) -> Json:
 
 
 def _osd_map(osd_map: Json, rules: list[Json], pg_map: Json) -> Json:
-    defaults = {
+    defaults: Json = {
         "flags_set": [flag for flag in osd_map.get("flags", "").split(",") if flag],
         "full_ratio": pg_map.get("full_ratio"),
         "nearfull_ratio": pg_map.get("near_full_ratio"),

@@ -90,7 +90,8 @@ class Losses:
         `only_overfull`, it is also forecast for each that may be the worst of its type. `limit` is
         the maximum number of forecasts for each type.
         """
-        crush, losses = self._maps.crush, []
+        crush = self._maps.crush
+        losses: list[dict[str, Any]] = []
         for level in levels:
             loss_by_item = {
                 item: {"name": name, **self._damage(set(crush.osds_in(item)))}
