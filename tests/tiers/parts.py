@@ -76,7 +76,7 @@ SHARED = {
     "small": {
         **_in(
             "e2e/small",
-            backups="backups",
+            backups="backups next_start",
             buckets="bucket_options buckets notifications repeated_commands",
             mirroring="mirror_daemons mirroring mirroring_faults",
             nfs="nfs",
@@ -164,7 +164,7 @@ ALONE = {
         [
             *files("integration", "key_stores sops"),
             *files("integration/apiserver", "validate"),
-            *files("integration/apiserver", "indirect_deletions"),
+            *files("integration/apiserver", "indirect_deletions next_pods"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),
             *files("kubernetes", "service_monitors services_play spare_osds"),
             *files("packaging", "collection floors readme sanity"),
