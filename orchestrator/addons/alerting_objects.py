@@ -10,7 +10,7 @@ from typing import Any
 from orchestrator.addons import alerts, probe
 from orchestrator.addons.probe import Target
 from orchestrator.kinds.object_stores.rgw import addresses
-from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
+from orchestrator.model.formats.raw import Raw, items_at, mapping_at, text_at, value_at
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.options import config_hashes
 from orchestrator.shared import kube_objects
@@ -49,7 +49,7 @@ def _is_starting_or_leaving(deployment: Raw) -> bool:
     """Return whether a Deployment is being deleted, or may still wait for its first pod."""
     if text_at(deployment, "metadata", "deletionTimestamp"):
         return True
-    conditions = value_at(deployment, "status", "conditions") or ()
+    conditions = items_at(mapping_at(deployment, "status"), "conditions", dict)
     reasons = {condition.get("reason") for condition in conditions}
     has_settled = bool(reasons & {"NewReplicaSetAvailable", "ProgressDeadlineExceeded"})
     return value_at(deployment, "metadata", "generation") == 1 and not has_settled
@@ -62,9 +62,13 @@ def _selects(service: Raw, pod_labels: Raw) -> bool:
 
 def _url(service: Raw) -> str:
     """Return the URL at which clients use a Service, or "" if it is not for clients."""
-    ports = {port.get("name"): port["port"] for port in value_at(service, "spec", "ports") or ()}
+    ports = {port.get("name"): port["port"] for port in _ports(service)}
     scheme = next((name for name in ("http", "https", "nfs") if name in ports), "")
     return addresses.url(scheme, _address(service), ports[scheme]) if scheme else ""
+
+
+def _ports(service: Raw) -> Sequence[Raw]:
+    return items_at(mapping_at(service, "spec"), "ports", dict)
 
 
 def _address(service: Raw) -> str:
@@ -77,7 +81,7 @@ def _mgr_urls(services: Sequence[Raw]) -> list[str]:
     return [
         addresses.url("http", _address(service), port["port"])
         for service in services
-        for port in value_at(service, "spec", "ports") or ()
+        for port in _ports(service)
         if port.get("name") == "http-metrics"
     ]
 

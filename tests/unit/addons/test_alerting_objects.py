@@ -1,0 +1,49 @@
+"""Which Deployments the probe exporter watches in Kubernetes, and at which address."""
+
+import pytest
+
+from orchestrator.addons import alerting_objects
+from orchestrator.addons.probe import Target
+
+PODS = {"app": "rook-ceph-nfs", "ceph_nfs": "files", "ceph_daemon_id": "files-a"}
+
+
+def deployment(generation=1, reason="NewReplicaSetAvailable", **metadata):
+    return {
+        "metadata": {"generation": generation, **metadata},
+        "spec": {"template": {"metadata": {"labels": PODS}}},
+        "status": {"conditions": [{"type": "Progressing", "reason": reason}]},
+    }
+
+
+def service(cluster_ip, selector=PODS):
+    ports = [{"name": "nfs-metrics", "port": 9587}, {"name": "nfs", "port": 2049}]
+    spec = {"clusterIP": cluster_ip, "selector": selector, "ports": ports}
+    return {"metadata": {"name": "nfs-a", "namespace": "ns"}, "spec": spec}
+
+
+@pytest.mark.parametrize(
+    ("services", "url"),
+    [
+        ([service("10.0.0.1")], "nfs://10.0.0.1:2049"),
+        ([service("fd00::1")], "nfs://[fd00::1]:2049"),
+        ([service("None")], "nfs://nfs-a.ns.svc:2049"),
+        ([service("10.0.0.2", {**PODS, "ceph_daemon_id": "files-b"})], ""),
+    ],
+)
+def test_a_server_is_probed_at_its_service(services, url):
+    targets = list(alerting_objects.probe_targets([deployment()], services))
+    assert targets == [Target(service="nfs.files", daemon="nfs.files-a", url=url)]
+
+
+@pytest.mark.parametrize(
+    ("workload", "count"),
+    [
+        (deployment(reason="ReplicaSetUpdated"), 0),
+        (deployment(reason="ProgressDeadlineExceeded"), 1),
+        (deployment(generation=2, reason="ReplicaSetUpdated"), 1),
+        (deployment(deletionTimestamp="2026-01-01T00:00:00Z"), 0),
+    ],
+)
+def test_only_the_first_start_and_the_deletion_are_not_watched(workload, count):
+    assert len(list(alerting_objects.probe_targets([workload], []))) == count
