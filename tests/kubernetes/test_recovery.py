@@ -192,10 +192,12 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     before = footprint.folders(lab, "mon-*")
     said = orchestrator(built, f"{line} --check", (10,))
     assert "restore  ConfigMap rook-config-override" in said
-    assert (footprint.folders(lab, "mon-*"), built.names("services,secrets")) == (before, [])
+    of_cluster = "app!=rook-ceph-operator"
+    assert footprint.folders(lab, "mon-*") == before
+    assert built.names("services,secrets", of_cluster) == []
 
     old_copies = copies(lab, lab.nodes[1])
-    kill_when(built, f"{line} --yes", lambda: built.names("services"))
+    kill_when(built, f"{line} --yes", lambda: built.names("services", of_cluster))
     kill_when(built, f"{line} --yes", lambda: copies(lab, lab.nodes[1]) != old_copies)
     said = orchestrator(built, f"{line} --yes")
     assert new_key not in said
