@@ -17,7 +17,7 @@ from orchestrator.planning.daemons import deleted_pvcs, mon_release, readiness
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.location import unreachable_host_reasons
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
-from orchestrator.planning.mons import failover_notices, mon_pvcs, mon_stores, mons
+from orchestrator.planning.mons import failover_notices, mon_members, mon_pvcs, mon_stores, mons
 from orchestrator.planning.options import full_ratios, mutes, resources
 from orchestrator.planning.osds import (
     early_starts,
@@ -177,12 +177,12 @@ def report_daemons(inputs: Inputs, context: Context) -> Proposal:
 def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that create, start, restart and remove OSDs."""
     osd_plan, devices = osds.plan_osds(context), context.disk_inventory.devices
+    present_mons = mon_members.members(context.view)
+    osd_steps = early_starts.with_starts_first(osd_plan.steps, context, present_mons)
     return Proposal(
         steps=(
             *osd_plan.claims,
-            *autoscaler.with_pause(
-                early_starts.with_starts_first(osd_plan.steps, context), context.view
-            ),
+            *autoscaler.with_pause(osd_steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),
             *bootstrap_users.steps(context, osd_plan.steps),

@@ -10,16 +10,17 @@ from dataclasses import replace
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import HostName
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Action, Change, OsdStep
+from orchestrator.model.plan import Action, Change, OsdStep, PlacedMon
 from orchestrator.planning.context import Context
-from orchestrator.planning.mons import mon_members
 
 
 def is_osd_start(change: Change) -> bool:
     return change.action is Action.START and change.subject.noun is DaemonType.OSD
 
 
-def with_starts_first(steps: Sequence[OsdStep], context: Context) -> tuple[OsdStep, ...]:
+def with_starts_first(
+    steps: Sequence[OsdStep], context: Context, present_mons: tuple[PlacedMon, ...]
+) -> tuple[OsdStep, ...]:
     """Return the OSD steps, with the starts in an early step if the monmap is going to change.
 
     Kubernetes starts a stopped pod by itself, so this is only for hosts.
@@ -27,18 +28,17 @@ def with_starts_first(steps: Sequence[OsdStep], context: Context) -> tuple[OsdSt
     view = context.view
     if view.cluster is None or view.platform.places_daemons:
         return tuple(steps)
-    if {mon.name for mon in view.cluster.mons} == {mon.name for mon in context.mons}:
+    if {mon.name for mon in present_mons} == {mon.name for mon in context.mons}:
         return tuple(steps)
-    return tuple(part for step in steps for part in _split(step, context))
+    return tuple(part for step in steps for part in _split(step, present_mons))
 
 
-def _split(step: OsdStep, context: Context) -> Iterator[OsdStep]:
+def _split(step: OsdStep, present_mons: tuple[PlacedMon, ...]) -> Iterator[OsdStep]:
     """Yield a step for the hosts that only start OSDs, and then a step for the other hosts."""
     busy = {change.host for change in step.changes if not is_osd_start(change)}
     starting = {change.host for change in step.changes} - busy
     if starting:
         # The step writes ceph.conf, which must not name mons that do not exist yet.
-        present_mons = mon_members.members(context.view)
         yield replace(_on_hosts(step, starting), phase=Phase.OSD_STARTS, mons=present_mons)
     if busy:
         yield _on_hosts(step, busy)
