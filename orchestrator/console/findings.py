@@ -133,8 +133,9 @@ def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
 
 
 def _first(lines: Sequence[str], most: int | None) -> list[str]:
-    left = len(lines[most:]) if most else 0
-    return [*lines[:most], *([f"# --all shows {left} more"] if left else [])]
+    """Return the first `most` lines and a count of the rest. With None, return all lines."""
+    hidden_count = len(lines[most:]) if most else 0
+    return [*lines[:most], *([f"# --all shows {hidden_count} more"] if hidden_count else [])]
 
 
 def document(shown: AuditReport) -> dict[str, Any]:

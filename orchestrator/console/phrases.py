@@ -1,4 +1,8 @@
-"""Chooses the wording for steps and changes in text output. JSON output keeps the raw names."""
+"""Chooses the wording for steps and changes in text output. JSON output keeps the raw names.
+
+A change's subject can be a part of something else, which is then in `subject.of`. An example is the
+disk of an OSD.
+"""
 
 from collections.abc import Callable
 

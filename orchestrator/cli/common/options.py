@@ -41,13 +41,15 @@ def _manifest(help_text: str = "", *, required: bool = False) -> Decorator:
         help="A file or folder with the CephCluster or its objects, - for standard input; may be "
         f"given more than once. {help_text}".strip(),
     )
-    deeper = click.option(
+    recursive = click.option(
         "-R", "--recursive", is_flag=True, help="Also read the subfolders of the folders of -f."
     )
-    return lambda command: files(deeper(_with_sources(command)))
+    return lambda command: files(recursive(_with_sources(command)))
 
 
 def _with_sources(command: Callable[..., R]) -> Callable[..., R]:
+    """Wrap a command so that it gets -f and -R as one `Sources`, or None without -f."""
+
     @wraps(command)
     def called(*, manifest: tuple[Path, ...], recursive: bool, **given: Any) -> R:  # noqa: ANN401
         named = Sources(manifest, recursive, given.get("inventories", ()))
@@ -154,7 +156,8 @@ operator_namespace_option = click.option(
 class Target:
     """The cluster that a command works on.
 
-    This is either a manifest with its hosts, or a CephCluster in Kubernetes.
+    This is either a manifest with its hosts, or a CephCluster in Kubernetes. `asked` has the
+    password options. `head_start` is an Ansible process that is already gathering facts.
     """
 
     manifest: Sources | None
@@ -188,6 +191,7 @@ def gathers_facts_early(command: Callable[..., R]) -> Callable[..., R]:
 
     @wraps(command)
     def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
+        # `watching` is the option --watch. `named` is a report file or a host to ask instead.
         is_plain = not (
             target.kubeconfig or target.asked or given.get("watching") or given.get("named")
         )
