@@ -18,7 +18,7 @@ COMPUTED = {
         "pattern": [row[0] for row in packages._FIELDS.values()]
     },
     # A tenant's pattern is only compiled. RE2 applies the device filters of users.
-    "orchestrator/kinds/notifications/rules.py": {"narrow.encode()": []},
+    "orchestrator/kinds/notifications/rules.py": {"with_byte_escapes.encode()": []},
     "orchestrator/model/manifest/checks/key_store_rules.py": {
         "pattern": [row[0] for row in key_store_rules._FORMS.values()]
     },

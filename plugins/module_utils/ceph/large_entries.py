@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 _PART_BYTES = 60_000
 _MOST_BYTES = 64 * 1024
-_INDEX = "ceph-orchestrator/parts"
+_INDEX = "stored_in_parts"
 _DAMAGED = "a part of this entry is missing"
 _PART_KEY = re.compile(r"#[0-9a-f]{12}\.\d+$")
 
