@@ -62,7 +62,9 @@ def test_a_firewall_that_we_do_not_know_fails_too(said):
 def test_the_first_application_gets_a_key_that_old_clients_can_use(tmp_path, capsys):
     disks = {name: [(facts.disk("sdb"), "")] for name in HOSTS}
     (tmp_path / "manifests").mkdir()
-    for path, text in discovery._texts("ceph", {name: {} for name in HOSTS}, {}, disks).items():
+    for path, text in discovery._draft_files(
+        "ceph", {name: {} for name in HOSTS}, {}, disks
+    ).items():
         (tmp_path / path).write_text(text)
 
     found = reading.manifest(Sources((tmp_path / "manifests",)), "", warn=True)
@@ -90,13 +92,13 @@ def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
             "the first run"
         )
     ]
-    texts = discovery._texts("ceph", {}, {}, {}, checks.shared_networks(hosts))
+    texts = discovery._draft_files("ceph", {}, {}, {}, checks.shared_networks(hosts))
     assert "  #     public: [198.51.100.0/24]  # clients" in texts["manifests/cluster.yaml"]
 
 
 def test_each_manifest_points_editors_to_the_schema(orchestrator, monkeypatch, tmp_path):
     disks = {name: [(facts.disk("sdb"), "")] for name in HOSTS}
-    texts = discovery._texts("ceph", {name: {} for name in HOSTS}, {}, disks)
+    texts = discovery._draft_files("ceph", {name: {} for name in HOSTS}, {}, disks)
     monkeypatch.setattr(discovery, "examine", lambda *_: (texts, []))
 
     assert orchestrator("init", *HOSTS, "-o", str(tmp_path / "site")).exit_code == 0
@@ -113,5 +115,7 @@ def test_each_manifest_points_editors_to_the_schema(orchestrator, monkeypatch, t
     ("hosts", "proposed"), [(HOSTS, "store-a, store-b"), (HOSTS[:1], "store-a")]
 )
 def test_two_hosts_are_proposed_for_prometheus(hosts, proposed):
-    texts = discovery._texts("ceph", {host: {} for host in hosts}, {}, dict.fromkeys(hosts, ()))
+    texts = discovery._draft_files(
+        "ceph", {host: {} for host in hosts}, {}, dict.fromkeys(hosts, ())
+    )
     assert f"prometheus-hosts: {proposed}  #" in texts["manifests/cluster.yaml"]
