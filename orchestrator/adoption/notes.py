@@ -21,7 +21,9 @@ def as_markdown(
 ) -> str:
     """Return the text of NOTES.md for an adopted cluster.
 
-    The first entry of `documents` must be the CephCluster.
+    - `documents`: the generated manifests. The first one must be the CephCluster.
+    - `left_out`: one note for each resource that got no manifest, with the reason
+    - `variables`: the names of the ceph-ansible variables that the notes should comment on
     """
     sections = {
         "Not managed": [*left_out, *_unmanaged(facts, documents)],
@@ -44,7 +46,8 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
     services = {f"{types.get(document.kind)}.{document.name}" for document in documents}
     described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
-        # `kept` is true for mons, mgrs and OSDs, which the CephCluster itself describes.
+        # `type.about` has the fixed properties of a daemon type. Its `kept` is true for mons, mgrs
+        # and OSDs, which the CephCluster itself describes.
         others = (daemon.name for daemon in host.daemons if not daemon.type.about.kept)
         if names := [
             *(name for name in others if name not in described),
@@ -82,9 +85,11 @@ def _disks(facts: Facts) -> Iterator[str]:
             yield (f"{join_limited(osds)}: names and sizes of the volumes for database and WAL")
 
 
-def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
-    """Yield the Ceph options that the CephCluster `main` does not list, and why."""
-    in_manifest = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
+def _options(facts: Facts, cluster: Cluster, cluster_manifest: Document) -> Iterator[str]:
+    """Yield the Ceph options that the CephCluster manifest does not list, and why."""
+    in_manifest = {
+        name for options in cluster_manifest.spec.get("cephConfig", {}).values() for name in options
+    }
     names_by_reason: dict[str, list[str]] = {}
     for option in file_options.options_in_files(facts):
         if option.name not in in_manifest:

@@ -74,6 +74,7 @@ class Checklist:
 
     @property
     def awaited(self) -> list[str]:
+        """The labels of the changes that have begun and are not done yet."""
         # Copy, because another thread may modify the dict.
         return [name for name, _ in tuple(self._unfinished_lines)]
 
@@ -85,7 +86,11 @@ class Checklist:
         self.time_left = self._estimate(plan, step)
 
     def after_task(self, task: Progress) -> Iterator[str]:
-        """Mark new daemons as done once they are up, because their playbook may run much longer."""
+        """Mark new daemons as done once they are up, because their playbook may run much longer.
+
+        `task.ready` has the daemons that the task saw ready; for an OSD, the value is its device.
+        PREPARE creates OSDs on a disk, and that disk is the parent (`of`) of the change's subject.
+        """
         up = {*(Subject(DaemonType.MON, name) for name in task.quorum), *task.ready}
         if not up:
             return
@@ -99,7 +104,7 @@ class Checklist:
                     yield from self._mark_done(line, osds)
 
     def after_round(self, result: Result) -> Iterator[str]:
-        """Yield a text for each line that the result proves to be done."""
+        """Yield a text for each change that the facts after a playbook prove to be done."""
         for line in self._unfinished_lines.values():
             line.applied |= line.step is result.step and not result.failed
         if result.facts is None or not self._unfinished_lines:
@@ -110,9 +115,9 @@ class Checklist:
         queued = {name for names in _queues(plan).values() for name in names}
         self.time_left = self.time_left if queued else ""
         blocked = {reason.subject for reason in plan.blocked if reason.subject}
-        unfinished = {*blocked, *(change.subject for change in self._changes(plan))}
+        unfinished_subjects = {*blocked, *(change.subject for change in self._changes(plan))}
         # `lineage` has a subject and everything that it is part of, such as the pool of a quota.
-        touched = {whole for subject in unfinished for whole in subject.lineage}
+        touched = {whole for subject in unfinished_subjects for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
         for key, line in tuple(self._unfinished_lines.items()):
             subject, daemons = line.change.subject, _daemons(line, osds)
@@ -132,7 +137,10 @@ class Checklist:
                 yield from self._mark_done(line, daemons)
 
     def _mark_done(self, line: _Line, daemons: list[Subject]) -> Iterator[str]:
-        """Count the change as done, and yield its line. In a large run, `summary` reports it."""
+        """Count the change as done, and yield its line. In a large run, `summary` reports it.
+
+        `daemons` are those that had to serve first. `change.differs` lists the changed settings.
+        """
         change = line.change
         del self._unfinished_lines[_key(change)]
         self.done += 1
@@ -142,7 +150,8 @@ class Checklist:
         name, words = label(change), [_participle(line.verb)]
         if change.differs:
             text, first = deltas.text(change.differs), change.differs[0].label
-            is_named = name.endswith(f"/{first}")  # as an option is
+            # The label of an option already ends with the setting's name, so do not repeat it.
+            is_named = name.endswith(f"/{first}")
             words[0] += f" ({text.removeprefix(f'{first} ') if is_named else text})"
         elif change.action in {Action.REPAIR, Action.SET, Action.RELEASE} and not daemons:
             words[0] += f" ({change.reason})"
@@ -155,6 +164,7 @@ class Checklist:
         yield f"{self._position} {name}: {', '.join(words)}"
 
     def _changes(self, plan: Plan) -> list[Change]:
+        """Return the changes to show, with those that wait for another daemon (`plan.later`)."""
         by_step = (phrases.shown_changes(step, verbose=self._verbose) for step in plan.steps)
         return [*(change for changes in by_step for change in changes), *plan.later]
 
@@ -162,28 +172,39 @@ class Checklist:
         """Update `total`: the changes that are done, begun or planned, and the queued restarts."""
         changes = (*(line.change for line in self._unfinished_lines.values()), *self._changes(plan))
         queued = {name for names in _queues(plan).values() for name in names}
-        unlisted = queued - {change.subject for change in changes}
-        self.total = self.done + len(set(map(_key, changes))) + len(unlisted)
+        queued_without_change = queued - {change.subject for change in changes}
+        self.total = self.done + len(set(map(_key, changes))) + len(queued_without_change)
 
     def _estimate(self, plan: Plan, step: Step) -> str:
-        """Estimate the time left for rolling restarts, from this run or the last upgrade."""
+        """Estimate the time left for rolling restarts, from this run or the last upgrade.
+
+        An upgrade has one part for each daemon type, and `last_time` is how long that part took in
+        the last upgrade. `_first_batches` has, for each type, the time and the length of the queue
+        when its first restart of this run began.
+        """
         parts = plan.upgrade.parts if plan.upgrade else ()
         for kind, queue in _queues(plan).items():
             if any(change.subject in queue for change in step.changes):
-                began, queued = self._first_batches.setdefault(kind, (self._clock(), len(queue)))
-                seconds, daemons = self._clock() - began, queued - len(queue)
-                last = next((part.last_time for part in parts if part.type is kind), None)
-                if last and daemons <= 0:
-                    seconds, daemons = last.seconds, last.daemons
-                if daemons > 0:
-                    left = duration_text(seconds / daemons * len(queue))
+                began, initial_queue_length = self._first_batches.setdefault(
+                    kind, (self._clock(), len(queue))
+                )
+                seconds, finished_count = self._clock() - began, initial_queue_length - len(queue)
+                last_upgrade = next((part.last_time for part in parts if part.type is kind), None)
+                if last_upgrade and finished_count <= 0:
+                    seconds, finished_count = last_upgrade.seconds, last_upgrade.daemons
+                if finished_count > 0:
+                    left = duration_text(seconds / finished_count * len(queue))
                     return f"about {left} left for the {kind} daemons"
         return ""
 
 
 def label(change: Change) -> str:
-    placed = change.host and change.subject != Subject(Noun.HOST, change.host)
-    return f"{phrases.subject(change)} on {change.host}" if placed else phrases.subject(change)
+    needs_host_name = change.host and change.subject != Subject(Noun.HOST, change.host)
+    return (
+        f"{phrases.subject(change)} on {change.host}"
+        if needs_host_name
+        else phrases.subject(change)
+    )
 
 
 def _was_compared(line: _Line, plan: Plan) -> bool:
@@ -191,6 +212,9 @@ def _was_compared(line: _Line, plan: Plan) -> bool:
 
     Only then does the change's absence from the plan prove that a failed playbook applied it. A
     change can also be absent because the plan is blocked.
+
+    So the plan may only have blockers that cannot hide this change. For an OSD, these are problems
+    of other hosts. For a pool or a client, they are waits for daemons, which neither needs.
     """
     change, kind = line.change, type(line.step)
     causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]

@@ -66,7 +66,11 @@ def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
 
 
 def _expiries_in_pods(facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield the Secret and the expiry time that were noted when a store's pods last started."""
+    """Yield the Secret and the expiry time that were noted when a store's pods last started.
+
+    `facts.requests.certificates` has these notes. A store is skipped if it has ready pods, but no
+    Secret is known whose certificate they serve (`served_secret`).
+    """
     gateways = {gateway.id: gateway for _, gateway in facts.daemons(DaemonType.RGW)}
     for store, note in facts.requests.certificates.items():
         gateway = gateways.get(pod_gateway_id(store))
@@ -79,7 +83,10 @@ def _served_by_dashboard(facts: Facts) -> str:
 
 
 def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
-    """Return the references to the certificate and to its private key in the Secret `name`."""
+    """Return the references to the certificate and to its private key in the Secret `name`.
+
+    A Secret either has both in the one key `cert`, or has them in `tls.crt` and `tls.key`.
+    """
     if any("cert" in host.secrets.get(name, ()) for host in facts.hosts.values()):
         return SecretKey(name=name, key="cert"), SecretKey(name=name, key="cert")
     return SecretKey(name=name, key="tls.crt"), SecretKey(name=name, key="tls.key")
@@ -133,7 +140,7 @@ def lost_names(
 ) -> Iterator[Reason]:
     """Yield a blocker if the Secret's certificate lacks a name that is `served` now.
 
-    The user can allow this by listing the names in an annotation (`confirmed`).
+    The admin can allow this by listing the names in an annotation (`confirmed`).
     """
     new = by_secret(facts).get(secret)
     if new is None or new.problem:

@@ -3,6 +3,12 @@
 A planner proposes steps for one topic, and cannot see the steps of other planners. The steps are
 sorted by phase (`model/phases.py`). Then passes revise the whole plan; one of them is the gate,
 which postpones steps that would stop a daemon at an unsafe time. No argument is modified.
+
+`Memory` is the state of the current run. Its `mode` is None for a normal run, or else names a
+special task. The mode `Resources` plans only pools and the other resources, for the operator.
+
+`inputs.views` has the facts for different sets of hosts: `inventory` has all hosts, and `usable`
+treats those that hold another cluster as unreachable.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -95,24 +101,28 @@ PLANNERS: tuple[Planner, ...] = (
 def _planners_and_passes(
     objects: Objects, memory: Memory
 ) -> tuple[Sequence[Planner], Sequence[Pass]]:
-    """Return the planners and passes for this run's task. No pass after the gate changes a step."""
+    """Return the planners and passes for this run's task. No pass after the gate changes a step.
+
+    `budgets.propose` updates the PodDisruptionBudgets, unless the operator does that in a loop of
+    its own (`has_budget_loop`).
+    """
 
     def drop_failed_steps(plan: Plan, _inputs: Inputs) -> Plan:
         return skipped_steps.drop_failed_steps(plan, memory.given_up)
 
-    admit = (drop_failed_steps, gate.admit)
+    final_checks = (drop_failed_steps, gate.admit)
     if isinstance(memory.mode, Resources):
         resources = partial(all_resources.propose_resources_only, deleted=memory.mode.deleted)
-        return (resources,), (_list_moves, *admit, _explain_delayed_resources)
+        return (resources,), (_list_moves, *final_checks, _explain_delayed_resources)
     if objects.cluster.deleting:
-        return (location.propose, deletion_order.propose), admit
+        return (location.propose, deletion_order.propose), final_checks
     if memory.mode:
-        return _planners_of_task(memory.mode, objects), admit
+        return _planners_of_task(memory.mode, objects), final_checks
     passes = (
         joined_steps.choose_playbooks,
         consequences.forecast_moves,
         throttle.throttle_moves,
-        *admit,
+        *final_checks,
         _explain_waiting,
     )
     return PLANNERS if memory.has_budget_loop else (*PLANNERS, budgets.propose), passes
@@ -184,7 +194,11 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
 
 
 def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
-    """Return whether the operator must postpone pools and other resources: Ceph is not ready."""
+    """Return whether the operator must postpone pools and other resources: Ceph is not ready.
+
+    Either there is no quorum, or the mons formed one with empty ("blank") stores, or stretch mode
+    must be set up first.
+    """
     is_stretching = objects.children and stretch.blocks_resources(objects.cluster.spec, facts)
     return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or bool(is_stretching)
 
@@ -229,7 +243,8 @@ def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
 def _plan_without_failing_resources(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
     """Find the resources that make a planner raise, and return a plan that lists them as blocked.
 
-    Returns None if no resource is the cause.
+    Returns None if no resource is the cause. Tenant kinds are those that may be in another
+    namespace than the CephCluster; they are tried after the admin's own resources.
     """
     deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
     resources = (*objects.children, *deleted)
@@ -245,14 +260,14 @@ def _plan_without_failing_resources(objects: Objects, facts: Facts, memory: Memo
             replace(objects, children=chosen_children), facts, replace(memory, mode=mode)
         )
 
-    admins_first = sorted(resources, key=lambda child: child.key.kind in tenant_kinds)
+    tenant_kinds_last = sorted(resources, key=lambda child: child.key.kind in tenant_kinds)
     reasons = {
         child.key: Reason(
             code="ObjectNotReady",
             message=f"{child.key}: {defects.describe(error)}",
             object=child.key,
         )
-        for child, error in defects.find_culprits(admins_first, plan_only)
+        for child, error in defects.find_culprits(tenant_kinds_last, plan_only)
     }
     if not reasons:
         return None

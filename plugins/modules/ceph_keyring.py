@@ -122,7 +122,8 @@ _EVERYBODY = 0o007
 def wanted_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the keyring files with their desired content.
 
-    A file that already has the right key is not changed.
+    A file that already has the right key is not changed. A keyring that existed when the host was
+    adopted (`as_found.had_keyring`) keeps its mode and owner (`keep`).
     """
     return [_keyring_file(entry) for entry in entries if entry["state"] == "present"]
 
@@ -144,7 +145,7 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
     """Return the keyring files of applications, with their desired content.
 
     One file may contain several Ceph users. The file's owner may be the application's
-    system account.
+    system account. An existing file keeps its mode and owner, unless other users have access to it.
     """
     files: dict[str, managed_file.ManagedFile] = {}
     for entry in entries:
@@ -201,7 +202,8 @@ def paths_to_remove(entries: list[dict[str, Any]]) -> list[str]:
     """List the paths of the keyring files to remove.
 
     The backup of the original keyrings is not listed, because a rerun of this task needs it.
-    The backup is removed later, together with the service.
+    The backup is removed later, together with the service. A keyring that existed when the host
+    was adopted is never removed.
     """
     preserved = {file.path for file in keyrings_to_restore(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]
@@ -223,7 +225,7 @@ def _update_keyrings(
     entries: list[dict[str, Any]], *, noted: bool, check: bool
 ) -> dict[str, list[Any]]:
     """Write and remove keyrings of daemons or, with `noted`, of applications. List the changes."""
-    records = managed_file.outdated_files(record_files(entries))
+    backups = managed_file.outdated_files(record_files(entries))
     if noted:
         all_files = application_keyrings(entries)
         # An application's keyring is deleted when its last user is removed.
@@ -237,8 +239,8 @@ def _update_keyrings(
     if not check:
         if noted:
             client_keyrings.record_paths(file.path for file in files)
-        apply([*records, *changes], removals, _SHARED_FOLDER_MODE if noted else _FOLDER_MODE)
-    written = [file.path for file in (*records, *changes)]
+        apply([*backups, *changes], removals, _SHARED_FOLDER_MODE if noted else _FOLDER_MODE)
+    written = [file.path for file in (*backups, *changes)]
     return {"written": written, "rekeyed": rekeyed, "removed": removals, "diff": diff}
 
 

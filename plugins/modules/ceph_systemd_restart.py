@@ -1,4 +1,4 @@
-"""Restarts daemons whose description has not changed."""
+"""Restarts daemons without changing their configuration."""
 
 from __future__ import annotations
 

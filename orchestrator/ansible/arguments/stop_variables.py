@@ -10,7 +10,7 @@ from orchestrator.shared.removal_arguments import DaemonName
 
 
 class OkToStopVariables(TypedDict, total=False):
-    """The daemons for which Ceph's ok-to-stop is checked right before they restart."""
+    """The daemons that may restart only if an ok-to-stop check ("consent") passes right before."""
 
     mon_need_consent: list[str]
     osd_restarts_need_consent: bool
@@ -18,14 +18,21 @@ class OkToStopVariables(TypedDict, total=False):
 
 
 class AbsentVariables(TypedDict):
-    """The mons to remove from the monmap and the users to delete, before the daemons stop."""
+    """The mons to remove from the monmap (`mon_unmapped`), and the mgrs' Ceph users to delete.
+
+    Both are removed before the daemons stop.
+    """
 
     mon_unmapped: list[str]
     mgr_removed_users: list[str]
 
 
 class CleanupVariables(TypedDict):
-    """What the deletion of a cluster removes from one host."""
+    """What the deletion of a cluster removes from one host.
+
+    `cleanup_devices` has devices that hold OSDs. `cleanup_osds` has the uuids of OSDs on logical
+    volumes.
+    """
 
     cleanup_services: list[str]
     cleanup_daemons: list[DaemonName]

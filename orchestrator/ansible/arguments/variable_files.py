@@ -12,6 +12,7 @@ from typing import Any
 import yaml
 
 Overlay = Mapping[str, Any]
+"""The inventory that we generate for one run, also called the run's extra inventory."""
 
 PYTHONS = (
     "/usr/bin/python3",
@@ -25,6 +26,7 @@ By default, Ansible would take the newest Python on the host. But our modules ne
 """
 
 SHELL = "ceph_orchestrator.ceph.quick_sh"
+"""Our Ansible shell plugin. It works like `sh`, but starts Python modules faster."""
 
 
 def write_variables(
@@ -92,8 +94,8 @@ def playbook_options(limit: Sequence[str] | None, limit_file: Path, *, check: bo
 
     The host list for `--limit` is written to the given file, because it may have a thousand names.
     """
-    words = ["--check", "--diff"] if check else []
+    options = ["--check", "--diff"] if check else []
     if limit is not None:
         limit_file.write_text("\n".join(limit) + "\n")
-        words += ["--limit", f"@{limit_file}"]
-    return words
+        options += ["--limit", f"@{limit_file}"]
+    return options

@@ -1,4 +1,17 @@
-"""The entry for ObjectBucketClaim in the table of kinds."""
+"""The entries for ObjectBucketClaim and ObjectBucket in the table of resource kinds.
+
+The fields of `Kind` whose names do not explain them:
+
+- `opened`: the paths in the spec where the API server keeps unknown fields; "" is the whole spec
+- `effects`: the fields that have an effect `everywhere`, or only in Kubernetes (`in_pods`)
+- `phases`: maps our usual values of `status.phase` to the names that this kind uses
+- `lasting_phase`: once an object has this phase, only its deletion changes it
+- `companions`: related kinds that only the operator writes
+- `context`: reads the other objects that a claim depends on, such as its StorageClass
+- `made`: lists the claims that we created
+- `called`: returns the name under which we know a claim in Ceph
+- `refers_to`: returns the object store that a claim depends on
+"""
 
 from orchestrator.kinds.buckets import access, context, names, planning, removal, rules
 from orchestrator.kinds.buckets.spec import ClaimSpec, ClaimStatus, ObjectBucketSpec

@@ -3,7 +3,12 @@
 Applications get these values as seven variables. In Kubernetes, a Secret and a
 ConfigMap hold the variables. On hosts, a file holds them.
 
-A `Binding` is what we have stored about the claim: its store, bucket, S3 user and address.
+A `Binding` is what we have stored about the claim: its store, bucket, S3 user and address. Its
+`file` is the digest that the file on hosts should have. `granted` means that the bucket existed
+before the claim, and `own_user` is false if the claim names its S3 user in `bucketOwner`.
+
+`context_of(claim)` has what was read from Kubernetes for the claim: its StorageClass, ConfigMap and
+ObjectBucket, and whether its Secret has keys.
 """
 
 import re
@@ -20,6 +25,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 
 HOSTS = "ceph-orchestrator/credentials-hosts"
+"""The annotation of a claim that lists the hosts that get its file."""
 FOLDER = "/etc/ceph/buckets"
 
 

@@ -4,7 +4,11 @@ To move a daemon, we first start a second daemon with the same id on the new hos
 works because two mirror daemons may use the same key at the same time.
 
 A daemon's `record` is the hash of the configuration that we deployed it with. It is empty for a
-foreign daemon, which somebody else has set up.
+foreign daemon, which somebody else has set up. `describe(...)` computes such a hash, whereas the
+field `describe` of a `DaemonSet` returns a daemon's whole input for its Ansible role.
+
+`kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
+entry in Ceph's service map.
 """
 
 from collections.abc import Mapping
@@ -80,6 +84,7 @@ def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str,
 def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan:
     """Plan one Deployment whose replicas share a key, as in Rook."""
     ids = daemon_ids(kind, 1)
+    # The 0 is the number of daemons that must keep running while nodes are drained.
     owner = {**pod_daemons.describe_owner(child, child.spec, 0), "replicas": child.spec.daemons}
     wanted = DaemonSet(
         type=kind,

@@ -1,6 +1,10 @@
 """Finds the mirroring peers that a manifest names.
 
 The tokens of the peers are in Secrets. A plan contains only digests of the tokens.
+
+A `Target` is a mirrored pool, RADOS namespace or filesystem. Its `record(facts)` is what we have
+stored about it, including the peers whose tokens we have imported. Its `state(facts)` is what Ceph
+reports now; `lost_peers` there has the Secret names of imported peers that Ceph no longer has.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -88,7 +92,7 @@ def missing_tokens(
 ) -> Iterator[Reason]:
     """Yield a reason for each peer whose token is missing.
 
-    Skip peers that Ceph has already imported, because they no longer need their Secret.
+    Skip peers that we have imported and Ceph still has, because they no longer need their Secret.
     """
     imported = {peer.secret for peer in target.record(facts).peers}
     working = imported - set(target.state(facts).lost_peers)
@@ -98,6 +102,10 @@ def missing_tokens(
 
 
 def _missing(subject: str, name: str, facts: Facts) -> Reason:
+    """Report that the Secret `name` is unreadable, or else that it or its token is missing.
+
+    A missing token is transient in Kubernetes, where the Secret may still be created.
+    """
     where = facts.platform.place_of_secrets("the cluster's namespace")
     text = f"{subject}: {where} has no Secret {name} with the key `token`. Copy it from the peer"
     return unreadable_secrets.refusal(name, subject, facts) or Reason(

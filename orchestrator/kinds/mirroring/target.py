@@ -29,10 +29,12 @@ class Target:
 
     @property
     def subject(self) -> Subject:
+        """How plans and messages name the mirroring of this target."""
         return self.thing.part("mirroring")
 
     @property
     def thing(self) -> Subject:
+        """How plans and messages name the pool, RADOS namespace or filesystem itself."""
         parent = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
         return Subject(Noun.NAMESPACE, self.namespace, parent) if self.namespace else parent
 
@@ -52,5 +54,6 @@ class Target:
         return next((parent.id for parent in listed or () if parent.name == self.name), None)
 
     def state(self, facts: Facts) -> Mirrored:
+        """Return the mirroring state that Ceph reports for this target now."""
         mirrored = facts.cluster.mirroring.get(self.key) if facts.cluster else None
         return mirrored or Mirrored(error="Ceph did not tell")

@@ -1,4 +1,8 @@
-"""Reads from the stored requests which OSDs and hosts are taken out of service."""
+"""Reads from the stored requests which OSDs and hosts are taken out of service.
+
+Commands such as `orchestrator osd remove` and `host drain` store these requests in the mons'
+config-key store. A `View` is the facts together with what the current run has decided.
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
@@ -51,7 +55,10 @@ def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
 
 
 def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:
-    """Return the outages of those mons that are known not to be in maintenance."""
+    """Return the mons that are out of quorum, by name, except those on hosts in maintenance.
+
+    The result is empty if we cannot tell which hosts are in maintenance.
+    """
     if not facts.outages or are_requests_unknown(facts):
         return {}
     in_maintenance = {
@@ -69,7 +76,7 @@ def is_drained(facts: Facts, host: HostName) -> bool:
 
 
 def unknown_hosts(names: Iterable[str], facts: Facts) -> list[str]:
-    """Return the names that mean no host. A drained host is known, even if a view leaves it out."""
+    """Return the names that match no host. A drained host is known, even if `facts` omits it."""
     hosts = map(HostName, names)
     return [name for name in hosts if name not in facts.hosts and not is_drained(facts, name)]
 
@@ -94,13 +101,15 @@ def out_of_service_reason(facts: Facts, host: HostName) -> str:
     return "the host is drained" if request.goal is HostGoal.DRAIN else "the host is in maintenance"
 
 
-def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> View:
+def with_requests(facts: Facts, added: Iterable[Request], removed: Iterable[str] = ()) -> View:
     """Return a view with changed OSD and host requests. Nothing is saved.
 
-    - `stored`: the requests to add or replace
+    - `added`: the requests to add or replace
     - `removed`: the keys of the requests to delete
+
+    `cluster.intents` holds the stored documents from which `facts.requests` is parsed.
     """
-    documents = facts.requests.documents_after(stored, removed)
+    documents = facts.requests.documents_after(added, removed)
     return replace(
         View.of(facts), cluster=facts.cluster and replace(facts.cluster, intents=documents)
     )

@@ -22,8 +22,8 @@ STATUS_FIELD = "recoveryBytesPerSecond"
 _USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
 _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
 _CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
-_SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
-_DAY = 24 * 60
+_TIME_SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
+_MINUTES_PER_DAY = 24 * 60
 _WEIGHT_OF_LATEST_RATE = 0.2
 _MIN_MEANINGFUL_RATE = 1 << 16
 """Lower rates are ignored: new pools and restarts recover just a few tiny objects."""
@@ -39,10 +39,10 @@ class Pace:
     @property
     def part_of_day(self) -> float:
         """The share of a day, above 0 and at most 1, in which backfill may start."""
-        if not (span := _SPAN.fullmatch(self.hours)):
+        if not (span := _TIME_SPAN.fullmatch(self.hours)):
             return 1.0
         minutes = (int(span[3]) - int(span[1])) * 60 + int(span[4]) - int(span[2])
-        return minutes % _DAY / _DAY or 1.0
+        return minutes % _MINUTES_PER_DAY / _MINUTES_PER_DAY or 1.0
 
     def __str__(self) -> str:
         text = f"{self.share * 100:g}% of the objects at a time"
@@ -71,7 +71,7 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
                 'write it as "5%"',
             )
         elif name == HOURS:
-            span = _SPAN.fullmatch(value.removesuffix(" UTC"))
+            span = _TIME_SPAN.fullmatch(value.removesuffix(" UTC"))
             if not span:
                 yield name, "must be two times of day", 'write it as "22:00-06:00 Europe/Berlin"'
             elif span[5] and span[5] not in zoneinfo.available_timezones():
@@ -82,6 +82,7 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
 
 
 def record(cluster: Cluster) -> StoredMove:
+    """Return what the mons store about the backfill that is under way, or else the defaults."""
     return cluster.requests.move or StoredMove()
 
 
@@ -96,7 +97,11 @@ def requested_state(cluster: Cluster) -> str:
 
 
 def average_recovery_rate(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
-    """Return the moving average of the recovery rate in bytes per second, or 0 if unknown."""
+    """Return the moving average of the recovery rate in bytes per second, or 0 if unknown.
+
+    `status` is the CephCluster's last status, which has the previous average. `cluster.status` is
+    the output of `ceph status`, which has the current rate.
+    """
     now = value_at(cluster.status if cluster else None, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)
     rates = [
@@ -108,18 +113,22 @@ def average_recovery_rate(cluster: Cluster | None, status: Mapping[str, Any]) ->
 
 
 def blocking_flags(cluster: Cluster) -> tuple[str, ...]:
-    """Return the cluster flags that are set and stop data movement."""
+    """Return the flags that stop data movement and are set for the whole cluster (the key "")."""
     blocking = ("nobackfill", "norebalance", "norecover")
     return tuple(flag for flag in cluster.osd_flags.get("", ()) if flag in blocking)
 
 
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
-    """Describe the progress of a throttled backfill in one line. `rate` is in bytes per second."""
+    """Describe the progress of a throttled backfill in one line. `rate` is in bytes per second.
+
+    `move.osds` are being filled or drained. `move.unborn` are new OSDs that are out or have not
+    started. `move.most_bytes` is the highest number of bytes that remained to be moved.
+    """
     if move.error:
         return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"
     names = join_limited([f"osd.{osd}" for osd in move.osds])
-    left = move.waiting_pgs + move.moving_pgs
-    if not left:
+    pgs_left = move.waiting_pgs + move.moving_pgs
+    if not pgs_left:
         if requested_state(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
         new_osds = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
@@ -129,7 +138,7 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     subject = f"for {names}" if names else "PGs return to the OSDs that CRUSH chooses"
     parts = [
         f"{subject}: {'going back' if requested_state(cluster) == 'undo' else done}",
-        f"{pluralize(left, 'PG')} with {format_bytes(move.bytes_left)} left",
+        f"{pluralize(pgs_left, 'PG')} with {format_bytes(move.bytes_left)} left",
         f"{move.moving_pgs} under way",
     ]
     if move.stuck_pgs:

@@ -6,7 +6,16 @@ its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
 Both cases store the same kind of request as `orchestrator osd replace` and `osd remove` do. A
 request is canceled by changing its goal to `KEEP`. A `LeavingOsd` is a stored request with the
 OSD's present state: `old` is the OSD while it still exists, and `host` is its host while that is
-reachable.
+reachable. A request `destroys` if its goal is to remove or to replace the OSD.
+
+Here a `Daemon` is an OSD's Deployment:
+
+- `left_alone`: it has Rook's label `do-not-reconcile`
+- `replace_request`: the value of its annotation for a replacement
+- `replace_stage`: the progress of a replacement, which further annotations record
+- `claim`: the OSD's PVC, if it is on one
+
+`host.stranded` has the Deployments that the host reports on behalf of unreachable nodes.
 """
 
 from collections.abc import Iterator, Sequence
@@ -44,13 +53,13 @@ def _annotation_changes(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[DecommissionChange]:
     """Yield the changes that start and cancel replacements, and clear outdated progress."""
-    known = {osd.uuid: osd for osd in cluster.osds}
-    stored = {retiring.request.uuid: retiring.request for retiring in osds}
-    for new, blocker in _new_replacements(spec, facts, cluster, osds):
+    osds_by_uuid = {osd.uuid: osd for osd in cluster.osds}
+    requests_by_uuid = {retiring.request.uuid: retiring.request for retiring in osds}
+    for new_request, blocker in _new_replacements(spec, facts, cluster, osds):
         if not blocker:
-            yield _store(new, f"its Deployment has the annotation {ANNOTATION}")
+            yield _store(new_request, f"its Deployment has the annotation {ANNOTATION}")
     for host, daemon in leaving_osd.osd_units(facts):
-        osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
+        osd, request = osds_by_uuid.get(daemon.osd_uuid), requests_by_uuid.get(daemon.osd_uuid)
         if osd is None or daemon.left_alone:
             continue
         is_annotated = _has_replace_annotation(daemon)
@@ -74,17 +83,21 @@ def _has_replace_annotation(daemon: Daemon) -> bool:
 def _new_replacements(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[tuple[OsdRequest, str]]:
-    """Yield the request for each new annotation, with its blocker or "" if it may begin."""
+    """Yield the request for each new annotation, with its blocker or "" if it may begin.
+
+    It is blocked if the new OSD (the successor) could not be created, or if the other OSDs have no
+    room for the data meanwhile.
+    """
     daemons = (daemon for _, daemon in leaving_osd.osd_units(facts) if not daemon.left_alone)
-    stored = {retiring.request.uuid: retiring.request for retiring in osds}
+    requests_by_uuid = {retiring.request.uuid: retiring.request for retiring in osds}
     annotated_uuids = {daemon.osd_uuid for daemon in daemons if _has_replace_annotation(daemon)}
-    annotated_uuids -= {uuid for uuid, request in stored.items() if request.destroys}
+    annotated_uuids -= {uuid for uuid, request in requests_by_uuid.items() if request.destroys}
     if not cluster.requests.are_known:
         return
     for osd in cluster.osds:
         if osd.uuid not in annotated_uuids:
             continue
-        request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
+        request = requests_by_uuid.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
         blocker = next((why for new in successors for why in new.obstacles()), "")
@@ -128,23 +141,33 @@ def _osds_of_deleted_nodes(facts: Facts, cluster: Cluster, osds: Sequence[Leavin
 
     Somebody may have moved such an OSD's disk to another Node. So we must be able to check all
     other Nodes. While one of them is NotReady, the result is empty.
+
+    `osd.host` is the OSD's CRUSH bucket. An OSD is also skipped if that bucket belongs to an
+    existing Node, or to a host that has a stored request.
     """
     hosts = facts.hosts.values()
-    stranded = {
+    stranded_uuids = {
         daemon.osd_uuid for host in hosts for daemon in host.stranded if not daemon.left_alone
     }
-    stranded -= {retiring.request.uuid for retiring in osds}
-    if not stranded or not all(host.reachable for host in hosts):
+    stranded_uuids -= {retiring.request.uuid for retiring in osds}
+    if not stranded_uuids or not all(host.reachable for host in hosts):
         return []
-    stranded -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
-    owned = {*Buckets(facts=facts).known.values()}
-    owned |= {request.bucket for request in decommissioning.host_requests(facts)}
+    stranded_uuids -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
+    existing_host_buckets = {*Buckets(facts=facts).known.values()}
+    existing_host_buckets |= {request.bucket for request in decommissioning.host_requests(facts)}
     return [
-        osd for osd in cluster.osds if osd.uuid in stranded and not osd.up and osd.host not in owned
+        osd
+        for osd in cluster.osds
+        if osd.uuid in stranded_uuids and not osd.up and osd.host not in existing_host_buckets
     ]
 
 
 def _store(request: OsdRequest, why: str) -> DecommissionChange:
+    """Return the change that stores the request in the mons.
+
+    A replacement drains the OSD. `moves` declares that, so that the plan can forecast whether the
+    other OSDs have room for its data.
+    """
     subject, in_ceph = request.name.part("request", f"to {request.goal}"), store_task(request)
     drain = {"key": request.key, "osd": request.id, "reweight": 0}
     moves = (drain,) if request.goal is OsdGoal.REPLACE else ()

@@ -1,4 +1,12 @@
-"""Decides which hosts get mgrs, and creates, repairs and restarts them."""
+"""Decides which hosts get mgrs, and creates, repairs and restarts them.
+
+A mgr's `record` is the hash of the configuration that we applied last, and is empty if we did not
+set the mgr up. `_target` returns the wanted state of a mgr, with the hash that it should have.
+
+`view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. It is `held` if
+it must keep its version, so it must not restart. A host is `skipped` if a task has failed there in
+this run.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -63,7 +71,8 @@ def steps(context: Context) -> Iterator[MgrStep]:
         yield _step(context, without_restart, module_changes)
     if _failed_restarts(context):
         return
-    if context.view.upgrade and context.view.cluster:  # so that the mgr fails over only once
+    # In an upgrade, the active mgr restarts last, so that there is only one failover.
+    if context.view.upgrade and context.view.cluster:
         active = context.view.cluster.mgr.active
         changes.sort(key=lambda item: item.target.id == active)
     for item in changes:
@@ -72,7 +81,10 @@ def steps(context: Context) -> Iterator[MgrStep]:
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
-    """Report the mgrs whose restart must wait: they are suspended, or another one is not back."""
+    """Report the mgrs whose restart must wait.
+
+    A mgr waits if it is suspended, or if another mgr has not come back from its own restart.
+    """
     yield from postponed_edits.of_suspended(
         context.view, DaemonType.MGR, lambda host, mgr: _target(context, mgr.id, host.name).record
     )
@@ -162,9 +174,9 @@ def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
 
 def hosts_by_mgr_id(context: Context) -> dict[str, HostName]:
     """Return the host of each existing or planned mgr, by the mgr's id."""
-    missing = (work.target for work in _new_mgrs(context))
+    planned = (work.target for work in _new_mgrs(context))
     present = {mgr.id: host.name for host, mgr in existing(context)}
-    return {**present, **{target.id: target.host for target in missing}}
+    return {**present, **{target.id: target.host for target in planned}}
 
 
 def ids_on_unreachable_hosts(context: Context) -> set[str]:
@@ -200,8 +212,8 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
     eviction_texts = [
         f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()
     ]
-    lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.view))
-    lost_texts = [f"Ceph does not hear mgr.{name} any more" for name in lost]
+    silent_ids = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.view))
+    lost_texts = [f"Ceph does not hear mgr.{name} any more" for name in silent_ids]
     existing_text = ", ".join(
         [f"{pluralize(len(existing), 'exists', 'exist')}", *eviction_texts, *lost_texts]
     )
@@ -218,6 +230,7 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
 
 
 def _missing_count(context: Context) -> int:
+    """Return how many mgrs to add. That is 0 if Ceph did not answer the query for the mgr map."""
     cluster = context.view.cluster
     if cluster and "mgr" in cluster.unanswered:
         return 0
@@ -335,8 +348,8 @@ def notices(context: Context) -> Iterator[Reason]:
 
 def _too_few_mgrs_reasons(context: Context) -> Iterator[Reason]:
     new_hosts = [work.target.host for work in _new_mgrs(context)]
-    lacking = _missing_count(context) - len(new_hosts)
-    if lacking <= _mgrs_down_for_maintenance(context):
+    unplaced_count = _missing_count(context) - len(new_hosts)
+    if unplaced_count <= _mgrs_down_for_maintenance(context):
         return
     hosts = tuple(context.view.hosts.values())
     if unlabelled := tuple(host_rules.missing_label_reasons(rules(context).placement, hosts)):
@@ -349,7 +362,7 @@ def _too_few_mgrs_reasons(context: Context) -> Iterator[Reason]:
     count = context.spec.mgr.count
     rule = ", at most one on a host" if _max_per_host(context) else ""
     text = f"{pluralize(count, 'mgr is', 'mgrs are')} wanted and "
-    text += f"{pluralize(count - lacking, 'has', 'have')} a place{rule}; "
+    text += f"{pluralize(count - unplaced_count, 'has', 'have')} a place{rule}; "
     yield Reason(code="MgrPlacement", message=f"{text}add hosts or lower spec.mgr.count")
     yield from _excluded_host_reasons(context, new_hosts)
 

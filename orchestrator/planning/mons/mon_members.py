@@ -14,7 +14,8 @@ from orchestrator.planning.network import addresses
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
     """Return the mons in the monmap, each with its host.
 
-    The host is None if it is unknown.
+    The host is None if it is unknown. `served` is set for a mon whose address is the IP of a
+    Kubernetes Service, and not that of a host. `host.mon_services` says that mons get such IPs.
     """
     hosts_by_address = _hosts_by_address(facts)
     mons = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
@@ -45,8 +46,8 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
     newest = max(with_data, key=lambda mon: mon.monmap_epoch, default=None)
     for member in newest.monmap if newest else ():
         _, ports = endpoints.parse_ip_and_ports(member.addrs)
-        known = ports if member.addrs else endpoints.BOTH
-        yield PlacedMon(name=member.name, host=None, address=member.addr, ports=known)
+        ports_or_default = ports if member.addrs else endpoints.BOTH
+        yield PlacedMon(name=member.name, host=None, address=member.addr, ports=ports_or_default)
 
 
 def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
@@ -90,8 +91,10 @@ def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
     The same name is not enough, because an older mon may have used that name. The monmap in
     the data directory must also contain the address of `mon`.
     """
-    known = any(member.name == mon.name and member.addr == mon.address for member in daemon.monmap)
-    return is_data_of(daemon, mon) and known
+    has_same_address = any(
+        member.name == mon.name and member.addr == mon.address for member in daemon.monmap
+    )
+    return is_data_of(daemon, mon) and has_same_address
 
 
 def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
@@ -131,5 +134,6 @@ def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
         return False
     daemons = [daemon for daemon in host.daemons_of(DaemonType.MON) if is_data_of(daemon, mon)]
     if not daemons or deleted_pvcs.missing_pvcs(facts, daemons[0]):
-        return True
+        return True  # its data is gone, so it is created again
+    # `store` is truthy only if Ceph refuses to open the data, or if the data is damaged.
     return not (daemons[0].running or daemons[0].store)

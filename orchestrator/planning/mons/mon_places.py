@@ -2,6 +2,18 @@
 
 The list of existing mons comes from the monmap. So a mon is in the list even if its host does
 not answer. The placement rules choose the hosts for new mons.
+
+`Places` (in mon_hosts.py) applies these rules:
+
+- `place(name, other_mons, ...)` returns a new mon with its host and address, or None
+- `members` has the names of the mons in the monmap
+- `begun` has the addresses that an interrupted creation gave to mons, by name
+- `ambiguity` is the blocker to report if several networks are possible for the mons
+- `unfit()` reports the hosts that lack the package or an address, and `excluded(...)` also those
+  that the rules exclude. `unlabelled()` reports that no host has a label that the rules ask for.
+
+In a `Monmap`, `faults` says by name why a mon must be replaced. `good` has the other mons, and
+`outside` names those of them that are not in quorum.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -79,7 +91,10 @@ class Mons:
 
 
 def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
-    """Find the hosts of existing mons, and choose hosts for new mons."""
+    """Find the hosts of existing mons, and choose hosts for new mons.
+
+    `identity` is `Fresh` if the cluster must still be created.
+    """
     mons = (
         _mons_of_new_cluster(Places(spec=spec, facts=view))
         if isinstance(identity, Fresh)
@@ -104,14 +119,16 @@ def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mo
 
     They move from the list `Mons.placed` to the list `Mons.recreated`.
     """
-    without_pvc = mon_pvcs.without_store(spec, view)
-    empty = tuple(
+    needing_new_store = mon_pvcs.without_store(spec, view)
+    without_data = tuple(
         mon
         for mon in mons.placed
-        if mon_members.lacks_data(view, mon) or (mon.host and mon.name in without_pvc)
+        if mon_members.lacks_data(view, mon) or (mon.host and mon.name in needing_new_store)
     )
     return replace(
-        mons, placed=tuple(mon for mon in mons.placed if mon not in empty), recreated=empty
+        mons,
+        placed=tuple(mon for mon in mons.placed if mon not in without_data),
+        recreated=without_data,
     )
 
 
@@ -132,8 +149,8 @@ def _mons_of_new_cluster(places: Places) -> Mons:
             hosts_lacking_package = sum(reason.code == "MissingPackage" for reason in why)
             if len(planned) + hosts_lacking_package < count:
                 why = (_too_few_hosts_reason(places.spec, len(planned)), *why)
-            zones = mon_spreading.missing_host_reasons(places.zones, planned)
-            return Mons(blocked=(*zones, *(places.unlabelled() or why)))
+            zone_reasons = mon_spreading.missing_host_reasons(places.zones, planned)
+            return Mons(blocked=(*zone_reasons, *(places.unlabelled() or why)))
         planned.append(_reuse_earlier_address(places, mon))
     stray = (*_stray_mon_reasons(places, planned), *_mixed_family_reasons(places.spec, planned))
     if stray:
@@ -153,9 +170,13 @@ def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
     That run may have created other mons, and they expect this mon at that address. If there is
     no such address, or it is no longer usable, return the mon unchanged.
     """
-    known = places.begun.get(mon.name, "")
+    earlier_address = places.begun.get(mon.name, "")
     host = places.facts.hosts.get(mon.host) if mon.host else None
-    return replace(mon, address=known) if host and places.may_keep(host, known) else mon
+    return (
+        replace(mon, address=earlier_address)
+        if host and places.may_keep(host, earlier_address)
+        else mon
+    )
 
 
 def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Iterator[Reason]:
@@ -186,7 +207,12 @@ def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> I
 
 
 def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
-    """Plan which mons to add, remove or change, so that the monmap matches the manifest."""
+    """Plan which mons to add, remove or change, so that the monmap matches the manifest.
+
+    `transitions` yields the additions and removals in a safe order, and a `Reason` for what it
+    cannot do. A mon gets new ports only if the `Gate`, which guards all stops of daemons, lets it
+    restart now.
+    """
     spec, facts = places.spec, View.of(places.facts)
     without_address = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(without_address) > len(members):
@@ -197,13 +223,13 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     monmap = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
-    names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
+    unused_names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)
     outcomes = tuple(
         transitions(
             monmap,
             spec.mon.count,
-            lambda current_monmap: _place_next_mon(places, current_monmap, unjoined, names),
+            lambda current_monmap: _place_next_mon(places, current_monmap, unjoined, unused_names),
         )
     )
     moves = tuple(outcome for outcome in outcomes if not isinstance(outcome, Reason))
@@ -283,7 +309,11 @@ def _quorum_wait_reasons(
     mons: Sequence[PlacedMon],
     rejected_mon: RejectedMon | None,
 ) -> Iterator[Reason]:
-    """Say which changes must wait until a mon is in quorum again."""
+    """Say which changes must wait until a mon is in quorum again.
+
+    If it is not `certain` yet that the others reject `rejected_mon`, its own `waiting` reason is
+    reported.
+    """
     if rejected_mon and not rejected_mon.certain:
         yield rejected_mon.waiting
     elif (
@@ -303,7 +333,10 @@ def _may_change_ports(monmap: Monmap, mon: PlacedMon) -> bool:
 
 
 def _place_next_mon(
-    places: Places, monmap: Monmap, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
+    places: Places,
+    monmap: Monmap,
+    unjoined_mons: Iterator[tuple[str, Host]],
+    unused_names: Iterator[str],
 ) -> PlacedMon | None:
     """Return the name, host and address of the next new mon, or None if no host is available.
 
@@ -317,22 +350,22 @@ def _place_next_mon(
         if placed := places.place(name, occupying_mons, places.members, host, monmap.faults):
             return placed
     placed = places.place("", occupying_mons, places.members, leaving=monmap.faults)
-    return replace(placed, name=next(names)) if placed else None
+    return replace(placed, name=next(unused_names)) if placed else None
 
 
 def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
     """Yield the mons of this cluster that were created, but never joined the other mons."""
-    known = {mon.name for mon in members}
+    member_names = {mon.name for mon in members}
     for host, mon in facts.daemons(DaemonType.MON):
         ours = facts.cluster is not None and mon.fsid == facts.cluster.fsid
-        if ours and mon.monmap_epoch == 0 and mon.id not in known:
+        if ours and mon.monmap_epoch == 0 and mon.id not in member_names:
             yield mon.id, host
 
 
 def _frees_its_host(places: Places, monmap: Monmap, mon: PlacedMon) -> bool:
     """Return whether the mon's replacement may use the same host, at another address."""
     host = places.facts.hosts.get(mon.host) if mon.host else None
-    if mon.served:
+    if mon.served:  # its address belongs to a Kubernetes Service, and not to the host
         return False
     return mon.name in monmap.faults and host is not None and places.address(host) != mon.address
 

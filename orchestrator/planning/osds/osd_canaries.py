@@ -29,7 +29,7 @@ from orchestrator.shared.wording import join_limited, pluralize
 
 MOST_TOLERATED_LOSSES = 10
 SUCCESSES_FOR_A_LOSS = 4
-"""A lost OSD is tolerated only if this many others run with the same options."""
+"""For each lost OSD that is tolerated, this many others must be up with the same options."""
 _CLOCK_MARGIN_SECONDS = 300
 
 
@@ -111,12 +111,12 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     The callback `expected` returns the configuration hash that an OSD should have. Hosts that
     failed in this run are included, because their OSDs may be down.
     """
-    known = context.known_osds or {}
+    osds_in_map = context.known_osds or {}
     wanted: dict[OsdId, str] = {}
     successes: Counter[str] = Counter()
     lost: dict[OsdId, HostName] = {}
     for host, daemon in context.view.daemons(DaemonType.OSD):
-        osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
+        osd = osds_in_map.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
         directive = context.view.directive(host, daemon)
         is_suspended = bool(directive.rest)
         if osd is None or osd.uuid != daemon.osd_uuid or is_suspended:
@@ -124,7 +124,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         if parts.died_before_upgrade(osd, context.view) or _was_down_before_setup(osd, daemon):
             continue  # it is down, but not because of its options
         if drained_nodes.awaits_uncordon(host, daemon):
-            continue  # likewise
+            continue  # it is down because its Kubernetes node was drained
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)
         has_new_options = (

@@ -28,8 +28,11 @@ from orchestrator.planning.placement import device_sets
 class Wanted:
     """The desired state of an OSD on PersistentVolumeClaims.
 
-    `restart_on` is a text with the network options and the size of the volumes. The OSD reads
-    these values only at startup. So it must restart when the text changes.
+    - `group`: the OSD's PVCs. `group.wanted` is their device set, or None if it was removed from
+      the manifest. `group.used` has the existing PVCs that the OSD uses.
+    - `restart_on`: a text with the network options and the size of the volumes. The OSD reads
+      these values only at startup. So it must restart when the text changes.
+    - `key_store`: the settings of the store that holds the OSD's encryption key, if any
     """
 
     group: Group
@@ -40,7 +43,10 @@ class Wanted:
 
     @property
     def record(self) -> str:
-        """The OSD's configuration hash. The part after the dot covers what needs a restart."""
+        """The OSD's configuration hash. The part after the dot covers what needs a restart.
+
+        `describe` returns a `Description`: a hash that also carries the hashed `settings`.
+        """
         keys = {"key_store": self.key_store} if self.key_store else {}
         startup_hash = config_hash(restart_on=self.restart_on, **keys, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
@@ -96,12 +102,14 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
     An OSD is skipped if one of its claims was deleted, because a new pod could not start.
 
     So is an OSD that was purged, or that Rook created with encryption or LVM (`plain` is false).
+
+    `host.stranded` has the Deployments on unreachable nodes. Their OSDs get no second Deployment.
     """
     hosts = context.view.hosts.values()
-    deployed_ids = {
+    ids_with_deployment = {
         daemon.id for host in hosts for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded)
     }
-    deployed = {
+    reachable_by_uuid = {
         daemon.osd_uuid: (host, daemon) for host, daemon in context.view.daemons(DaemonType.OSD)
     }
     for uuid, wanted in osds.items():
@@ -110,9 +118,9 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
         )
         if not has_all_pvcs or not wanted.osd.plain or pvc_groups.is_purged(context, wanted.osd):
             continue
-        if uuid in deployed:
-            yield from _repair(context, wanted, *deployed[uuid])
-        elif str(wanted.osd.id) not in deployed_ids and context.known_osds is not None:
+        if uuid in reachable_by_uuid:
+            yield from _repair(context, wanted, *reachable_by_uuid[uuid])
+        elif str(wanted.osd.id) not in ids_with_deployment and context.known_osds is not None:
             yield from _activation(context, wanted)
 
 
@@ -121,7 +129,11 @@ def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
 
 
 def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
-    """Yield the change that creates the missing Deployment of an OSD."""
+    """Yield the change that creates the missing Deployment of an OSD.
+
+    A portable OSD is bound to no node, so its task is assigned to the host that runs Ceph's
+    commands (`admin_host`).
+    """
     osd = wanted.osd
     host = context.view.hosts.get(context.admin_host if osd.portable else osd.node)
     if host and _should_run(context, host, osd):
@@ -202,7 +214,7 @@ def _variables(need: Need) -> dict[str, Any]:
 
 
 def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
-    osd, fields = wanted.osd, wanted.settings.get("scheduling", {})
+    osd, scheduling = wanted.osd, wanted.settings.get("scheduling", {})
     return {
         "device_set": wanted.group.device_set,
         "volumes": dict(osd.volumes),
@@ -214,5 +226,7 @@ def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
         "restart_on": wanted.restart_on,
         "settings": dict(wanted.settings),
         "key_store": dict(wanted.key_store),
-        "scheduling": device_sets.portable(fields, osd.affinity) if osd.portable else fields,
+        "scheduling": device_sets.portable(scheduling, osd.affinity)
+        if osd.portable
+        else scheduling,
     }

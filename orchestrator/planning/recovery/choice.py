@@ -84,6 +84,11 @@ def choose(remains: Remains, inputs: RecoveryInputs) -> Method:
 
 
 def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
+    """Return the least invasive method that the surviving mon stores allow.
+
+    A store whose host has another address now (`has_moved`) does not count towards a majority,
+    because the monmap still has the old address.
+    """
     if not remains.stores:
         return Method.REBUILD
     newest = newest_first(remains.stores)[0]
@@ -93,8 +98,8 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     allowed_lag = 1 if is_majority and len(newest.members) > 1 else 0
     if newest.osd_epoch + allowed_lag < newest_osd_map(remains.scans):
         return Method.REBUILD
-    monmap, osd_map = inputs.backup_epochs
-    if newest.epoch < monmap or newest.osd_epoch < osd_map:
+    backup_monmap_epoch, backup_osd_map_epoch = inputs.backup_epochs
+    if newest.epoch < backup_monmap_epoch or newest.osd_epoch < backup_osd_map_epoch:
         raise RefusedError(
             "the stores are older than the backup, so the cluster went on without them. Bring "
             "back the host of a mon that was in the last quorum"
@@ -102,17 +107,18 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     return Method.START if is_majority else Method.REDUCE
 
 
-def require_lost(needed: Mapping[str, str | None], inputs: RecoveryInputs) -> None:
+def require_lost(must_be_lost: Mapping[str, str | None], inputs: RecoveryInputs) -> None:
     """Raise RefusedError unless `--lost` confirms each of these names.
 
     Only the admin can know that something is lost for good. Naming a host also confirms its mon.
 
-    `needed` maps each name to its host, if it is a mon with a known host, and else to None.
+    `must_be_lost` maps each name to its host, if it is a mon with a known host, and else to None.
+    If that host is itself one of the names, only the host is checked.
     """
     unconfirmed = [
         name
-        for name, host in needed.items()
-        if name not in inputs.lost and host not in inputs.lost and host not in needed
+        for name, host in must_be_lost.items()
+        if name not in inputs.lost and host not in inputs.lost and host not in must_be_lost
     ]
     if unconfirmed:
         raise RefusedError(losses.not_known_lost(unconfirmed), code="NotKnownLost")

@@ -4,6 +4,13 @@ If a zone is in use, we only add placement targets and storage classes. We never
 ones, because Ceph does not move data to a new pool.
 
 This module runs no commands.
+
+A `layout` is what `spec.sharedPools` asks for. Each location in it has the form `pool:namespace`.
+
+- `pools`: the location for each metadata field of the zone, such as `domain_root`
+- `placements`: for each placement target, its `index_pool`, its `data_extra_pool`, and in `classes`
+  the location of each storage class
+- `default`: the name of the default placement target
 """
 
 from __future__ import annotations
@@ -21,7 +28,8 @@ if TYPE_CHECKING:
 def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
     """Return the zone's JSON with the pools and placement targets from `layout`.
 
-    Raise HostError if the zone is in use and the new pools would make its data unreachable.
+    Raise HostError if the zone is in use (`used`) and the new pools would make its data
+    unreachable.
     """
     pools = {field: pool for field, pool in (layout.get("pools") or {}).items() if field in zone}
     root = str(zone["domain_root"])

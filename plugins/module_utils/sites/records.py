@@ -3,8 +3,15 @@
 The mons cannot list these RGW resources. So we write one record for each resource into the
 mons' config-key store, and planning reads these records.
 
-The parts of a record are separated by slashes. The first part is a hash of the resource's
-settings. The word `new` replaces this hash while a change is unfinished.
+The parts of a record are separated by slashes, and it ends with `-` and the id of `.rgw.root`:
+
+- realm: a hash of its settings
+- zone group: `made/<realm>`
+- zone: `<hash of its settings>/<realm>/<zone group>/<hash of its endpoints>`
+- object store: `<realm>/<zone group>/<zone>`
+
+The word `new` (`NEW_MARK`) replaces the first part while a change is unfinished. The record begins
+with `TAKEN_PREFIX` if we adopted the resource from somebody else.
 """
 
 from __future__ import annotations
@@ -26,10 +33,10 @@ REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 
 @dataclass(frozen=True)
 class SiteEntries:
-    """Reads and deletes our config-key entries about realms, zone groups, zones and stores.
+    """Reads and deletes the records of realms, zone groups, zones and stores.
 
-    Each entry ends with the id of the pool `.rgw.root`, where RGW stores these resources. So all
-    entries become invalid when that pool is deleted.
+    `root` is the id of the pool `.rgw.root`, where RGW stores these resources. Each record ends
+    with it, so all records become invalid when that pool is deleted. `check` is the check mode.
     """
 
     client: CephClient
@@ -58,6 +65,7 @@ class SiteEntries:
         return self._children(GROUP, realm)
 
     def _children(self, kind: str, parent: str) -> list[str]:
+        """Return the names of the resources of this kind whose record has `parent` as last part."""
         entries = made_objects.parse_records(made_objects.dump_records(self.client))
         return [
             key.partition("/")[2]
@@ -69,8 +77,8 @@ class SiteEntries:
 class SiteRecorder:
     """Updates the stored record of one realm, zone group or zone while we create or change it.
 
-    `entry["record"]` is the text to store when the change is complete. If it is empty, nothing is
-    stored.
+    `entry` is the resource's input for the Ansible module. `entry["record"]` is the text to store
+    when the change is complete. If it is empty, nothing is stored.
     """
 
     def __init__(self, records: SiteEntries, kind: str, entry: Mapping[str, Any]) -> None:

@@ -5,6 +5,12 @@ The first zone of a zone group becomes its master. We never change which zone is
 `entry` is the zone's settings from the manifest, and its `layout` has the shared pools. `zone` and
 `group` are the documents that Ceph has now. A `recorder` notes in the config-key store that we
 manage the zone, and whether a change is unfinished.
+
+If `entry["try_endpoints"]` is set, we refuse new endpoints at which a reachable zone would become
+unreachable. `entry["pull"]` is the realm's `spec.pull.endpoint`, another URL of the master zone.
+
+`admin` runs `radosgw-admin` for this zone. Its `find` returns None if the object does not exist,
+and its `note` only logs a command, for check mode.
 """
 
 from __future__ import annotations
@@ -26,8 +32,8 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 
-def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> None:
-    """Create, restore or update the zone. `given` has the realm's keys, if the user chose them.
+def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys | None) -> None:
+    """Create, restore or update the zone. `user_keys` are the realm's keys, if the user chose them.
 
     Raise HostError if the zone's name is taken, or if somebody else created the zone with other
     settings.
@@ -36,15 +42,16 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | No
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
     recorder = SiteRecorder(records, ZONE, entry)
-    if not zone and recorder.was_finished and _restore(admin, records, entry, given):
+    if not zone and recorder.was_finished and _restore(admin, records, entry, user_keys):
         group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if not zone:
-        recorder.begin()  # its pools exist, and a deletion finds them only through our marker
+        # The zone's pools exist already, and a deletion finds them only through this record.
+        recorder.begin()
     if not group:
         raise HostError(f"its zone group {admin.zonegroup} is not there")
     period = Period(admin.query("period", "get"))
     _refuse_name_conflict(admin, period, zone, group)
-    keys = given or realm_keys.parse((zone or {}).get("system_key"))
+    keys = user_keys or realm_keys.parse((zone or {}).get("system_key"))
     keys = keys or realm_keys.current(records.client, admin)
     if keys is None:
         raise HostError(f"its realm {admin.realm} has no keys")
@@ -64,9 +71,9 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | No
     return recorder.finish()
 
 
-def _restore(admin: Admin, records: SiteEntries, entry: Raw, given: Keys | None) -> bool:
+def _restore(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys | None) -> bool:
     """Restore a deleted zone with its former id, keys and pools. Return whether that worked."""
-    keys = given or realm_keys.current(records.client, admin)
+    keys = user_keys or realm_keys.current(records.client, admin)
     if keys is None or not restoring.zone(admin):
         return False
     _configure(admin, entry["layout"], keys, used=False)
@@ -149,8 +156,10 @@ def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read t
     _configure(admin, entry["layout"], keys, used=used)
     # The new zone may replace the realm's only zone, which was deleted. Then we force the commit.
     # Otherwise Ceph would wait forever for a sync with the deleted zone.
-    replaces = is_master and len(period.zones) == 1 and len(group["zones"]) <= 1
-    admin.change("period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces else []))
+    replaces_only_zone = is_master and len(period.zones) == 1 and len(group["zones"]) <= 1
+    admin.change(
+        "period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces_only_zone else [])
+    )
     if is_master:
         realm_keys.ensure_system_user(admin, keys)
 

@@ -3,6 +3,10 @@
 An entry in the mons' config-key store (`cluster.made`) marks each user that we manage, and has the
 hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
 CephCluster's. `about(key, ...)` attributes changes or reasons to the resource with that key.
+
+A user's `entry` is its input for the Ansible module. `contents.of_store` returns the users that an
+object store really has now. A `dangling` reason is about a reference to something that the
+manifests do not define. A store that is `Usability.COMING` is expected to become usable.
 """
 
 import re
@@ -77,13 +81,13 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     if view.cluster is not None and view.cluster.made is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
     stored_hashes = stored_records(view.cluster) if view.cluster else {}
-    usable = planning.usability_by_store(wanted, view)
+    usability_by_store = planning.usability_by_store(wanted, view)
     stores = {store.key.name: store for store in wanted.of(planning.KIND) if not store.deleting}
     blocked = {
         user.key: about(
             user.key,
-            _blocking_reasons(user, stores.get(user.spec.store), usable, wanted, view),
-            _account_blockers(user, wanted, usable, view),
+            _blocking_reasons(user, stores.get(user.spec.store), usability_by_store, wanted, view),
+            _account_blockers(user, wanted, usability_by_store, view),
         )
         for user in children
     }
@@ -132,26 +136,27 @@ def _variables(
 ) -> dict[str, Any]:
     """Return the variables for the Ansible role `object_users`.
 
-    They list the users and the Secrets to create or update.
+    They list the users and the Secrets to create or update. `object_users_shown` has the users
+    whose keys the role must read in order to write these Secrets.
     """
-    entries = [entry for _, secret in secret_changes for entry in secret.entries]
+    secret_entries = [entry for _, secret in secret_changes for entry in secret.entries]
     users_needing_keys = [
         {"name": user.key.name, "store": user.spec.store}
         | foreign_gateways.realm_input(user.spec.store, facts, objects)
         for user, secret in secret_changes
         if secret.entries
     ]
-    wanted = [
+    user_entries = [
         _entry(user, objects, facts)
         | _access_options(user, objects, facts)
         | foreign_gateways.realm_input(user.spec.store, facts, objects)
         for user in changed_users
     ]
     return {
-        **({"object_users_wanted": wanted} if wanted else {}),
+        **({"object_users_wanted": user_entries} if user_entries else {}),
         **(
-            {"object_users_secrets": entries, "object_users_shown": users_needing_keys}
-            if entries
+            {"object_users_secrets": secret_entries, "object_users_shown": users_needing_keys}
+            if secret_entries
             else {}
         ),
     }
@@ -162,7 +167,7 @@ def _access_options(
 ) -> dict[str, Any]:
     """Return the module options that say which Secrets to read, and when a takeover is allowed."""
     store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
-    given = {
+    key_options = {
         "namespace": user.key.namespace if facts.platform.has_secrets and user.spec.keys else "",
         "keys_from": user_keys.as_input(user),
         "tenant": tenant,
@@ -172,7 +177,7 @@ def _access_options(
     takeover_options = (
         {"proof": secrets.secret_name(user)} if restricted else takeover.module_option(user)
     )
-    return {**{name: value for name, value in given.items() if value}, **takeover_options}
+    return {**{name: value for name, value in key_options.items() if value}, **takeover_options}
 
 
 @derived
@@ -198,27 +203,39 @@ def _change(
     records: Mapping[str, str],
     facts: Facts,
 ) -> Change | None:
+    """Return the change that the user needs, or None if it matches the manifest.
+
+    `NEW_MARK` stands for a user that we have not finished creating. `losses.mark` labels a change
+    as recreating something that Ceph has lost, here at the cost of new keys.
+    """
     name, store = child.key.name, child.spec.store
     change = partial(Change, subject=Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store)))
-    record, present = (records.get(record_key(child), NEW_MARK), contents.of_store(store, facts))
-    if record == NEW_MARK:
+    stored_hash, store_contents = (
+        records.get(record_key(child), NEW_MARK),
+        contents.of_store(store, facts),
+    )
+    if stored_hash == NEW_MARK:
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
         return change(action=Action.CREATE, reason=reason)
-    if contents.is_gone(name, present.users):
+    if contents.is_gone(name, store_contents.users):
         recreation = change(action=Action.CREATE, reason=contents.GONE)
         return losses.mark(recreation, contents.NEW_KEYS)
-    user = present.users.get(name)
-    differs = contents.user_differences(entry, user) if user else ()
+    existing_user = store_contents.users.get(name)
+    differs = contents.user_differences(entry, existing_user) if existing_user else ()
     wanted_key_digests = sorted(user_keys.digests(child, facts).values())
-    if user and wanted_key_digests and wanted_key_digests != sorted(user.keys):
+    if existing_user and wanted_key_digests and wanted_key_digests != sorted(existing_user.keys):
         differs += (deltas.Delta("keys", "those of spec.keys, and no others", None),)
-    if record != entry["record"]:
+    if stored_hash != entry["record"]:
         reason = deltas.text(differs) or contents.NOT_APPLIED
         return change(action=Action.UPDATE, reason=reason, differs=differs)
     if differs:
         reason = contents.differs([delta.name for delta in differs])
         return change(action=Action.UPDATE, reason=reason, differs=differs)
-    if user and not user.keys and not takeover.was_taken_over(record_key(child), facts.cluster):
+    if (
+        existing_user
+        and not existing_user.keys
+        and not takeover.was_taken_over(record_key(child), facts.cluster)
+    ):
         return change(action=Action.UPDATE, reason="it has no key left, and gets a new one")
     return None
 
@@ -236,40 +253,42 @@ def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason
 def _blocking_reasons(
     child: Child[ObjectStoreUserSpec],
     store: Child[ObjectStoreSpec] | None,
-    usable: Mapping[str, Usability],
+    usability_by_store: Mapping[str, Usability],
     wanted: Objects,
     facts: Facts,
 ) -> Iterator[Reason]:
-    spec, user = child.spec, f"user {child.key.name}"
+    spec, label = child.spec, f"user {child.key.name}"
     if store is None:
-        text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
+        text = f"{label}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(
             code="ObjectUserImpossible",
             message=f"{text}; correct spec.store",
             dangling=bool(spec.store),
         )
     elif is_external(store.spec) and spec.keys:
-        text = f"{user}: external RGWs would log its spec.keys; set them in their own cluster"
+        text = f"{label}: external RGWs would log its spec.keys; set them in their own cluster"
         yield Reason(code="ObjectUserNotBuilt", message=text)
     elif foreign_gateways.is_realm_unknown(store, facts):
-        text = f"{user}: no adopted RGW of the zone {spec.store} is found, so its realm is "
+        text = f"{label}: no adopted RGW of the zone {spec.store} is found, so its realm is "
         text += "unknown; bring the RGW's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
-    elif usable[spec.store] is not Usability.USABLE:
-        text = planning.waiting_text(user, store, facts)
+    elif usability_by_store[spec.store] is not Usability.USABLE:
+        text = planning.waiting_text(label, store, facts)
         yield Reason(
-            code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
+            code="ObjectUserWaits",
+            message=text,
+            transient=usability_by_store[spec.store] is Usability.COMING,
         )
     else:
         for text in user_namespaces.blockers(child, store, wanted, facts):
-            yield Reason(code="ObjectUserImpossible", message=f"{user}: {text}")
+            yield Reason(code="ObjectUserImpossible", message=f"{label}: {text}")
         asked = spec.default_placement or "", spec.default_storage_class or ""
         for text, is_coming in placements.blockers(*asked, store, facts):
             code = "ObjectUserWaits" if is_coming else "ObjectUserImpossible"
-            yield Reason(code=code, message=f"{user}: {text}", transient=is_coming, dangling=True)
+            yield Reason(code=code, message=f"{label}: {text}", transient=is_coming, dangling=True)
     yield from user_keys.missing(child, facts)
     if spec.op_mask == ():
-        text = f"{user}: spec.opMask: [] is not built yet, so the user is not made. "
+        text = f"{label}: spec.opMask: [] is not built yet, so the user is not made. "
         text += "Without this field, a new user may read, write and delete"
         yield Reason(code="ObjectUserNotBuilt", message=text)
 
@@ -282,25 +301,28 @@ def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.
 def _account_blockers(
     child: Child[ObjectStoreUserSpec],
     wanted: Objects,
-    usable: Mapping[str, Usability],
+    usability_by_store: Mapping[str, Usability],
     facts: Facts,
 ) -> Iterator[Reason]:
-    spec, user, account = child.spec, f"user {child.key.name}", _account_of(child, wanted)
+    spec, label, account = child.spec, f"user {child.key.name}", _account_of(child, wanted)
     if spec.account_ref is None:
         return
     if account is None or account.spec.store != spec.store:
-        text = f"{user}: no manifest describes the account {spec.account_ref.name} of its store"
+        text = f"{label}: no manifest describes the account {spec.account_ref.name} of its store"
         text += "; correct spec.accountRef"
         yield Reason(code="ObjectUserImpossible", message=text, dangling=account is None)
     elif not re.fullmatch(IAM_NAME, spec.display_name or child.key.name, re.ASCII):
-        text = f"{user}: in an account, displayName may only have letters, digits and _ + = , . @ -"
+        text = (
+            f"{label}: in an account, displayName may only have letters, digits and _ + = , . @ -"
+        )
         yield Reason(code="ObjectUserImpossible", message=text)
-    elif account_blockers := list(accounts.blocking_reasons(account, usable, facts)):
-        text = f"{user} waits for its account {account.key.name}"
+    elif account_blockers := list(accounts.blocking_reasons(account, usability_by_store, facts)):
+        text = f"{label} waits for its account {account.key.name}"
         yield Reason(code="ObjectUserWaits", message=text, transient=account_blockers[0].transient)
 
 
 def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> dict[str, Any]:
+    """Return `module_input` with the account's id, and a hash that also covers `spec.keys`."""
     account = _account_of(child, wanted)
     entry = module_input(child, accounts.ids(account, facts)[0] if account else "")
     keys = user_keys.digests(child, facts)

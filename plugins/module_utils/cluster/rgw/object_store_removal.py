@@ -34,7 +34,11 @@ def describe_buckets(
 ) -> str:
     """Return the first few bucket names of an object store, or "" if it has no buckets.
 
-    Only one page of results is requested, because a store may have very many buckets.
+    Only one page of results is requested, because a store may have very many buckets. The message
+    names `pool_removal.NAMED` of them, and one more is listed to tell whether there are others.
+
+    `shared_pool` is the metadata pool of a store with `spec.sharedPools`. There, the RADOS
+    namespace `<store>.meta.root` has the store's buckets.
     """
     if shared_pool in pools and (
         shared_pool_buckets := buckets_from_rados(shared_pool, f"{name}.meta.root")

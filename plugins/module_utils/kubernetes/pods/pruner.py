@@ -1,6 +1,8 @@
 """Builds the CronJob that removes old crash reports, as in Rook.
 
-The functions in this file do no I/O.
+The functions in this file do no I/O. `record` is the hash of the settings that we applied; an
+annotation of the CronJob stores it. `_SECTION` is the key under which the CephCluster's `labels`,
+`annotations`, `resources` and priority classes have the crash collector's settings.
 """
 
 from __future__ import annotations

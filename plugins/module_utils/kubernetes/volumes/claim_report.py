@@ -1,4 +1,9 @@
-"""Reports the PVCs of OSDs and mons, with their sizes, their OSDs and their prepare Jobs."""
+"""Reports the PVCs of OSDs and mons, with their sizes, their OSDs and their prepare Jobs.
+
+`OF_OSD` is the label that ties a pod, a Job or a CronJob to an OSD; its value names the OSD's
+data PVC. `SET` and `INDEX` are the labels with a PVC's device set and its number in that set. A
+`Snapshot` has the objects that were already read; its `daemons` are Deployments.
+"""
 
 from __future__ import annotations
 
@@ -30,9 +35,9 @@ _MAX_MESSAGE_LENGTH = 500
 
 def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Object] = ()) -> bool:
     """Return whether the cluster may have PVCs. If not, the caller can skip listing PVCs."""
-    confirmed = cluster.deleting and cluster.section("cleanupPolicy").get("confirmation")
+    is_cleanup_confirmed = cluster.deleting and cluster.section("cleanupPolicy").get("confirmation")
     return bool(
-        confirmed
+        is_cleanup_confirmed
         or cluster.section("storage").get("storageClassDeviceSets")
         or kubernetes_volume_claims.are_wanted_for_mons(cluster)
         or any(map(kubernetes_daemons.claim_of, deployments))
@@ -138,6 +143,11 @@ def _volumes(pod: Object, roles: Mapping[str, str]) -> dict[str, str]:
 
 
 def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str, Any]:
+    """Describe the OSD that a Deployment runs.
+
+    `plain` means that we can deploy this OSD ourselves: it is in raw mode, and if it is encrypted,
+    our annotation says where its key is stored (`key_store`).
+    """
     pod, labels = deployment["spec"]["template"]["spec"], deployment["metadata"]["labels"]
     variables, annotations = kubernetes_daemons.environment_of(deployment), _annotations(deployment)
     location_arguments = (
@@ -161,6 +171,7 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
 
 
 def _job(job: Object, snapshot: kubernetes_daemons.Snapshot, roles: Mapping[str, str]) -> Object:
+    """Describe a prepare Job. `record` is the hash of its settings, and `seconds` is its age."""
     uid = job["metadata"]["uid"]
     pods = (pod for pod in snapshot.pods if _is_owned_by(pod, uid))
     pod: Object = next(pods, {})
@@ -194,7 +205,10 @@ def _progress(job: Object, status: Object) -> Object:
 
 
 def _result(terminated: Object) -> Object:
-    """Return the result of an ended prepare Job. On success, its message is the OSD as JSON."""
+    """Return the result of an ended prepare Job. On success, its message is the OSD as JSON.
+
+    The exit code `REFUSED`, which the pods of mons use too, stands for a permanent error.
+    """
     message = str(terminated.get("message") or "").strip()
     osd = _parse_json(message)
     if terminated.get("exitCode") == 0 and "id" in osd and "uuid" in osd:
