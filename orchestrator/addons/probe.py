@@ -49,13 +49,19 @@ class Target:
 
 
 def program_files() -> dict[str, str]:
-    """Return the text of the exporter's Python files, by name."""
+    """Return the text of the exporter's Python files, by name.
+
+    `wanted.source` reads a file from the folder `addons/files`.
+    """
     probes = (files(shared) / "probes.py").read_text("utf-8")
     return {PROGRAM: wanted.source(PROGRAM), "probes.py": probes}
 
 
 def targets_file(targets: Iterable[Target], mgr_urls: Sequence[str]) -> str:
-    """Return the text of the file that tells the exporter what to probe."""
+    """Return the text of the file that tells the exporter what to probe.
+
+    An MDS is listed by its name. The exporter asks the mgrs at `mgr_urls` for its address.
+    """
     urls = {
         target.series: f"mds:{target.daemon}" if target.daemon_type == "mds" else target.url
         for target in targets

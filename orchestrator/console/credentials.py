@@ -1,8 +1,16 @@
 """Prints what an application needs to reach the cluster: as files, for a shell, or as JSON.
 
-The fields of `credentials.access` tell the cases apart. It has no `user` for an NFS server.
-`variables` is set for a bucket claim, `realm_secret` for an RGW realm, `peer` for a mirroring
-token, and `store` for any S3 user. The remaining case is a cephx user.
+The fields of `credentials.access` say what the credentials are for. The first match counts:
+
+- `user` is empty: an NFS server
+- `variables` (environment variables) is set: an ObjectBucketClaim
+- `realm_secret` (the name of the Secret with its keys) is set: an RGW realm, named in `user`
+- `peer` is set: a token for a mirroring peer
+- `store` (the name of an object store) is set: an S3 user. A bucket claim has this field too.
+- otherwise: a cephx user
+
+`access.values` has further details that are not secret, such as `endpoint`. The keys and tokens
+are in `credentials.secrets`.
 """
 
 from __future__ import annotations
@@ -38,11 +46,11 @@ def as_text(credentials: Credentials) -> str:
         return credentials.secrets["token"]
     if access.store:
         return _s3_config_file(credentials)
-    more = (escaping.line(f"# {name}: {value}") for name, value in access.values.items())
+    value_comments = (escaping.line(f"# {name}: {value}") for name, value in access.values.items())
     return "\n".join(
         (
             *((_example(credentials),) if access.example else ()),
-            *more,
+            *value_comments,
             "[global]",
             conf_syntax.option("fsid", str(credentials.fsid)),
             conf_syntax.option("mon_host", credentials.mon_host),
@@ -54,7 +62,10 @@ def as_text(credentials: Credentials) -> str:
 
 
 def _example(credentials: Credentials) -> str:
-    """Return the example as a one-line comment. After a line break, a shell would run the rest."""
+    """Return the example of use as a shell comment.
+
+    Line breaks are escaped, because a shell would run the text after one as a command.
+    """
     return escaping.line(f"# for example: {credentials.access.example}")
 
 
@@ -107,7 +118,7 @@ def as_environment(credentials: Credentials) -> str:
     if credentials.access.store:
         return _shell_assignments(_aws_variables(credentials))
     values = _credential_fields(credentials)
-    words = {
+    ceph_options = {
         "conf": "/dev/null",
         "id": values["user"],
         **credentials.secrets,
@@ -115,13 +126,13 @@ def as_environment(credentials: Credentials) -> str:
         "mon-host": credentials.mon_host,
     }
     variables = {f"CEPH_{name.upper()}": value for name, value in values.items()}
-    arguments = " ".join(f"--{name}={value}" for name, value in words.items())
+    arguments = " ".join(f"--{name}={value}" for name, value in ceph_options.items())
     return _shell_assignments({**variables, "CEPH_ARGS": arguments})
 
 
-def _shell_assignments(lines: Mapping[str, str]) -> str:
+def _shell_assignments(variables: Mapping[str, str]) -> str:
     return "\n".join(
-        f"{name}={shlex.quote(value) if value else value}" for name, value in lines.items()
+        f"{name}={shlex.quote(value) if value else value}" for name, value in variables.items()
     )
 
 

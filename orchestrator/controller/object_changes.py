@@ -7,7 +7,7 @@ select these fields for each kind.
 We also compare the uid, to detect an object that was re-created under the same name
 while the watch was disconnected.
 
-This module does no I/O.
+`raw` is always a Kubernetes object, or a part of one, as parsed JSON. This module does no I/O.
 """
 
 from collections.abc import Callable, Collection, Hashable, Mapping
@@ -19,7 +19,10 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.shared.well_known import DO_NOT_RECONCILE
 
 OLDER_SKIP_LABEL = "do_not_reconcile"
-"""An older form of SKIP_LABEL. Rook skips an object if this label has the value `true`."""
+"""An older form of the label `ceph.rook.io/do-not-reconcile` (`DO_NOT_RECONCILE`).
+
+Rook skips an object if the older label has the value `true`.
+"""
 
 CLUSTER_LABEL = "rook_cluster"
 MON_ADDRESS = "network.rook.io/mon-ip"

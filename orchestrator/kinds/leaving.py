@@ -7,7 +7,10 @@ destroy data. The plan then only shows the delete command in a notice.
 
 Each `Kind` supplies the functions that are used here: `made` lists the resources that we created,
 `remove` plans the removal of one, and `called` gives its name in Ceph. `needed_by` maps each
-dependent kind to its field that refers to this kind.
+dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
+
+A `Child` is a resource that belongs to a CephCluster, and `CHILDREN` lists the kinds of these.
+`inputs.views.with_clients` is the version of the facts that is used to plan such resources.
 """
 
 from collections.abc import Iterator, Sequence
@@ -68,9 +71,9 @@ def report_unlisted(inputs: Inputs) -> Proposal:
     facts = inputs.views.with_clients
     if facts.platform.stores_objects:
         return NOTHING  # in Kubernetes, users delete resources with kubectl
-    named = {kind_and_ceph_name(child) for child in inputs.objects.children}
+    in_manifest = {kind_and_ceph_name(child) for child in inputs.objects.children}
     unlisted = (
-        child for child in created_resources(facts) if kind_and_ceph_name(child) not in named
+        child for child in created_resources(facts) if kind_and_ceph_name(child) not in in_manifest
     )
     labels = list(map(label, unlisted))
     return Proposal(notices=(_unlisted_notice(labels),)) if labels else NOTHING
@@ -89,7 +92,7 @@ def _unlisted_notice(labels: Sequence[str]) -> Reason:
 def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
     """Propose the step that deletes the given resources."""
     wanted, facts = inputs.objects, inputs.views.with_clients
-    if inputs.layout.admin_host is None:
+    if inputs.layout.admin_host is None:  # no host can run Ceph's commands
         return NOTHING
     removal_plans = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]
     refused = (
@@ -99,7 +102,8 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
     step = all_resources.merge_into_step([removal for _, removal in removal_plans], inputs.layout)
     blocked = tuple(reason for _, removal in removal_plans for reason in removal.blocked)
     to_remove = [child for child, removal in removal_plans if removal.changes]
-    described = [label(child) for child in to_remove if child.source]
+    # `source` is the file from which a resource was read, so it is set for those in the manifest.
+    still_in_manifest = [label(child) for child in to_remove if child.source]
     return Proposal(
         steps=(step,) if step and not refused else (),
         blocked=(*refused, *blocked),
@@ -109,7 +113,7 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
                 for child in to_remove
                 for notice in dependents.notices(_kind(child), child, facts)
             ),
-            *([_still_in_manifest_notice(described)] if described else []),
+            *([_still_in_manifest_notice(still_in_manifest)] if still_in_manifest else []),
         ),
     )
 
@@ -153,7 +157,10 @@ def _refuse_foreign_resources(
 def _refuse_if_depended_on(
     removal_plans: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
-    """Refuse to delete a resource that has dependents, unless the dependents are deleted too."""
+    """Refuse to delete a resource that has dependents, unless the dependents are deleted too.
+
+    A resource whose removal plan has no changes has nothing in Ceph, so it does not count.
+    """
     deleted = {kind_and_ceph_name(child) for child, _ in removal_plans}
     remaining = [
         child
@@ -161,17 +168,17 @@ def _refuse_if_depended_on(
         if kind_and_ceph_name(child) not in deleted
     ]
     for child, plan in removal_plans:
-        fields = _kind(child).needed_by
-        names = [
+        field_by_kind = _kind(child).needed_by
+        labels = [
             label(other)
             for other in remaining
-            if other.key.kind in fields
+            if other.key.kind in field_by_kind
             and child.key.name
-            in referenced_names(_kind(other).refers_to(other, fields[other.key.kind]))
+            in referenced_names(_kind(other).refers_to(other, field_by_kind[other.key.kind]))
             and _removal_plan(other, facts).changes
         ]
-        if plan.changes and names:
-            text = f"{label(child)} is needed by {', '.join(names)}. Delete these first, or name "
+        if plan.changes and labels:
+            text = f"{label(child)} is needed by {', '.join(labels)}. Delete these first, or name "
             yield Reason(code="ObjectHasDependents", message=f"{text}them in the same command")
 
 

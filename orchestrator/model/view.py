@@ -25,8 +25,9 @@ class View(Facts):
     """The facts, with the decisions so far. A rule that takes `Facts` works with a view too.
 
     - `upgrade`: the upgrade that is pending or under way
-    - `directives`: what an upgrade, a conversion or a maintenance asks of each daemon
-    - `outside_hosts`: the hosts that get no new daemon, because they are not the cluster's
+    - `directives`: what an upgrade, a maintenance, or a conversion between packages and containers
+      asks of each daemon
+    - `outside_hosts`: the hosts that get no new daemon, because they are not part of the cluster
     - `adopted_by`: the filesystem or object store that each adopted daemon belongs to. Such a
       daemon has kept the name that another tool gave it, so only the manifest tells its resource.
     """
@@ -44,6 +45,11 @@ class View(Facts):
         return View(**{part.name: getattr(facts, part.name) for part in fields(Facts)})
 
     def directive(self, host: Host, daemon: Daemon) -> Directive:
+        """Return what is asked of this daemon. `USUAL` asks for nothing special.
+
+        A daemon with Rook's do-not-reconcile label (`left_alone`) is suspended, and `rest` gives
+        the label as the reason. Of its directive only `held` remains, which pins its Ceph version.
+        """
         directive = self.directives.get((host.name, daemon.name), USUAL)
         return (
             Directive(held=directive.held, rest=Suspension.LABEL)

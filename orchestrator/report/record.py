@@ -71,7 +71,12 @@ class SeenHost:
 class RunRecord:
     """The data about one `orchestrator run` that is saved for the HTML report.
 
-    Times are in ISO 8601. The field `left` lists the changes that are still to be done.
+    Times are in ISO 8601.
+
+    - `namespace`, `name`, `generation`: those of the CephCluster
+    - `version`: the version of the orchestrator
+    - `left`: the changes that are still to be done
+    - `fills`: the utilization of each OSD, and its forecast if the run moves data
     """
 
     namespace: str
@@ -114,7 +119,9 @@ def with_end(record: RunRecord, result: Result, ended: str) -> RunRecord:
     """Return a copy of the run record with the run's end time and result."""
     outcome = result.outcome
     runs = record.runs
-    if outcome and outcome.run not in {run.run for run in runs}:  # it has sent no progress event
+    # `outcome` is the result of a playbook. Playbooks are added to `runs` at their first progress
+    # event, so one that has sent no event is still missing.
+    if outcome and outcome.run not in {run.run for run in runs}:
         runs = (*runs, PlaybookRun(run=outcome.run, playbook=outcome.playbook))
     return replace(
         record,

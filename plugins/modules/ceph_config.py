@@ -1,4 +1,9 @@
-"""Manages the given options in the mons' configuration database. Other options do not change."""
+"""Manages the given options in the mons' configuration database. Other options do not change.
+
+If the module's parameter `record` is true, we also keep a list of the options that we manage. In
+the code, `record` is that list (`owned.Owned`). `record.keep` and `record.keep_secret` add an
+option to it, and `record.forget` drops one. None of these changes an option in Ceph.
+"""
 
 from __future__ import annotations
 
@@ -121,7 +126,10 @@ class Wanted(NamedTuple):
     - `value`: the desired value, or None to remove the option
     - `owned`: whether the option goes into our list of managed options
     - `released`: stop managing the option, and leave its value as it is
-    - `secret`, `hidden`: if either is true, the output does not show the value
+    - `secret`: the task marks the value as secret, so our list stores only its digest
+    - `hidden`: the option's name suggests a secret, or we set it as a secret earlier
+
+    The output does not show a value that is secret or hidden.
     """
 
     value: str | None
@@ -297,7 +305,7 @@ def roll_back_refused(
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:
-            record.take_back(*setting, old_record)
+            record.take_back(*setting, old_record)  # restores this option's entry from `old_record`
         elif failure.refused:
             record.forget(*setting)
 
@@ -364,13 +372,16 @@ def _apply_and_record(
     planned_record = owned.Owned(record.document())
     failures = apply(client, changes)
     roll_back_refused(record, old_record, current, failures)
-    done = {
+    # Failed removals are included: `record_applied_changes` checks whether the option is gone.
+    settings_to_record = {
         setting: desired
         for setting, desired in settings.items()
         if desired.value is None or setting not in failures
     }
-    needs_values = any(desired.secret or desired.value is None for desired in done.values())
-    record_applied_changes(record, done, observe(client) if needs_values else {})
+    needs_values = any(
+        desired.secret or desired.value is None for desired in settings_to_record.values()
+    )
+    record_applied_changes(record, settings_to_record, observe(client) if needs_values else {})
     owned.write(client, planned_record, record)
     return planned_record.document() != record.document(), failures
 

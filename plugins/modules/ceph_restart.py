@@ -1,4 +1,9 @@
-"""Waits before a daemon's restart until it may stop, and afterwards until it is back."""
+"""Waits before a daemon's restart until it may stop, and afterwards until it is back.
+
+An "instance" is the id under which Ceph knows a daemon's running process: a gid or an epoch. It
+changes at a restart. `intents` are the requests in the mons' config-key store. The command
+`orchestrator restart` stores one with a key such as `restart/osd.3`.
+"""
 
 from __future__ import annotations
 
@@ -74,42 +79,42 @@ from ..module_utils.shared.wording import CANCEL_RESTART
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_IN_MAPS = ("mon.", "mgr.", "osd.")
+_TYPES_IN_CEPH_MAPS = ("mon.", "mgr.", "osd.")
 
 
-def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
+def _begin(params: Mapping[str, Any], daemon: str) -> list[str]:
     """Wait until a running mon, mgr or OSD may stop. Return the ids of its current process."""
-    if not daemon.startswith(_IN_MAPS):
+    if not daemon.startswith(_TYPES_IN_CEPH_MAPS):
         return []
-    with cluster.connect(given) as client:
+    with cluster.connect(params) as client:
         before = restart_checks.instances(client, daemon)
         is_requested = f"restart/{daemon}" in intents.read_all(client)
-    if before and (given["osds_need_consent"] or not daemon.startswith("osd.")):
+    if before and (params["osds_need_consent"] or not daemon.startswith("osd.")):
         try:
-            restart_checks.wait_until_stoppable(given, daemon)
+            restart_checks.wait_until_stoppable(params, daemon)
         except CephError as error:
             hint = f". {CANCEL_RESTART}" if is_requested else ""
             raise CephError(error.errno, f"{error.message}{hint}") from error
     return sorted(before)
 
 
-def _finish(given: Mapping[str, Any], daemon: str) -> None:
+def _finish(params: Mapping[str, Any], daemon: str) -> None:
     """Wait for a new process of a mon, mgr or OSD. Then delete the stored restart request."""
-    if daemon.startswith(_IN_MAPS):
-        restart_checks.wait_until_back(given, daemon, given["instances"])
-    with cluster.connect(given) as client:
+    if daemon.startswith(_TYPES_IN_CEPH_MAPS):
+        restart_checks.wait_until_back(params, daemon, params["instances"])
+    with cluster.connect(params) as client:
         intents.remove(client, f"restart/{daemon}")
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given, daemon = module.params, module.params["daemon"]
-    if given["state"] == "begun":
+    params, daemon = module.params, module.params["daemon"]
+    if params["state"] == "begun":
         return {
             **commands.result([]),
-            "instances": [] if module.check_mode else _begin(given, daemon),
+            "instances": [] if module.check_mode else _begin(params, daemon),
         }
     if not module.check_mode:
-        _finish(given, daemon)
+        _finish(params, daemon)
     done = [f"ceph config-key rm {intents.PREFIX}restart/{daemon}"]
     return {**commands.result(done), "instances": []}
 

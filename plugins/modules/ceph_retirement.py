@@ -2,7 +2,7 @@
 
 The requests for this work are stored in the mons' config-key store. Each of the `orders` names a
 request (`key`) and an `action` to run for it. The action `check` changes nothing: it returns an
-"objection" if the OSD is not safe to destroy.
+"objection", which says why the OSD must not be destroyed now, or "" if that is safe.
 """
 
 from __future__ import annotations
@@ -99,24 +99,24 @@ if TYPE_CHECKING:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    done: list[str] = []
+    command_log: list[str] = []
     objections = []
     orders: list[RetirementOrder] = module.params["orders"]
     with cluster.connect(module.params) as client:
-        for given in orders:
-            order = decommission_commands.DecommissionCommand(
-                client, given, check=module.check_mode
+        for order in orders:
+            command = decommission_commands.DecommissionCommand(
+                client, order, check=module.check_mode
             )
             try:
-                if given["action"] == "check":
-                    objections.append(order.objection())
+                if order["action"] == "check":
+                    objections.append(command.objection())
                 else:
-                    decommission_commands.ACTIONS[given["action"]](order)
+                    decommission_commands.ACTIONS[order["action"]](command)
             except decommission_commands.RefusedError as why:
-                failures = [vars(Failure(given["key"], why, "Refused"))]
+                failures = [vars(Failure(order["key"], why, "Refused"))]
                 module.fail_json(msg=f"refused: {why}", errno=errno.EBUSY, failures=failures)
-            done += order.done
-    return {**commands.result(done), "objections": list(filter(None, objections))}
+            command_log += command.done
+    return {**commands.result(command_log), "objections": list(filter(None, objections))}
 
 
 def main() -> None:

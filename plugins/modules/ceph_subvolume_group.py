@@ -1,8 +1,14 @@
 """Creates, updates and removes CephFS subvolume groups.
 
-A "record" (`OwnerMark`) is a config-key entry that marks a group as ours. It stores the hash of the
-applied manifest, which the task passes as the option `record`. With the option `ours`, an existing
-group counts as ours. With `exact`, other pinnings and an unwanted quota are removed too.
+An `OwnerMark`, also called a record, is a config-key entry that marks a group as ours. It stores
+the hash of the applied manifest, which the task passes as the group's option `record`.
+
+Further options of a group:
+
+- `ours`: the group counts as ours even if it exists already
+- `take_over`: we may change a group that somebody else created
+- `exact`: pinnings of another type and an unwanted quota are removed too
+- `pinning`, `pinned`: the type of the MDS pin, and its value
 """
 
 from __future__ import annotations
@@ -157,9 +163,9 @@ _REMOVED = {
 
 def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Return the output of `fs subvolumegroup info`, or None if the group does not exist."""
-    place = {"vol_name": group["filesystem"], "group_name": group["name"]}
+    group_arguments = {"vol_name": group["filesystem"], "group_name": group["name"]}
     try:
-        info: Mapping[str, Any] = client.command(_INFO, target="mgr", **place)
+        info: Mapping[str, Any] = client.command(_INFO, target="mgr", **group_arguments)
     except CephError as error:
         if error.errno != errno.ENOENT:
             raise
@@ -215,22 +221,24 @@ def _ensure_group(
             None if check and group["filesystem"] not in filesystem_ids else observe(client, group)
         )
         name = f"{group['filesystem']}/{group['name']}"
-        parent = filesystem_ids.get(group["filesystem"], 0)
-        record = made_objects.OwnerMark(client, KIND, name, parent, check=check)
+        filesystem_id = filesystem_ids.get(group["filesystem"], 0)
+        owner_mark = made_objects.OwnerMark(client, KIND, name, filesystem_id, check=check)
         if group["record"] and not group["ours"]:
             differing = list(subvolume_groups.differences(group, existing)) if existing else []
             # This raises an error if somebody else created the group and it differs.
-            record.claim(
+            owner_mark.claim(
                 exists=existing is not None, differences=[] if group["take_over"] else differing
             )
         if group["record"] and group["exact"] and existing:
-            record.write("changing")  # after a failure, the earlier manifest must be applied again
+            # Replace the stored hash first. If a command then fails and the user goes back to the
+            # earlier manifest, its hash no longer matches, so it is applied again.
+            owner_mark.write("changing")
         for command in subvolume_groups.commands(group, existing):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
             command_log.append(command.shown)
         if group["record"]:
-            record.write(group["record"])
+            owner_mark.write(group["record"])
     except ANY_ERROR as error:
         yield Failure(f"group {group['name']} of filesystem {group['filesystem']}", error)
 
@@ -245,19 +253,19 @@ def _remove_group(
 ) -> Iterator[Failure]:
     """Remove a subvolume group and our record of it. Yield an error if it has subvolumes."""
     name, filesystem = group["name"], group["filesystem"]
-    place = {"vol_name": filesystem, "group_name": name}
+    group_arguments = {"vol_name": filesystem, "group_name": name}
     try:
         if filesystem in filesystems and observe(client, group) is not None:
-            if subvolumes := client.command("fs subvolume ls", target="mgr", **place):
+            if subvolumes := client.command("fs subvolume ls", target="mgr", **group_arguments):
                 names = pool_removal.abbreviate_names(
                     [str(subvolume["name"]) for subvolume in subvolumes]
                 )
                 why = NotEmptyError(f"subvolumes: {names}{group['hint']}")
                 yield Failure(f"group {name} of filesystem {filesystem}", why)
                 return
-            removal = commands.Command("fs subvolumegroup rm", place)
+            removal = commands.Command("fs subvolumegroup rm", group_arguments)
             if not check:
-                client.command(removal.prefix, target="mgr", **place)
+                client.command(removal.prefix, target="mgr", **group_arguments)
             command_log.append(removal.shown)
         if not check:
             made_objects.delete_record(client, KIND, f"{filesystem}/{name}")

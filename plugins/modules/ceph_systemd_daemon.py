@@ -192,8 +192,8 @@ if TYPE_CHECKING:
 
     from ..module_utils.shared.removal_arguments import DaemonRemoval
 
-_LISTS = ("actions", "daemons", "serving", "waiting", "diff")
-_OF_RESOURCES = ("mds", "nfs", "rgw")
+_RESULT_LIST_KEYS = ("actions", "daemons", "serving", "waiting", "diff")
+_TYPES_GROUPED_BY_RESOURCE = ("mds", "nfs", "rgw")
 _STEP = {
     "argv": {"type": "list", "elements": "str", "required": True},
     "creates": {"type": "path", "required": True},
@@ -226,17 +226,19 @@ _DAEMON: dict[str, dict[str, Any]] = {
 }
 
 
-def _with_location(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
+def _with_location(entry: dict[str, Any], params: dict[str, Any]) -> Mapping[str, Any]:
     """Return the entry with the host's paths for the daemon's place.
 
-    An existing daemon changes between packages and a container only if it is listed in `renewed`.
+    An existing daemon changes between packages and a container only if it is listed in the module's
+    parameter `renewed`, which names the daemons to redeploy now.
     """
     kind, name = entry["type"], entry["id"]
-    fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
+    fsid = params["fsid"] or (params["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
+    # `layout` uses this fsid to find the folders of containers if ceph.conf has none.
     layout.CALLER.fsid = fsid
     if entry["state"] == "absent":
         return _with_location_for_removal(cast("DaemonRemoval", entry))
-    moves = f"{kind}.{name}" in given["renewed"]
+    moves = f"{kind}.{name}" in params["renewed"]
     return daemon_description.with_host_paths(
         entry, container_setup.place_for(kind, name, fsid, moves=moves)
     )
@@ -253,6 +255,7 @@ def _with_location_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
 
 def _prepare_runtimes(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
     """Move daemons between packages and containers, and give containers their scripts."""
+    # `layout.of` is the place where a daemon is now, and `daemon.place` where it should be.
     moving = [daemon for daemon in daemons if daemon.place != layout.of(daemon.type, daemon.id)]
     serving_setup.check_certificates(moving)
     for daemon in moving:
@@ -276,6 +279,7 @@ class _DaemonGroup:
         self._module, self._entries = module, entries
         self._absent: list[daemon_description.Daemon] = []
         self._wanted: list[daemon_description.Daemon] = []
+        # Until `start` replaces it, this function returns an empty result.
         self._finish: Callable[[], dict[str, Any]] = dict
         self.results: list[dict[str, Any]] = []
         self.failures: list[Failure] = []
@@ -290,13 +294,13 @@ class _DaemonGroup:
             self.failures = [Failure(name, error) for name in names or ["ceph.conf"]]
 
     def read(self) -> None:
-        given = self._module.params
-        files = [daemon_description.parse_file(entry) for entry in given["files"]]
-        for entry in (_with_location(entry, given) for entry in self._entries):
+        params = self._module.params
+        files = [daemon_description.parse_file(entry) for entry in params["files"]]
+        for entry in (_with_location(entry, params) for entry in self._entries):
             if entry["state"] == "absent":
                 self._absent.append(daemon_description.parse(entry))
             else:
-                daemon_files = given_files.files(entry, given["secrets"])
+                daemon_files = given_files.files(entry, params["secrets"])
                 self._wanted.append(daemon_description.parse(entry, [*files, *daemon_files]))
 
     def remove(self) -> None:
@@ -304,6 +308,7 @@ class _DaemonGroup:
             self.results.append(_remove_daemons(self._module, self._absent))
 
     def start(self) -> None:
+        # A group without any daemons still writes ceph.conf.
         if self._wanted or not self._absent:
             self._finish = _start_daemons(self._module, self._wanted)
 
@@ -315,7 +320,7 @@ def _group_of(entry: Mapping[str, Any]) -> tuple[str, ...]:
     """Return a daemon's group: (type, resource) for `objects.a` or `files-a`, or else ()."""
     name = entry["id"]
     resource = name.partition(".")[0] if "." in name else name.rpartition("-")[0]
-    return (entry["type"], resource) if entry["type"] in _OF_RESOURCES else ()
+    return (entry["type"], resource) if entry["type"] in _TYPES_GROUPED_BY_RESOURCE else ()
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -333,7 +338,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     parts = [part for group in groups for part in group.results]
     result: dict[str, Any] = {
         "changed": any(part.get("changed", False) for part in parts),
-        **{key: [item for part in parts for item in part.get(key, ())] for key in _LISTS},
+        **{
+            key: [item for part in parts for item in part.get(key, ())] for key in _RESULT_LIST_KEYS
+        },
     }
     if failures := [failure for group in groups for failure in group.failures]:
         module.fail_json(**report_messages(failures), **result)
@@ -368,7 +375,9 @@ def _start_daemons(
     module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
 ) -> Callable[[], dict[str, Any]]:
     """Set the daemons up. Return a function that waits for them and returns the result."""
-    descriptions = module.params["descriptions"]  # the settings behind each config hash
+    # `descriptions` has the settings behind each config hash. They are stored with the hash, as
+    # `described`, so that a later plan can show what has changed.
+    descriptions = module.params["descriptions"]
     all_daemons = []
     for daemon in map(daemon_setup.fill_from_record, wanted_daemons):
         stored = records.read(daemon.type, daemon.id)
@@ -382,6 +391,8 @@ def _start_daemons(
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
+    # A daemon in `upgraded` restarts unless it runs the installed version. One in `renewed` always
+    # restarts.
     upgraded = [daemon.name for daemon in daemons if daemon.name in module.params["upgraded"]]
     outdated = set(daemon_upgrade.outdated_units(upgraded))
     outdated |= {daemon.unit for daemon in daemons if daemon.name in module.params["renewed"]}

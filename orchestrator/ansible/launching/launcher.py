@@ -7,7 +7,10 @@ up to a second for each module, in every run. The launcher therefore saves the p
 in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
 It contains only code, because Ansible adds the arguments of a task later.
 
-This file runs as a script. From the orchestrator package, it imports only its neighbours.
+The "command" is the `orchestrator` command that started this process. It may start the process
+early, so that Ansible is loaded by the time it is needed. `holding.wait()` pauses until then.
+
+This file runs as a script. Of the orchestrator package, it imports only modules in this folder.
 """
 
 import gc
@@ -32,8 +35,8 @@ With Python's default of 700, a short run spends much of its time on garbage col
 KEPT_VERSIONS = 4
 """How many caches to keep. A user may alternate between several installations."""
 
-_OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
-_NO_MODULES = (".lock", "-part")
+_CACHED_MODULE_PREFIXES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
+_NON_MODULE_SUFFIXES = (".lock", "-part")
 
 
 def fingerprint(files: list[Path]) -> str:
@@ -111,8 +114,8 @@ def remember_routing(cache_dir: Path) -> None:
 
 def _modules(folder: Path) -> list[Path]:
     """Return the packed modules in a folder that belong to our collection or to Ansible itself."""
-    modules = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
-    return [path for path in modules if not path.name.endswith(_NO_MODULES)]
+    modules = (path for path in folder.glob("*") if path.name.startswith(_CACHED_MODULE_PREFIXES))
+    return [path for path in modules if not path.name.endswith(_NON_MODULE_SUFFIXES)]
 
 
 def _is_private(folder: Path) -> bool:
@@ -145,7 +148,8 @@ def main() -> None:
     try:
         run_program(cache_root, sources)
     finally:
-        # In case Ansible failed before its first task, perhaps because the command died.
+        # Ansible may have failed before its first task, and so before it waited for the command.
+        # One possible cause is that the command has died.
         holding.wait()
 
 

@@ -1,8 +1,9 @@
 """Reconciles the child resources of an external cluster, whose mons are never changed.
 
-- A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
-- An object store gets its endpoints in its status. With the keys of its admin API, its users and
-  OBCs are served like any others.
+- A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers. Only these kinds
+  have a `kind.profile`.
+- An object store gets its endpoints in its status. If a Secret has the keys of its admin API, a
+  playbook also manages its users and OBCs (the kinds in `external.SERVED`).
 
 The namespace, group or store must already exist in Ceph.
 """
@@ -39,15 +40,16 @@ def reconcile_without_ceph(
 ) -> list[ChildResource]:
     """Reconcile the resources that need no playbook, and return those that need one."""
     profiles = writer.list_profiles(resources)
-    stores = [resource for resource in resources if _is_external(resource)]
+    external_stores = [resource for resource in resources if _is_external(resource)]
     admin_secret = None
-    if stores:
+    if external_stores:
         admin_secret = writer.objects.connection.get(SECRET, cluster.key.namespace, RGW_ADMIN_USER)
     users_and_obcs = (resource for resource in resources if resource.kind.name in external.SERVED)
-    for_playbook = [*stores, *users_and_obcs] if admin_secret else []
-    keys = {resource.child.key for resource in for_playbook}
+    for_playbook = [*external_stores, *users_and_obcs] if admin_secret else []
+    playbook_resource_keys = {resource.child.key for resource in for_playbook}
     for resource in resources:
-        if resource.child.key not in keys:
+        if resource.child.key not in playbook_resource_keys:
+            # `isolate` calls the function, and reports an error in this resource's status.
             writer.isolate(resource, partial(_serve_without_ceph, writer, resource, profiles))
     return for_playbook
 
@@ -55,17 +57,20 @@ def reconcile_without_ceph(
 def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles: Profiles) -> None:
     """Write the status and the ClientProfile of one resource, or remove its finalizer."""
     kind = resource.kind
-    is_served = kind.profile is not None or _is_external(resource)
-    is_of_tenant = bool(kind.cluster_namespace)  # such as an OBC, which may be in any namespace
-    if not (is_served or is_of_tenant) or cluster_view(resource.raw).skipped:
+    is_supported = kind.profile is not None or _is_external(resource)
+    # Only kinds that may be in any namespace, such as an OBC, have `cluster_namespace`.
+    is_of_tenant = bool(kind.cluster_namespace)
+    # `skipped` means that the resource has Rook's do-not-reconcile label.
+    if not (is_supported or is_of_tenant) or cluster_view(resource.raw).skipped:
         return
     if resource.deleting:
+        # Go on only if a user meant this resource, and did not just delete its CRD, for example.
         if Removals(writer=writer).indirect.deleted_on_purpose([resource]):
             has_finalizer = resource.held
             if has_finalizer and kind.name in external.SERVED:
-                writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)
-            writer.release(resource)
-    elif not is_served:
+                writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)  # a Kubernetes Event
+            writer.release(resource)  # removes the finalizer
+    elif not is_supported:
         writer.write_status(resource, NOT_EXTERNAL)
     elif writer.validate(resource) and writer.add_finalizer(resource):
         fields = states.status_fields(kind, resource.child, Facts(hosts={}))
@@ -74,4 +79,5 @@ def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles:
 
 
 def _is_external(resource: ChildResource) -> bool:
+    """Return whether the resource could be parsed, and describes an external object store."""
     return not resource.is_unknown and resource.kind.is_external(resource.child.spec)

@@ -31,6 +31,7 @@ Claim = Child[ClaimSpec]
 class Binding:
     """The bucket and the user of an ObjectBucketClaim. The mons store these fields.
 
+    - `uid`: the Kubernetes uid of the claim
     - `granted`: the bucket existed before the claim, and the claim only got access to it
     - `own_user`: False if `bucketOwner` names the user
     - `ready`: the user and the bucket exist
@@ -61,6 +62,7 @@ _BINDING_ADAPTER = TypeAdapter(Binding)
 
 
 def context_of(claim: Claim) -> Context:
+    """Return the objects that were read with the claim, such as its StorageClass."""
     context: Context = claim.context
     return context
 
@@ -92,7 +94,7 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
     same name. The new claim gets the old binding only if it asks for that bucket.
     """
     binding = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
-    if binding is None or not facts.platform.stores_objects:
+    if binding is None or not facts.platform.stores_objects:  # only Kubernetes has uids
         return binding
     return binding if binding.uid == claim.uid or _asks_for(claim, binding) else None
 
@@ -108,6 +110,7 @@ def _asks_for(claim: Claim, binding: Binding) -> bool:
 
 def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
     """Yield (namespace, name, binding) for each claim whose binding is stored in the mons."""
+    # The config-key entries of claims are named `ObjectBucketClaim/<namespace>/<name>`.
     for key, text in known.records(names.KIND, facts.cluster).items():
         if binding := _parse(text):
             namespace, _, name = key.partition("/")
@@ -115,7 +118,10 @@ def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
 
 
 def new(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
-    """Choose the bucket and the user for a claim that is not bound yet."""
+    """Choose the bucket and the user for a claim that is not bound yet.
+
+    A StorageClass that names a bucket only grants access to that existing bucket.
+    """
     owner = claim.spec.additional_config.get(additional_config.OWNER, "")
     generated = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
     bucket = storage_class.bucket or claim.spec.bucket_name or generated
@@ -151,6 +157,7 @@ def retained(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | N
 
 
 def _read(key: str, facts: Facts) -> Binding | None:
+    """Return the binding that the mons' config-key store has under `key`, or None."""
     return _parse(takeover.stored_record(key, facts.cluster))
 
 
@@ -175,14 +182,16 @@ def _of_object_bucket(object_bucket: ObjectBucket, storage_class: BucketClass | 
     user = object_bucket.state["cephUser"]
     has_bucket_owner = bool(object_bucket.state.get(additional_config.OWNER))
     own_user = user.startswith(OBC_USER_PREFIXES) and not has_bucket_owner
-    guessed = storage_class.bucket == object_bucket.bucket if storage_class else not own_user
+    guessed_granted = (
+        storage_class.bucket == object_bucket.bucket if storage_class else not own_user
+    )
     store_of_class = storage_class.store if storage_class else ""
     return Binding(
         store=object_bucket.state.get("objectStoreName") or store_of_class,
         bucket=object_bucket.bucket,
         user=user,
         storage_class=object_bucket.storage_class,
-        granted=object_bucket.state.get("granted", str(guessed).lower()) == "true",
+        granted=object_bucket.state.get("granted", str(guessed_granted).lower()) == "true",
         own_user=own_user,
         retain=object_bucket.reclaim_policy != "Delete",
         ready=True,

@@ -1,6 +1,12 @@
 """The fields of a CephFilesystem's status, as Rook defines them.
 
-The status schema in the CRD is generated from these models.
+The status schema in the CRD is generated from these models. They have one of three base classes:
+
+- `Section`: field names are camelCase in the status
+- `CephOutput`: field names stay in snake_case, as Ceph prints them
+- `Checked`: adds `lastChecked`, `lastChanged` and `details`
+
+`Key` is the generation, type and Ceph version of a cephx key, and never the key itself.
 """
 
 from collections.abc import Mapping

@@ -78,13 +78,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
     pools_plan, cluster = plan_without_mirroring(wanted, facts), facts.cluster
     # Mirroring is planned for the pools that this run writes, and for those that are ours already.
-    names = {entry["name"] for entry in pools_plan.roles.get(ROLE, {}).get(VARIABLE, ())}
+    managed_names = {entry["name"] for entry in pools_plan.roles.get(ROLE, {}).get(VARIABLE, ())}
     existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
     for pool in filter(None, existing):
         if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
-            names.add(pool.name)
-    usable = [child for child in wanted.of(KIND) if pool_name(child) in names]
-    return join((pools_plan, *mirroring.plan_pools(usable, wanted, facts)))
+            managed_names.add(pool.name)
+    managed_pools = [child for child in wanted.of(KIND) if pool_name(child) in managed_names]
+    return join((pools_plan, *mirroring.plan_pools(managed_pools, wanted, facts)))
 
 
 def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -129,11 +129,12 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> 
         return ObjectPlan(blocked=(UNKNOWN,))
     if cluster is not None and wanted and not any(osd.up and osd.in_ for osd in cluster.osds):
         return ObjectPlan(blocked=(NO_OSDS,))
-    pools = known.pools(cluster)
+    pools = known.pools(cluster)  # the pools that exist in Ceph, by name
     wanted = [resolve(pool, pools.get(pool.name), cluster, root) for pool in wanted]
     compared = [_ComparedPool(pool, pools.get(pool.name), cluster) for pool in wanted]
     added = _reserve_placement_groups(compared, pools, Budget(cluster)) if cluster else 0
     changed = [pool for pool in compared if pool.changes and not pool.blocked]
+    # `about` assigns changes and reasons to a resource, so that they appear in its status.
     return ObjectPlan(
         changes=tuple(
             change for pool in changed for change in about(pool.wanted.key, pool.changes)
@@ -199,7 +200,11 @@ def _reserve_placement_groups(
 
 
 class _ComparedPool:
-    """Compares a pool in a manifest with the pool of the same name in Ceph, if it exists."""
+    """Compares a pool in a manifest with the pool of the same name in Ceph, if it exists.
+
+    - `rule`: the name of the new CRUSH rule to which an existing pool must move, or ""
+    - `blocked`: the reasons why the pool is refused
+    """
 
     def __init__(self, wanted: WantedPool, existing: Pool | None, cluster: Cluster | None) -> None:
         name, spec = wanted.name, wanted.spec
@@ -209,7 +214,9 @@ class _ComparedPool:
         )
         self.blocked, undersized = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
         if existing and changes.immutable_difference(spec, existing):
-            self.blocked = undersized = ()  # they describe a pool that will never exist
+            # The manifest changes something that is fixed at a pool's creation. So the check was
+            # about a pool that will never exist, and its results do not apply.
+            self.blocked = undersized = ()
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
             *undersized,
@@ -219,6 +226,7 @@ class _ComparedPool:
         if existing and cluster:
             self._compare(existing, cluster)
         elif cluster:
+            # If the pool existed before, the plan must show that its data is lost.
             self.changes = tuple(
                 history.mark_if_lost(change, name, cluster) for change in self.changes
             )
@@ -234,16 +242,19 @@ class _ComparedPool:
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
+        # `moves` describes a change of size or CRUSH rule, for the forecast of where data goes.
         if self.changes and (moves := pool_edits.of_pool(wanted.spec, existing, self.rule)):
             # All changes of a pool are applied together, so attach the data movement to the first.
             self.changes = (replace(self.changes[0], moves=moves), *self.changes[1:])
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),
+            # Settings that left the manifest, keep their value, and are no longer managed by us.
             *wanted.dropped.releases(Subject(Noun.POOL, wanted.name).part),
         )
-        if not self.rule:
+        if not self.rule:  # no new CRUSH rule is needed, so too few OSDs are only a notice
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
+        # Refuse the change if the forecast does not show enough room for the moved data.
         self.blocked += tuple(
             consequences.blocking_reasons(Subject(Noun.POOL, wanted.name), cluster)
         )
@@ -282,17 +293,17 @@ def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
     Values that are the same as the module's defaults are left out.
     `rule` names the CRUSH rule to which an existing pool moves.
     """
-    spec, coded = wanted.spec, wanted.spec.erasure_coded
-    unit = str(quantities.whole(coded.stripe_unit)) if coded.stripe_unit else ""
+    spec, erasure_coded = wanted.spec, wanted.spec.erasure_coded
+    unit = str(quantities.whole(erasure_coded.stripe_unit)) if erasure_coded.stripe_unit else ""
     values = {
         "name": wanted.name,
         "size": spec.replicated.size,
-        "data_chunks": coded.data_chunks,
-        "coding_chunks": coded.coding_chunks,
-        "algorithm": coded.algorithm,
+        "data_chunks": erasure_coded.data_chunks,
+        "coding_chunks": erasure_coded.coding_chunks,
+        "algorithm": erasure_coded.algorithm,
         "stripe_unit": unit,
-        "domains": coded.crush_num_failure_domains,
-        "osds_per_domain": coded.crush_osds_per_failure_domain,
+        "domains": erasure_coded.crush_num_failure_domains,
+        "osds_per_domain": erasure_coded.crush_osds_per_failure_domain,
         "failure_domain": spec.failure_domain,
         "root": spec.crush_root,
         "device_class": spec.device_class,
@@ -303,10 +314,13 @@ def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
         "parameters": changes.parameters(spec),
         "released": list(wanted.dropped.names),
     }
-    limits = {
+    values_that_may_be_zero = {
         "max_bytes": changes.quota_bytes(spec),
         "max_objects": spec.quotas.max_objects,
         "statistics": wanted.statistics,
     }
-    given = {name: value for name, value in values.items() if value}
-    return {**given, **{name: value for name, value in limits.items() if value is not None}}
+    non_empty_values = {name: value for name, value in values.items() if value}
+    return {
+        **non_empty_values,
+        **{name: value for name, value in values_that_may_be_zero.items() if value is not None},
+    }

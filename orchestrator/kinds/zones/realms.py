@@ -1,4 +1,11 @@
-"""Plans the work for CephObjectRealms and CephObjectZoneGroups."""
+"""Plans the work for CephObjectRealms and CephObjectZoneGroups.
+
+A `record` is a text that stands for a resource's settings: a hash for a realm, and `made/<realm>`
+for a zone group. The role `zones` stores it in the mons' config-key store, and `sites.records`
+reads it back. A stored record is `finished` once the role has completed the change.
+
+`plan.about(key)` assigns a plan's changes and reasons to the resource with that key.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -24,17 +31,20 @@ ROLE = "zones"
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectRealms, and for the pool `.rgw.root` that holds them."""
-    children = [realm for realm in wanted.of(REALM) if not realm.deleting]
-    root = root_pool.plan(wanted, facts)
+    realms = [realm for realm in wanted.of(REALM) if not realm.deleting]
+    root_pool_plan = root_pool.plan(wanted, facts)
     realm_plans = [
-        _plan_realm(realm, wanted, facts).about(realm.key) for realm in children if not root.blocked
+        _plan_realm(realm, wanted, facts).about(realm.key)
+        for realm in realms
+        if not root_pool_plan.blocked
     ]
-    return join([root, *realm_plans])
+    return join([root_pool_plan, *realm_plans])
 
 
 def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
     if blocked := tuple(zone_blockers.of_realm(realm, wanted, facts)):
         return ObjectPlan(blocked=blocked)
+    # `key_digests` is empty unless the user has provided the realm's keys in a Secret.
     spec, key_digests = realm.spec, zone_blockers.given_keys(realm, facts)
     values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
     record = config_hash(**values, keys=dict(key_digests))
@@ -59,9 +69,11 @@ def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
 
 
 def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
+    """Plan the Kubernetes Secret that publishes the keys which we generate for the realm."""
     if not facts.platform.has_secrets:
         return SecretChanges()
     name = realm.key.name
+    # These values only name the keys. The Ansible role replaces them with the real keys.
     keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_blockers.KEYS}
     secret = Wanted(name=zone_blockers.secret_name(name), texts={}, keys=keys)
     secret_plan = user_secrets.plan_secret(realm, secret, facts)

@@ -10,8 +10,12 @@ from orchestrator.model.names import HostName
 class PlacementResult(StrEnum):
     """The placement result of one host for one daemon type.
 
-    `FITS` means that the host is eligible but not needed. `UNKNOWN` means that the host is
-    unreachable.
+    - `HOLDS`: the host has such a daemon, and keeps it
+    - `CHOSEN`: the host gets a new daemon
+    - `FITS`: the host is eligible, but not needed
+    - `LEAVES`: the host has such a daemon, but may not keep it
+    - `EXCLUDED`: the host is not eligible
+    - `UNKNOWN`: the host is unreachable
     """
 
     HOLDS = "holds"

@@ -19,7 +19,11 @@ _SEPARATORS = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Process:
-    """A daemon of Ceph, or an add-on such as haproxy. None stands for "unknown"."""
+    """A daemon of Ceph, or an add-on such as haproxy. None stands for "unknown".
+
+    `state` says whether the process runs. `serves` says whether it also does its work: a mon, for
+    example, serves if it is in quorum.
+    """
 
     type: str
     id: str
@@ -63,6 +67,7 @@ class Row(Process):
 
         Gateways of another tool that no manifest has adopted are grouped by their zone.
         """
+        # The ids of our gateways end in letters, as in `objects.a`.
         has_foreign_name = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
         if self.zone and has_foreign_name and not self.adopted_by:
             return f"{self.type}.{self.zone}"
@@ -85,7 +90,11 @@ class Row(Process):
 
 
 def rows(facts: Facts) -> list[Row]:
-    """Return all Ceph daemons. Adopted ones know their resource only if `facts` is a view."""
+    """Return all Ceph daemons.
+
+    `adopted_by` is filled in only if `facts` is a `View`, which adds the plan's decisions to the
+    facts. The facts alone do not say which resource has adopted a daemon.
+    """
     serving_by_type = overview.serving(facts)
     on_hosts = [
         _row(host, daemon, serving_by_type.get(daemon.type), facts)
@@ -123,7 +132,10 @@ def _zones(facts: Facts, all_rows: Sequence[Row]) -> dict[str, str]:
 
 
 def addons(facts: Facts) -> list[Process]:
-    """Return the add-ons that run a process. Each name includes the host."""
+    """Return the add-ons that run a process, and the other containers that we do not manage.
+
+    An add-on runs a process if it has ports, or is keepalived. Its name includes the host.
+    """
     managed = (
         _addon(host, addon)
         for host in facts.hosts.values()
@@ -149,6 +161,7 @@ def auxiliary_processes(facts: Facts) -> list[Process]:
         )
         for host in facts.hosts.values()
         for service in host.services
+        # `record` is the hash of the applied configuration. It is empty unless we set it up.
         if service.name == "crash" and service.unit and (service.running or service.record)
     )
     return [*collectors, *addons(facts)]
@@ -176,6 +189,7 @@ def _container(host: Host, other: OtherContainer) -> Process:
 
 def _addon(host: Host, addon: FoundAddon) -> Process:
     program, _, rest = f"{addon.name}.{host.name}".partition(".")
+    # For keepalived, the stored settings (`described`) name the virtual IP.
     address = addon.described.get("address", "")
     has_address = program == "keepalived" and addon_requests.holds(host, address)
     return Process(
@@ -196,6 +210,8 @@ def _row(
     host: Host, daemon: Daemon, serving_by_id: overview.ServingById | None, facts: Facts
 ) -> Row:
     """Build the row of a daemon on a host. `serving_by_id` is None if Ceph did not answer."""
+    # In Kubernetes, `daemon.running` is true even if the Deployment still waits for its pod.
+    # Of the two ages, an unknown one is negative.
     runs = daemon.running and not supervisor.awaits_process(host, daemon)
     age = max(daemon.uptime, daemon.running_seconds)
     if runs:
@@ -214,6 +230,7 @@ def _row(
         detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
         version=daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
+        # `runs_image` means that the host runs its daemons in pods, which have no unit.
         unit="" if supervisor.runs_image(host) else supervisor.unit_name(daemon),
         ports=tuple(sorted(ports)),
         memory_bytes=daemon.memory_bytes or None,
@@ -249,6 +266,7 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
     if unreachable := [host.name for host in facts.hosts.values() if not host.reachable]:
         detail += f" (unreachable: {join_limited(unreachable)})"
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
+            # The start of the cephx user names of this daemon type, such as `mgr.`.
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
                 yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)

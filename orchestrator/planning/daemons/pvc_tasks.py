@@ -20,6 +20,7 @@ The input goes to the Ansible role `volume_claims`.
 def step(
     phase: Phase, work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
 ) -> Iterator[PvcStep]:
+    """Yield one step that makes all changes in `work`, or nothing if there are none."""
     if entries := list(work):
         yield PvcStep(
             phase=phase,
@@ -40,11 +41,17 @@ def unbound_pvc_deletion(claim: VolumeClaim) -> ClaimChanges:
 
 def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
     """Return a message about these unbound PVCs: the volumes they request, and how to fix it."""
-    names: dict[str, list[str]] = {}
+    names_by_request: dict[str, list[str]] = {}
     for claim in claims:
         size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
-        names.setdefault(f"{size} from the storage class {source}", []).append(claim.name)
-    asked = " and ".join(f"{', '.join(same)} ({request})" for request, same in names.items())
+        names_by_request.setdefault(f"{size} from the storage class {source}", []).append(
+            claim.name
+        )
+    asked = " and ".join(
+        f"{', '.join(claim_names)} ({request})" for request, claim_names in names_by_request.items()
+    )
+    # An unbound PVC is recreated after its template has changed, but only if we know the template
+    # from which it was created. The user must delete the others.
     without_template = " ".join(claim.name for claim in claims if claim.template is None)
     advice = (
         f" and run `kubectl -n {namespace} delete pvc {without_template}`"

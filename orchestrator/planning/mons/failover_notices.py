@@ -27,9 +27,9 @@ This minimum applies even if the failover timeout is very short.
 OUTAGE_PAUSE = 30.0
 """The longest normal pause, in seconds, between two runs while a mon is out of quorum.
 
-It must be shorter than `mon_outages.MOMENT`. If two checks are further apart than that, the mon may
-have rejoined the quorum between them. Any mon election in that time would then reset the failover
-timer.
+It must be shorter than `mon_outages.MOMENT` (60 seconds). If two checks are further apart than
+that, the mon may have rejoined the quorum between them. Any mon election in that time would then
+reset the failover timer.
 """
 
 LONGEST_GATHERING_SECONDS = 15.0
@@ -42,7 +42,8 @@ It includes the 10 seconds that SSH waits for a dead host.
 def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
-    `now` is the current plan for the mons: which exist, and which are added or removed.
+    `now` is the current plan for the mons. It has the mons that stay or are added (`placed`), those
+    that are `removed`, and the additions and removals in their order (`moves`).
     """
     staying = {mon.name for mon in now.placed}
     seconds_left_by_mon = {
@@ -53,14 +54,14 @@ def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     seconds = max(seconds_left_by_mon.values())
     after_timeout = mon_places.of_existing_cluster(spec, _view_after(view, seconds))
     names = ", ".join(f"mon.{name}" for name in seconds_left_by_mon)
-    start = f"{names} out of quorum; if that lasts for another {seconds} s"
+    message_start = f"{names} out of quorum; if that lasts for another {seconds} s"
     if any(mon.name in seconds_left_by_mon for mon in after_timeout.removed):
         moves = ", then ".join(map(_describe, after_timeout.moves))
-        yield Reason(code="MonFailoverPending", message=f"{start}, a run will {moves}")
+        yield Reason(code="MonFailoverPending", message=f"{message_start}, a run will {moves}")
     elif _lacks_a_host(after_timeout) and not _lacks_a_host(now):
         drained = drained_nodes.names(view, DaemonType.MON)
         remedy = f"uncordon {drained}" if drained else "add a host"
-        text = f"{start}, a new mon is needed, but no other host may hold one; {remedy}"
+        text = f"{message_start}, a new mon is needed, but no other host may hold one; {remedy}"
         yield Reason(code="MonFailoverPending", message=text)
 
 
@@ -80,7 +81,7 @@ def pause_before_next_run(
         gather_seconds = min(run_seconds, LONGEST_GATHERING_SECONDS)
         return _pause_in_outage(usual, min(seconds_left_by_mon.values()), gather_seconds)
     timeout = failover_rules.timeout(spec)
-    if timeout and spec.mon.count > PAIR:
+    if timeout and spec.mon.count > PAIR:  # PAIR is 2
         return min(usual, max(SHORTEST_PAUSE, timeout / 2))
     return usual
 
@@ -102,7 +103,7 @@ def _pause_in_outage(usual: float, seconds_left: float, gather_seconds: float) -
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
     """Return the seconds until the failover timeout of each mon that is out of quorum, by name.
 
-    Mons whose timeout has passed already are left out.
+    Mons whose timeout has passed already are left out, and so are mons in maintenance.
     """
     limit = failover_rules.timeout(spec)
     return {

@@ -43,7 +43,7 @@ class EvictionRules:
     - `level`: the type of failure domain, such as `host`
     - `draining`: the failure domain that is being drained, or ""
     - `noout`: whether the drained domain gets Ceph's `noout` flag
-    - `most`: how many OSDs may be evicted at a time, while nothing is drained
+    - `most`: the `maxUnavailable` of all OSDs together; 0 while a domain is drained
     - `domains`: the domains whose OSDs must keep running during the drain
     - `released`: the domains from which we remove the `noout` flag
     - `mons_away`: the mons of hosts in maintenance, which count as evicted already
@@ -64,6 +64,7 @@ class EvictionRules:
 
     @property
     def settings(self) -> dict[str, object]:
+        """The rules as a dict of plain values."""
         settings = asdict(self)
         settings["domains"] = list(self.domains)
         settings["released"] = list(self.released)
@@ -75,7 +76,7 @@ class EvictionRules:
 
     @property
     def reason(self) -> str:
-        if self.draining in self.domains:
+        if self.draining in self.domains:  # even the drained domain must keep its OSDs
             return f"OSDs are down in more than one {self.level}: no OSD may be evicted"
         if self.draining:
             domain = f"{self.level} {self.draining}"
@@ -119,13 +120,15 @@ class _Drain:
         every OSD should run.
         """
         deployed = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
+        # `osd.host` is the name of a CRUSH bucket, and `buckets.of` gives that name for a host.
+        # A host that `failed_in_run` did answer, but a task then failed on it.
         hosts, buckets = self.facts.hosts.values(), Buckets(facts=self.facts)
         unreachable = (host for host in hosts if not host.reachable and not host.failed_in_run)
-        lost = {buckets.of(host) for host in unreachable}
+        unreachable_buckets = {buckets.of(host) for host in unreachable}
         return tuple(
             osd
             for osd in self.cluster.osds
-            if not osd.up and (str(osd.id) in deployed or osd.host in lost)
+            if not osd.up and (str(osd.id) in deployed or osd.host in unreachable_buckets)
         )
 
     @property
@@ -137,6 +140,7 @@ class _Drain:
 
     @property
     def in_maintenance(self) -> list[Osd]:
+        """The OSDs of the hosts that a user has put into maintenance."""
         ids = {osd for request in decommissioning.maintenances(self.facts) for osd in request.osds}
         return [osd for osd in self.cluster.osds if osd.id in ids]
 
@@ -161,6 +165,8 @@ class _Drain:
             return self.previous_domain
         candidates = sorted(self.cordoned - {""}) or sorted(down_domains)
         domain = self.previous_domain if self.previous_domain in down_domains else candidates[0]
+        # With healthy PGs, no drain is needed. But right after an eviction the PGs only look
+        # healthy, because Ceph has not yet noticed that the OSDs are gone.
         has_ceph_noticed = domain == self.previous_domain and self.seconds >= SETTLING
         is_fresh_drain = domain in self.cordoned and not has_ceph_noticed
         if self.are_pgs_healthy and not self.down_with_pgs and not is_fresh_drain:
@@ -181,7 +187,10 @@ class _Drain:
         return minutes > 0 and self.seconds >= 60 * minutes
 
     def noout(self, draining: str) -> bool:
-        """Return whether the domain `draining` gets `noout`: it is cordoned, within the timeout."""
+        """Return whether the domain `draining` gets the `noout` flag.
+
+        It does while it is cordoned, until `osdMaintenanceTimeout` has passed.
+        """
         minutes = self.spec.disruption_management.osd_maintenance_timeout
         seconds = self.seconds if draining == self.previous_domain else 0.0
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
@@ -191,7 +200,10 @@ class _Drain:
         if draining or self.in_maintenance:
             return 0
         if self.down:
+            # OSDs that are down already use up the budget, so add them. If the failure domain
+            # is the OSD, no further OSD may be evicted.
             return 1 if self.level == OSD else len(self.down) + 1
+        # `is_whole` means that all PGs have all their copies.
         return 1 if self.are_pgs_healthy or ok_to_stop.is_whole(self.cluster) else 0
 
 
@@ -207,6 +219,7 @@ def eviction_rules(
     cluster = facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
         return None
+    # Without the stored requests of users, we cannot know which hosts are in maintenance.
     if decommissioning.are_requests_unanswered(facts):
         return None
     previous_domain = notes.get("draining", "")

@@ -6,7 +6,8 @@ device set is removed from the manifest, we only delete its Jobs that are not ru
 A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
 removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
 its set has enough OSDs without it. `ClaimChanges` is a pair: lines of the plan, and the input with
-which Ansible carries them out.
+which Ansible carries them out. `context.view` has the facts about the cluster, and its `claims` are
+the existing PVCs, or None if they are unknown. A Job's `record` is the hash of its settings.
 """
 
 from collections.abc import Iterator, Sequence
@@ -63,6 +64,7 @@ def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
 def _new_groups(
     context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
 ) -> Iterator[ClaimChanges]:
+    """Yield the PVCs and the Job for each OSD that the device set lacks to reach its `count`."""
     indexes = [group.index for group in groups if group.device_set == device_set.name]
     first = max(indexes, default=-1) + 1
     for index in range(first, first + device_set.count - len(indexes)):
@@ -78,8 +80,8 @@ def _group_changes(context: Context, group: Group) -> Iterator[ClaimChanges]:
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
     yield from map(pvc_tasks.unbound_pvc_deletion, outdated)
-    is_new = not (group.taken or group.job or group.deleting or group.surplus or outdated)
-    if is_new and group.wanted and group.wanted in _device_sets(context):
+    needs_job = not (group.taken or group.job or group.deleting or group.surplus or outdated)
+    if needs_job and group.wanted and group.wanted in _device_sets(context):
         yield _preparation(context, group.wanted, group)
 
 
@@ -110,6 +112,7 @@ def _job_removal_reason(context: Context, group: Group, job: PrepareJob) -> str:
     if group.osd:
         return f"it has made osd.{group.osd.id}"
     if job.state is JobState.DONE:
+        # The Job is kept until the OSD that it has created is known.
         return ""
     if group.wanted is None or group.surplus:
         return "the manifest no longer asks for its OSD"
@@ -123,6 +126,7 @@ def job_removal(job: PrepareJob, why: str) -> ClaimChanges:
 
 
 def rotation_removal(rotation: Rotation, why: str) -> ClaimChanges:
+    """Return the removal of the CronJob that rotates an OSD's encryption key."""
     change = Change(action=Action.REMOVE, subject=Subject(Noun.CRON_JOB, rotation.name), reason=why)
     return (change,), {"action": "remove_rotation", "name": rotation.name}
 
@@ -161,6 +165,7 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
 
 def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     """Yield the changes that record on a new OSD's PVCs which cluster and OSD they belong to."""
+    # `group.used` are the PVCs that the OSD uses. `claim.fsid` is empty until it is annotated.
     for claim in group.used:
         if group.osd and not claim.fsid:
             osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
@@ -185,6 +190,7 @@ def _annotate(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChan
 
 
 def _growth(context: Context, groups: Sequence[Group]) -> Iterator[ClaimChanges]:
+    """Yield a change for each bound PVC whose template now requests a larger size."""
     for claim, template in claims_with_templates(context, groups):
         size = claim_templates.size(template)
         if size > max(claim.requested, claim.capacity) and claim.capacity and not claim.deleting:

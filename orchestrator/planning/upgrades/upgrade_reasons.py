@@ -20,17 +20,19 @@ from orchestrator.shared import wording
 
 def propose(inputs: Inputs) -> Proposal:
     """Report the upgrade's progress and blockers, and give notices about versions."""
-    if inputs.location.is_refused:
+    if inputs.location.is_refused:  # the manifest cannot be applied at all
         return NOTHING
+    # `views.usable` has the facts of this cluster's hosts, and the state of the upgrade.
     spec, view = inputs.spec, inputs.views.usable
     blockers = view.upgrade.obstacles if view.upgrade else ()
     return Proposal(
+        # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
         upgrade=None if inputs.packages.stops_upgrade else view.upgrade,
         blocked=tuple(
             Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
             for blocker in blockers
         ),
-        report_first=True,
+        report_first=True,  # these blockers cause those of other planners
         notices=(
             *version_warnings.notices(spec, view),
             *autoscaler.notices(view),
@@ -46,6 +48,7 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     Otherwise the plan would count as converged while daemons still run another version.
     """
     upgrade = plan.upgrade
+    # `plan.asks` means that the next thing to do is to run `ceph osd ok-to-stop`.
     if upgrade is None or upgrade.obstacles or plan.steps or plan.asks:
         return
     if plan.restarts and plan.restarts.waiting:
@@ -56,6 +59,12 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
 
 
 def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
+    """Yield a text for each daemon, or group of daemons, that the upgrade waits for.
+
+    An upgrade has one `part` for each daemon type, and `upgrade.current` is the type whose turn it
+    is. `part.waiting` names the daemons that have an old version. `part.unseen` counts further old
+    daemons that Ceph reports, for example on unreachable hosts.
+    """
     part = next(part for part in upgrade.parts if part.type is upgrade.current)
     for host, daemon in facts.daemons(part.type):
         if daemon.name not in part.waiting:
@@ -66,8 +75,8 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
             yield f"{daemon.name} ({host.name} has the packages of {host.ceph_version})"
         else:
             yield daemon.name
-    unknown = parts.without_version(part.type, facts)
-    yield from (f"{name} (its admin socket does not tell its version)" for name in unknown)
-    if part.unseen > len(unknown):
-        daemons = wording.pluralize(part.unseen - len(unknown), f"{part.type} daemon")
+    without_version = parts.without_version(part.type, facts)
+    yield from (f"{name} (its admin socket does not tell its version)" for name in without_version)
+    if part.unseen > len(without_version):
+        daemons = wording.pluralize(part.unseen - len(without_version), f"{part.type} daemon")
         yield f"{daemons} that only Ceph knows of (`ceph {part.type} metadata` names the hosts)"

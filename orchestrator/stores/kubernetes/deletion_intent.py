@@ -4,6 +4,10 @@ Kubernetes also deletes an object together with its CustomResourceDefinition (CR
 its owner, and the object then looks as if somebody had deleted it by name. So we check these three.
 If the operator may not read CRDs or namespaces, it uses indirect signs that need no further
 permission.
+
+`Kind` is any kind of the Kubernetes API. `TableKind` is an entry in `KINDS`, the table of kinds
+that we reconcile. Its `companions` are related kinds that only the operator writes, such as
+ObjectBucket.
 """
 
 import json
@@ -72,7 +76,9 @@ class DeletionIntents:
             )
         status = mapping_at(raw, "status")
         earlier = condition_times.find_condition(status, condition_times.DELETION_IS_BLOCKED)
-        if earlier.get("reason") == INDIRECT:  # even if the cause is over, a person must decide
+        # A deletion that was once found to be indirect waits for the user's annotation, even if
+        # the CRD or the namespace has been restored since.
+        if earlier.get("reason") == INDIRECT:
             return DeletionDecision(DeletionIntent.WAIT, INDIRECT, str(earlier.get("message")))
         if annotation:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
@@ -95,13 +101,15 @@ class DeletionIntents:
     def _causes(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Iterator[str]:
         """Yield each sign that the object was deleted indirectly.
 
-        For a tenant's object, such as an OBC, the deletion of its namespace or owner counts as
-        intended, just as it does for a PVC.
+        A tenant's object is one outside the cluster's namespace, such as an OBC. For such an
+        object, the deletion of its namespace or owner counts as intended, as it does for a PVC.
         """
         crd_names: tuple[str, ...]
         if _was_deleted_with(self._read(DEFINITION, kind.crd), raw):
             crd_names = (kind.crd,)
         else:
+            # The API's discovery needs no permission to read CRDs. If any of our CRDs is being
+            # deleted, that counts as a sign for this object too.
             crd_names = self._terminating_crd_names()
         for name in crd_names:
             yield f"the CustomResourceDefinition {name} was deleted"

@@ -4,6 +4,13 @@ cephadm remains paused until it has discovered every daemon and has a service sp
 
 `configure`, `enable` and `resume` are the steps, in this order. Each returns the commands that it
 ran. `take_over.wait` repeats a function, each time with a new connection, until it returns "".
+
+`parameters` are the options of the Ansible module `ceph_cephadm`. `state.stored` returns cephadm's
+own entries in the config-key store, and `state.document` parses one of them as JSON.
+
+`intents` are our own entries there. The entry `CEPHADM_INTENT` describes cephadm as it was when we
+took the cluster over, for example whether it was `paused`. It is {} if cephadm never managed the
+cluster.
 """
 
 from __future__ import annotations
@@ -41,14 +48,14 @@ def configure(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
 
 def enable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """Enable cephadm's mgr module in the paused state, and select it as the orchestrator."""
-    before = client.command("mgr dump")
-    if not state.is_on(before):
+    earlier_mgr_map = client.command("mgr dump")
+    if not state.is_on(earlier_mgr_map):
         if CEPHADM_INTENT not in intents.read_all(client):
             intents.put(client, CEPHADM_INTENT, {})
         _forget_former_hosts(client, parameters["hosts"])
         client.command("config-key set", key=f"{state.PREFIX}pause", val="true")
         client.command("mgr module enable", module=state.MODULE)
-        take_over.wait_for_new_mgrs(parameters, before)
+        take_over.wait_for_new_mgrs(parameters, earlier_mgr_map)
 
     def select_backend(new_client: CephClient) -> str:
         orch(new_client, "set backend", module_name=state.MODULE)
@@ -80,7 +87,10 @@ def _store_options(client: CephClient, options: Mapping[str, Mapping[str, str]])
 
 
 def _set_image(client: CephClient) -> None:
-    """Set `container_image` to this host's image, globally and wherever daemons override it."""
+    """Set `container_image` to this host's image, globally and wherever daemons override it.
+
+    A value that is another name (alias) of the same image is left as it is.
+    """
     stored = host_image.record()
     image_names = (host_image.name(), *stored.get("aliases", ()))
     present = {
@@ -102,17 +112,17 @@ def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
     `orch host rm --offline` is not used: it would purge the OSDs whose ids such a host once had.
     """
     keys = state.stored(client)
-    known = state.document(keys, "inventory")
-    names = _cephadm_host_names(known, hosts).values()
-    if known.keys() - names:
+    inventory = state.document(keys, "inventory")
+    names = _cephadm_host_names(inventory, hosts).values()
+    if inventory.keys() - names:
         config_keys.put(
-            client, f"{state.PREFIX}inventory", {n: known[n] for n in known if n in names}
+            client, f"{state.PREFIX}inventory", {n: inventory[n] for n in inventory if n in names}
         )
 
 
-def _cephadm_host_names(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
+def _cephadm_host_names(inventory: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
     """Map each of our host names to cephadm's name for that host, which may have a domain."""
-    short = {name.partition(".")[0].lower(): name for name in known}
+    short = {name.partition(".")[0].lower(): name for name in inventory}
     return {name: short.get(name.partition(".")[0].lower(), name) for name in hosts}
 
 
@@ -143,8 +153,10 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
         actions.append(f"ceph orch apply: {name}")
     services_with_daemons = {daemon["service_name"] for daemon in daemons}
     empty_services = stored_specs.keys() - services_with_daemons
+    # `changed_services` has the services whose stored spec no longer fits their daemons.
     for name in sorted(empty_services & set(parameters["changed_services"])):
         orch(client, "rm", service_name=name)
+    # If cephadm never managed this cluster, make it put the admin keyring on the admin hosts.
     if not takeover and not state.document(keys, "client_keyrings"):
         orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
     _clear_strays(client)
@@ -168,6 +180,7 @@ def _clear_strays(client: CephClient) -> None:
         time.sleep(_REFRESH_SECONDS if codes else 0)
         return readiness.ProbeResult(codes, {})
 
+    # Shorten the interval of the check until the warnings are gone, unless an admin has set it.
     name = f"{state.PREFIX}stray_daemon_check_interval"
     if probe().missing and all(option["name"] != name for option in client.command("config dump")):
         with suppress(CephError):  # older releases lack the option, and check in each loop
@@ -177,11 +190,11 @@ def _clear_strays(client: CephClient) -> None:
 
 
 def _add_host(
-    client: CephClient, name: str, host: Mapping[str, Any], known: Mapping[str, Any]
+    client: CephClient, name: str, host: Mapping[str, Any], inventory: Mapping[str, Any]
 ) -> list[str]:
     """Add a host to cephadm. If cephadm knows it already, check that it can use the host."""
     try:
-        if name not in known:
+        if name not in inventory:
             orch(client, "host add", hostname=name, addr=host["address"], labels=host["labels"])
             return [f"ceph orch host add {name} {host['address']}"]
         client.command("cephadm check-host", target="mgr", host=name)
@@ -222,6 +235,7 @@ def _changed_specs(
             identity = {"service_type": kind}
             if service_id:
                 identity["service_id"] = service_id
+            # A spec for OSDs gets a filter for disks that matches no real model.
             defaults = {"data_devices": {"model": "no new disks"}} if kind == "osd" else {}
             settings = parameters["changed_services"].get(name) or defaults
             yield name, {**identity, **placement, **settings, "unmanaged": True}

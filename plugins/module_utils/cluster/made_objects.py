@@ -1,8 +1,9 @@
 """Keeps a list of the resources that we created, in Ceph's config-key store.
 
-The list is for resources that the mons cannot report, such as object store users. Each entry
-shows whether its resource matches the manifest. Without the list, every run would have to query
-every resource.
+The list is for resources that the mons cannot report, such as object store users. Each entry, also
+called a record, has the key `ceph-orchestrator/made/<kind>/<name>`. Its value stands for the
+settings that we applied, so it shows whether the resource matches the manifest. Without the list,
+every run would have to query every resource.
 """
 
 from __future__ import annotations
@@ -37,8 +38,11 @@ class OwnerMark:
     If somebody deletes the pool and creates it again, the pool gets a new id. The old entry
     is then ignored. The same is true for a filesystem.
 
-    The entry's text is `HASH-PARENT`, where HASH stands for the applied settings. It begins with
-    `TAKEN_PREFIX` if we adopted the resource from somebody else; `taken` is then true.
+    The entry's text is `HASH-PARENT`, where HASH stands for the applied settings. HASH is `new`
+    (`NEW_MARK`) while we create the resource. The text begins with `taken-` (`TAKEN_PREFIX`) if we
+    adopted the resource from somebody else; `taken` is then true.
+
+    `check` is Ansible's check mode.
     """
 
     def __init__(

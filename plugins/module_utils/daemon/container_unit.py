@@ -5,7 +5,10 @@ which has our daemon-specific settings, such as environment variables and mounts
 `unit.run`, we preserve the script and only add the line (`HOOK`) that sources `unit.more`.
 
 A `Place` identifies one daemon. Its data is in `place.folder` on the host, which the container
-mounts at `place.inside`.
+mounts at `place.inside`. `place.fsid` is empty if the daemon runs from packages.
+
+`unit.more` may set two bash arrays: `options` for the container engine, and `arguments` for the
+daemon. The files that we write begin with `MARK`, if their format allows a comment.
 """
 
 from __future__ import annotations
@@ -30,7 +33,7 @@ if TYPE_CHECKING:
 MARK = "# Written by ceph_orchestrator.ceph.\n"
 ORCH_MODULE = f"/{MGR_MODULES}/ceph_orchestrator"
 HOOK = '[ ! -e "${0%/*}/unit.more" ] || . "${0%/*}/unit.more"\n'
-_OPTIONS = ' run "${options[@]}" '
+_RUN_WITH_OPTIONS = ' run "${options[@]}" '
 _STOP_SECONDS = 90
 _TEMPLATE = """\
 [Unit]
@@ -116,10 +119,12 @@ def meta_of(place: Place) -> dict[str, Any]:
 
 
 def is_ours(place: Place) -> bool:
+    """Return whether we wrote the daemon's start script, and not cephadm."""
     return script_of(place).startswith(MARK)
 
 
 def file(place: Place, name: str, text: str) -> ManagedFile:
+    """Return the file `unit.<name>` in the daemon's folder."""
     return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep=True)
 
 
@@ -154,7 +159,8 @@ def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: st
     run = shlex.join((engine, "run", *options, image, *arguments))
     name = shlex.quote(place.container)
     prepare = f"podman rm --force --ignore {name} > /dev/null || true"
-    if engine == layout.DOCKER:  # it would make a folder in the place of a missing file
+    if engine == layout.DOCKER:
+        # Docker would create a folder in place of a missing mount source, so `ls` must fail first.
         sources = shlex.join(volume.partition(":")[0] for volume in _volumes(place))
         prepare = f"ls -dL {sources} > /dev/null\ndocker rm --force {name} &> /dev/null || true"
     return (
@@ -229,15 +235,19 @@ def with_hook(script: str) -> str:
     head, __, last = script.rstrip().rpartition("\n")
     if not any(f"{engine} run " in last for engine in layout.ENGINES):
         raise HostError("the last line of unit.run does not run the daemon's container")
-    return f"{head}\n{HOOK}{last.replace(' run ', _OPTIONS, 1)}\n"
+    return f"{head}\n{HOOK}{last.replace(' run ', _RUN_WITH_OPTIONS, 1)}\n"
 
 
 def without_hook(script: str) -> str:
-    return script.replace(HOOK, "").replace(_OPTIONS, " run ")
+    return script.replace(HOOK, "").replace(_RUN_WITH_OPTIONS, " run ")
 
 
 def in_image(place: Place, command: Sequence[str]) -> str:
-    """Return a shell line that runs a command in the daemon's image, with its folder mounted."""
+    """Return a shell line that runs a command in the daemon's image, with its folder mounted.
+
+    `image_view.PROGRAM` is our wrapper `in-image`, which starts the container. A command from the
+    wrapper's folder is one of our Python scripts. The container finds it under `/rootfs`.
+    """
     is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
     words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
     image = shlex.quote(f"{place.folder}/unit.image")
@@ -249,9 +259,12 @@ def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str
     """Yield the lines of `unit.more` that prepare an OSD before its container starts."""
     if is_ours(place) or not script_of(place):
         yield from (in_image(place, command) for command in activation)
-    else:  # cephadm's script has activated it, with the key in its label
+    else:
+        # cephadm's script has activated the OSD, and has written the key from the disk's label to
+        # `keyring`. That key may be outdated, so copy `keyring.<OSD's uuid>` over it, if it exists.
         yield f"key={place.folder}/keyring; own=$key.$(< {place.folder}/fsid)"
         yield '[ ! -e "$own" ] || cp -p "$own" "$key"'
+    # `ceph-osd-grow` expands the OSD if its device has grown. It is in the folder of `in-image`.
     grow = image_view.PROGRAM.replace("in-image", "ceph-osd-grow")
     yield f"{in_image(place, (grow, place.id))} || true"
 
@@ -264,5 +277,5 @@ def additions(
         f"[ ! -e {shlex.quote(path)} ] || options+=({shlex.quote(f'--volume={path}:{path}:ro')})"
         for path in host_files
     )
-    every = (f"options=({shlex.join(options)})", *mounts, *lines)
-    return file(place, "more", MARK + "".join(f"{line}\n" for line in every))
+    all_lines = (f"options=({shlex.join(options)})", *mounts, *lines)
+    return file(place, "more", MARK + "".join(f"{line}\n" for line in all_lines))

@@ -1,8 +1,16 @@
 """Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
 
-A daemon's "record" is its JSON state file on the host. It has the hashes of the settings and files
-of the last setup. One of them, `process`, covers the settings that take effect only after a
-restart. A daemon has an `fsid` only if it runs in a container.
+Each daemon has a JSON state file on the host, which names such as `records` and `_read_record` call
+its record. The file has two hashes from the last setup. The field `record` is the orchestrator's
+hash of the daemon's configuration. The field `process` covers the settings that take effect only
+after a restart.
+
+Some fields of a `Daemon`:
+
+- `fsid`: set only if the daemon runs in a container
+- `restart`: whether it may be restarted now
+- `restart_on`: a text whose change makes a restart necessary
+- `init`, `before_start`: commands (steps) that run at its first setup, and before each start
 """
 
 from __future__ import annotations
@@ -48,10 +56,12 @@ class Conf:
 
 @dataclass(frozen=True)
 class State:
+    """The state of the host, as far as it concerns the desired daemons."""
+
     units: Mapping[str, systemctl.Unit]
     files: Sequence[ManagedFile]  # only those that must be written
-    records: Sequence[ManagedFile]
-    processes: Mapping[str, str]  # the hash in each daemon's record
+    records: Sequence[ManagedFile]  # the state files that must be written
+    processes: Mapping[str, str]  # the hash `process` in each daemon's state file
     missing: frozenset[str]  # paths that don't exist
     stuck: Sequence[str] = ()  # units that run, and will not serve without a restart
 
@@ -121,7 +131,8 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
 def _former_options(daemon: daemon_description.Daemon) -> list[str]:
     """Return the options that we set for a gateway earlier, and that must now be removed.
 
-    The role `rgw` passes all options as `restart_on`, so the state file lists the previous options.
+    The role `rgw` passes all options as `restart_on`, in Python's syntax. The state file stores
+    that text, so it lists the previous options.
     """
     if daemon.type != "rgw" or not daemon.settings:
         return []
@@ -195,6 +206,7 @@ def difference(
     changes = Changes(files=list(state.files), records=list(state.records))
     paths = {path for daemon in daemons for path in daemon.unit_files}
     unit_files_change = any(file.path in paths for file in state.files)
+    # A unit is `stale` if its files have changed since systemd loaded them.
     changes.reload = unit_files_change or any(unit.stale for unit in state.units.values())
     for daemon in daemons:
         _add_daemon_changes(changes, state, daemon)
@@ -212,7 +224,8 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
     unit = state.units[daemon.unit]
     if daemon.data_dir in state.missing:
         changes.folders.append(daemon)
-    # systemd runs `before_start` itself when it starts the daemon.
+    # systemd runs `before_start` itself when it starts the daemon. So we run these steps only for
+    # a daemon that runs already, and only if the path that a step creates is missing.
     steps = (*daemon.init, *daemon.before_start) if unit.running else daemon.init
     changes.steps += [(daemon, step) for step in steps if step.creates in state.missing]
     if unit.active == "failed":
@@ -232,9 +245,11 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
     for daemon, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run_step(daemon, step)
+    # An RGW that listens on no port ignores SIGTERM, so it would delay the restart.
     serving_setup.kill_gateways_without_ports(changes.starting(daemons))
     for daemon in daemons:
         if daemon.unit in changes.start:
+            # A stopped container starts with the image that is now selected for this host.
             container_setup.switch_to_host_image(daemon.place)
     _apply_unit_changes(changes)
     # Write the state files of MDS, RGW, NFS and mirror daemons before waiting. If the start fails,
@@ -261,6 +276,7 @@ def finish(
     for file in changes.records:
         if file.path in remaining_records:
             managed_file.write(file)
+    # Delete the files from Secrets that a started or restarted daemon no longer needs.
     for daemon in changes.starting(daemons):
         given_files.remove_others(daemon.data_dir, daemon.files)
 
@@ -323,13 +339,13 @@ def _enable(units: Sequence[str]) -> None:
 
 
 def _wait_until_running(units: Sequence[str], seconds: float, since: float) -> None:
-    idle = systemctl.wait_running(units, seconds)
-    if idle:
+    not_running = systemctl.wait_running(units, seconds)
+    if not_running:
         raise HostError(
             "; ".join(
                 f"{name} does not run ({unit.active}, "
                 f"{unit.result}): {systemctl.journal_tail(name, since=since)}"
-                for name, unit in idle.items()
+                for name, unit in not_running.items()
             )
         )
 

@@ -1,4 +1,9 @@
-"""The stored identity of an NFS export's directory. A module writes it for the planner."""
+"""The stored identity of an NFS export's directory.
+
+An Ansible module writes it to the mons' config-key store, and the planner reads it. The key ends in
+`NfsRoot/<NFS cluster><export's path>`. The value is the fields of `Root`, such as
+`1-1099511627776-3-1`.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +17,8 @@ class Root(NamedTuple):
 
     The servers continue to use it even if the directory or filesystem is replaced under the same
     name.
+
+    `is_made_here` is 1 if we created the directory, and 0 if it existed already.
     """
 
     filesystem_id: int

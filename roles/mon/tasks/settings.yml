@@ -1,4 +1,6 @@
 ---
+# `_mon_settings` is `config_settings`, and for a new cluster (`_mon_identity.new`) also `mon_initial_settings`.
+# `_cluster_quorum_host` runs Ceph's commands. With `record: true`, a module notes which settings we manage.
 - name: Apply the initial settings of a new cluster
   when: _mon_settings | length > 0
   block:

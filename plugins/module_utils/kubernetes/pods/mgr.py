@@ -19,10 +19,11 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
+# Port numbers.
 METRICS, DAEMON = 9283, 6800
 SECURE_DASHBOARD, PLAIN_DASHBOARD = 8443, 7000
 _FIRST_UNPRIVILEGED_PORT = 1024
-_SEVERAL = 2
+_MGRS_FOR_A_STANDBY = 2
 
 
 def keyring_secret_name(mgr: str) -> str:
@@ -35,12 +36,16 @@ def deployment(
     """Return the Deployment of a mgr.
 
     `sidecar_source` is the source code of the sidecar that labels the active mgr's pod.
-    The pod is not pinned to `node`, because a mgr stores no data on its node.
+    The pod is not pinned to `node`, because a mgr stores no data on its node. That name only goes
+    into an annotation.
+
+    `daemon["record"]` is the hash of the mgr's configuration. `cluster.section("mgr")` is
+    `spec.mgr` of the CephCluster.
     """
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"
     mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
-    has_standby = cluster.count("mgr", 1) >= _SEVERAL
+    has_standby = cluster.count("mgr", 1) >= _MGRS_FOR_A_STANDBY
     host_network = cluster.section("mgr").get("hostNetwork")
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),

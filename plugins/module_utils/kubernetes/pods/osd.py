@@ -1,5 +1,9 @@
 """Builds an OSD's Deployment, as in Rook, and the ConfigMap that tells Rook about a node's OSDs.
 
+`daemon` is the description of one OSD that the Ansible role passes. Its `record` is the hash of the
+OSD's configuration. `cluster.section("storage")` is `spec.storage` of the CephCluster.
+`arguments.in_pod` escapes a value, so that the kubelet does not expand `$(NAME)` in it.
+
 The functions in this file do no I/O.
 """
 
@@ -165,11 +169,12 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
 ) -> Object:
     """Return the init container for one entry of `daemon["before_start"]`.
 
-    The first entry activates the OSD.
+    The first entry activates the OSD. If the entry's program is one of our scripts in `programs`,
+    the container gets its source code as an argument of `python3 -c`.
     """
     argv = [str(word) for word in step["argv"]]
-    text = programs.get(argv[0])
-    command = ["python3", "-c", text] if text else argv[:1]
+    script_source = programs.get(argv[0])
+    command = ["python3", "-c", script_source] if script_source else argv[:1]
     return {
         **_privileged_container(cluster, ACTIVATION, [*volume_mounts, admin_mount()]),
         "envFrom": [OSD_ENVIRONMENT],
@@ -196,12 +201,12 @@ def _growth_container(
     The container runs our script `ceph-osd-grow`. The script calls ceph-bluestore-tool only
     if that is safe, because the tool could destroy data in the added space.
     """
-    text = next(
+    script_source = next(
         (source for path, source in programs.items() if path.endswith("/ceph-osd-grow")), ""
     )
     return {
         **_privileged_container(cluster, GROWTH, volume_mounts),
-        "command": ["python3", "-c", text] if text else [GROWTH_TOOL],
+        "command": ["python3", "-c", script_source] if script_source else [GROWTH_TOOL],
         "args": ["bluefs-bdev-expand", "--path", data_dir],
     }
 
