@@ -56,7 +56,11 @@ def _blockers(facts: Facts) -> Iterator[Reason]:
 
 
 def group(cluster: CephCluster, facts: Facts) -> Group:
-    """Return the add-on that installs the module on each mgr host, until it is disabled."""
+    """Return the add-ons that install the module on each mgr host, until it is disabled.
+
+    An add-on is a set of files or a program beside Ceph on one host. A group without add-ons
+    removes the installed ones, unless it has `refused` reasons.
+    """
     if not (_is_requested(cluster) or is_on(facts)):
         return Group(names=(NAME,))
     if _is_requested(cluster) and (refused := tuple(_blockers(facts))):
@@ -81,7 +85,8 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
     names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
     requests: list[dict[str, Any]] = [{StoredRequests.restarts.key(name): {}} for name in names]
-    # The role `intents` stores these requests in the mons, and a later step restarts the mgrs.
+    # The role `intents` stores these requests in the mons, where they expire after one day.
+    # A later step restarts the mgrs.
     return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
 
 
@@ -123,11 +128,15 @@ def snapshot(
 ) -> dict[str, Any]:
     """Return the entries for the mons' config-key store that `ceph orch` shows, by name.
 
+    `objects` are the manifest's resources, and `stamp` is the time that the entries show as `seen`.
     An unreachable host gets no new entry, so its previous entry remains.
     """
-    daemons = roster.rows(View.of(facts).with_adopted_daemons(objects))
-    rows = grouped([*daemons, *roster.auxiliary_processes(facts)], lambda row: row.host)
-    disks = grouped(devices, lambda decision: decision.host)
+    # `roster` gives one row for each daemon or auxiliary process, with its host and its state.
+    ceph_daemons = roster.rows(View.of(facts).with_adopted_daemons(objects))
+    rows_by_host = grouped(
+        [*ceph_daemons, *roster.auxiliary_processes(facts)], lambda row: row.host
+    )
+    decisions_by_host = grouped(devices, lambda decision: decision.host)
     hosts = {
         f"host/{host.name}": {
             "seen": stamp,
@@ -143,11 +152,13 @@ def snapshot(
                     "ports": list(row.ports),
                     "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
                 }
-                for row in rows.get(host.name, ())
+                for row in rows_by_host.get(host.name, ())
                 if row.name not in host.containers.unmanaged  # Ceph would need their full specs
                 if row.type != monitoring.PROBE  # Ceph refuses a type that it does not know
             ],
-            "devices": [_device(host, decision, facts) for decision in disks.get(host.name, ())],
+            "devices": [
+                _device(host, decision, facts) for decision in decisions_by_host.get(host.name, ())
+            ],
         }
         for host in facts.hosts.values()
         if host.reachable
@@ -163,21 +174,27 @@ def snapshot(
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
     """Yield each service's name, such as `mds.myfs`, with its desired number of daemons."""
     yield from (("mon", objects.cluster.spec.mon.count), ("mgr", objects.cluster.spec.mgr.count))
-    for kind in (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
-        name, count = overview.SETS[kind]
-        yield from ((f"{kind}.{child.key.name}", count(child.spec)) for child in objects.of(name))
+    for daemon_type in (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
+        resource_kind, count_in_spec = overview.SETS[daemon_type]
+        yield from (
+            (f"{daemon_type}.{child.key.name}", count_in_spec(child.spec))
+            for child in objects.of(resource_kind)
+        )
 
 
 def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
-    """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk."""
+    """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk.
+
+    For a disk with OSDs, `decision.standing` is their names, such as `osd.3`.
+    """
     disk, tree = decision.disk, unusable_devices.Tree(host=host)
     fsid = facts.cluster.fsid if facts.cluster else None
-    why = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
+    rejections = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
     return {
         **{
             name: getattr(disk, name)
             for name in ("path", "size", "rotational", "vendor", "model", "serial")
         },
         "osds": list(tree.ours(disk, fsid)),
-        "rejected": [f"is {decision.standing}"] if decision.state is State.OSD else why[:2],
+        "rejected": [f"is {decision.standing}"] if decision.state is State.OSD else rejections[:2],
     }

@@ -2,6 +2,11 @@
 
 RGWs get haproxy in front of them. NFS servers do not, because exports admit clients by their source
 address. The NFS server on the host with the virtual address is active, and the others stand by.
+
+An add-on is one program beside Ceph on one host, named like `haproxy.rgw.mystore`. Here these are
+keepalived, haproxy, and `drain`, which takes an RGW out of haproxy before the RGW stops. An
+add-on's `shown` settings are stored on its host, and come back in the facts as `described`.
+`wanted.render` fills the template of the given name.
 """
 
 import json
@@ -28,6 +33,7 @@ _NFS_TIMEOUT = 8
 """How many seconds the address waits for a restarting NFS server. A crashed one takes longer."""
 _HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """The ports that Red Hat's SELinux policy lets haproxy listen on and connect to."""
+# Entries for `shown`, by which a later run recognizes how an installed add-on was set up.
 _CONFINED = {"selinux": "confined"}
 _PEERS_ONLY = {"VRRP from": "peers"}
 _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
@@ -35,12 +41,15 @@ _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    """Yield the add-ons of each resource whose annotations ask for a virtual address."""
     children = [child for kind in _KINDS for child in objects.of(kind) if not child.deleting]
-    asked = [
+    requested_addresses = [
         _Address(child, facts) for child in children if addon_requests.address(child.annotations)
     ]
-    for address in asked:
-        refused = tuple(address.refusals([other for other in asked if other is not address]))
+    for address in requested_addresses:
+        refused = tuple(
+            address.refusals([other for other in requested_addresses if other is not address])
+        )
         addons = () if refused else tuple(address.addons())
         yield Group(
             names=_names(address.service),
@@ -53,7 +62,8 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
 def of_unlisted(objects: Objects, facts: Facts) -> set[str]:
     """Return the add-on names of resources that were dropped from the manifest but not deleted.
 
-    Such a resource keeps its daemons, so it must keep its address too.
+    Such a resource keeps its daemons, so it must keep its address too. A daemon's id, up to its
+    last dot, is the name of its resource.
     """
     return {
         name
@@ -157,31 +167,33 @@ class _Address:
         )
 
     def _addresses(self, hosts: Iterable[Host], program: str) -> Mapping[str, str]:
+        """Map each host's name to its own IP. Unreachable hosts that `program` knows are kept."""
         present = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
         return wanted.with_unreachable_peers(present, f"{program}.{self.service}", self.facts)
 
     @cached_property
-    def _peers(self) -> Mapping[str, str]:
+    def _keepalived_addresses(self) -> Mapping[str, str]:
         return self._addresses(self._keepalived_hosts, "keepalived")
 
     @cached_property
-    def _gateways(self) -> Mapping[str, str]:
+    def _rgw_addresses(self) -> Mapping[str, str]:
         return self._addresses((host for host, _ in self._daemons_with_hosts), "drain")
 
     @cached_property
-    def _proxies(self) -> Mapping[str, str]:
-        return {**self._gateways, **self._peers}
+    def _haproxy_addresses(self) -> Mapping[str, str]:
+        return {**self._rgw_addresses, **self._keepalived_addresses}
 
     @property
     def _hosts_with_address(self) -> list[Host]:
-        begin = f"{self.address}/"
+        cidr_prefix = f"{self.address}/"
         return [
             host
             for host in self.facts.hosts.values()
-            if any(a.startswith(begin) for a in host.addresses)
+            if any(a.startswith(cidr_prefix) for a in host.addresses)
         ]
 
     def _is_set_up(self, host: Host) -> bool:
+        """Return whether keepalived is installed on the host for this virtual address."""
         installed = (addon for addon in host.addons if addon.name == f"keepalived.{self.service}")
         return any(
             addon.described.get("address", self.address) == self.address for addon in installed
@@ -189,6 +201,7 @@ class _Address:
 
     @property
     def _ports(self) -> dict[str, int]:
+        """The two ports of haproxy, and the two of the RGWs (`gateway_...`). 0 means unused."""
         spec, (plain, secure) = self.child.spec, addon_requests.ports(self.child.annotations)
         has_https = options.has_https_on_hosts(spec)
         return {
@@ -199,23 +212,29 @@ class _Address:
         }
 
     def refusals(self, others: Sequence["_Address"]) -> Iterator[Reason]:
+        """Yield why the add-ons must not be set up or changed.
+
+        One reason is a new certificate that lacks a DNS name of the one that is served now.
+        """
         where = (
             f"{self.child.key.kind} {self.child.key.name}: {addon_requests.ADDRESS} {self.address}"
         )
         for text in self._validation_errors(others):
             yield Reason(code="VirtualAddressRefused", message=f"{where}: {text}")
         if self.is_store and self._ports["secure_port"]:
-            name = self.child.spec.gateway.ssl_certificate_ref
+            secret_name = self.child.spec.gateway.ssl_certificate_ref
             user = f"object store {self.child.key.name}"
-            if refused := list(certificates.refusals(name, user, self.facts)):
+            if refused := list(certificates.refusals(secret_name, user, self.facts)):
                 yield from refused
-            elif name not in certificates.by_secret(self.facts):
+            elif secret_name not in certificates.by_secret(self.facts):
                 yield Reason(
-                    code="SecretMissing", message=f"{where}: HTTPS needs the Secret {name}"
+                    code="SecretMissing", message=f"{where}: HTTPS needs the Secret {secret_name}"
                 )
-            served = certificates.names_of_store(self.child.key.name, self.facts)
-            confirmed = confirmations.names_to_lose(self.child.annotations)
-            yield from certificates.lost_names(name, user, served, confirmed, self.facts)
+            served_dns_names = certificates.names_of_store(self.child.key.name, self.facts)
+            names_allowed_to_lose = confirmations.names_to_lose(self.child.annotations)
+            yield from certificates.lost_names(
+                secret_name, user, served_dns_names, names_allowed_to_lose, self.facts
+            )
 
     def _validation_errors(self, others: Sequence["_Address"]) -> Iterator[str]:
         for other in (other for other in others if other.router == self.router):
@@ -227,8 +246,8 @@ class _Address:
         candidates = self._hosts or list(self.facts.hosts.values())
         outside = [host for host in candidates if not self._own_address(host)]
         if outside and (self._daemons_with_hosts or outside == candidates):
-            has = ", ".join(outside[0].addresses)
-            yield f"it is in no network of {outside[0].name} ({has}); choose one that is"
+            host_addresses = ", ".join(outside[0].addresses)
+            yield f"it is in no network of {outside[0].name} ({host_addresses}); choose one that is"
         networks = {
             ip_interface(cidr).network for cidr in map(self._own_address, candidates) if cidr
         }
@@ -236,25 +255,26 @@ class _Address:
             yield "that is the first or last address of its network; choose another"
         if self.child.annotations.get(adoption.DAEMONS):
             yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
-        used = [port for port in self._ports.values() if port] if self.is_store else []
-        if duplicates := [port for port in used if used.count(port) > 1]:
+        used_ports = [port for port in self._ports.values() if port] if self.is_store else []
+        if duplicates := [port for port in used_ports if used_ports.count(port) > 1]:
             yield (
                 f"haproxy and RGWs share hosts, and both want port {duplicates[0]}; change it in "
                 f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
             )
-        yield from self._selinux_errors([port for port in used if port not in _HTTP_PORTS])
+        yield from self._selinux_errors([port for port in used_ports if port not in _HTTP_PORTS])
 
-    def _selinux_errors(self, unusual: Sequence[int]) -> Iterator[str]:
-        if not unusual:
+    def _selinux_errors(self, ports: Sequence[int]) -> Iterator[str]:
+        if not ports:
             return
         for host in self._hosts:
             if host.system.limits_haproxy and _is_confined(host, f"haproxy.{self.service}"):
                 yield (
-                    f"SELinux keeps haproxy on {host.name} from port {unusual[0]}; run `setsebool "
+                    f"SELinux keeps haproxy on {host.name} from port {ports[0]}; run `setsebool "
                     "-P haproxy_connect_any on` there, or use only 80, 443, 8080 and 8443"
                 )
 
     def outages(self) -> Iterator[Reason]:
+        """Yield a reason if keepalived is set up, but no host or several have the address."""
         holders = [host.name for host in self._hosts_with_address]
         if len(holders) != 1 and any(map(self._is_set_up, self.facts.hosts.values())):
             text = f"no reachable host has the address {self.address} of {self.service}"
@@ -275,12 +295,17 @@ class _Address:
             if is_new:
                 late, must_be_unused = index > 0, self.address
             else:
-                joins = host.name in self._peers and not self._is_set_up(host)
+                joins = host.name in self._keepalived_addresses and not self._is_set_up(host)
                 late, must_be_unused = joins, ""
             for addon in self._addons_on_host(host, daemons.get(host.name)):
                 yield replace(addon, late=late, free_address=must_be_unused)
 
     def _addons_on_host(self, host: Host, daemon: Daemon | None) -> Iterator[Addon]:
+        """Yield the add-ons of one host. `daemon` is its RGW or NFS server, if it has one.
+
+        keepalived watches the NFS server, or for an object store haproxy. It does so by testing for
+        the unit's `runtime_dir`, which exists only while the unit runs.
+        """
         watched_unit = f"{supervisor.unit_name(daemon)}.service" if daemon else ""
         runtime_dir = f"/run/ceph-nfs-{daemon.id}" if daemon else ""
         if self.is_store:
@@ -289,7 +314,7 @@ class _Address:
                 yield self._drain(host, watched_unit)
             watched_unit = supervisor.addon_unit(f"haproxy.{self.service}")
             runtime_dir = self._socket.rpartition("/")[0]
-        if host.name in self._peers:
+        if host.name in self._keepalived_addresses:
             yield self._keepalived(host, watched_unit, runtime_dir)
 
     @property
@@ -299,14 +324,16 @@ class _Address:
     def _haproxy(self, host: Host) -> Addon:
         name, ports, spec = f"haproxy.{self.service}", self._ports, self.child.spec
         conf, pem = (f"{wanted.folder(name)}/{file}" for file in ("haproxy.cfg", "certificate.pem"))
-        parts = dict.fromkeys(certificates.parts(spec.gateway.ssl_certificate_ref, self.facts))
+        secret_keys = dict.fromkeys(
+            certificates.parts(spec.gateway.ssl_certificate_ref, self.facts)
+        )
         tls = dict(word.partition("=")[::2] for word in options.tls_settings(spec).split())
         text = wanted.render(
             "haproxy.cfg",
             **ports,
             address=self.address,
-            own=self._proxies[host.name],
-            peers=self._gateways,
+            own=self._haproxy_addresses[host.name],
+            peers=self._rgw_addresses,
             socket=self._socket,
             certificate=pem,
             lowest_tls="TLSv1.3" if "no_tlsv1_2" in tls.get("ssl_options", "") else "TLSv1.2",
@@ -334,29 +361,31 @@ class _Address:
                 confined=confined,
             ),
             files={conf: text},
+            # The plan describes the certificate if it differs from the one that haproxy serves.
             news=certificates.describe_if_new(
                 spec.gateway.ssl_certificate_ref if ports["secure_port"] else "",
                 host.served_certificates.get(name, ""),
                 self.facts,
             ),
-            given_files={pem: tuple(parts)} if ports["secure_port"] else {},
+            # The host builds this file from the values of these keys of the Secret.
+            given_files={pem: tuple(secret_keys)} if ports["secure_port"] else {},
             check=("/usr/sbin/haproxy", "-c", "-f", conf),
-            probe=f"http://{wanted.endpoint(self._proxies[host.name], ports['port'])}/",
+            probe=f"http://{wanted.endpoint(self._haproxy_addresses[host.name], ports['port'])}/",
             ports=[port for port in (ports["port"], ports["secure_port"]) if port],
-            peers=self._gateways,
+            peers=self._rgw_addresses,
         )
 
-    def _drain(self, host: Host, gateway: str) -> Addon:
+    def _drain(self, host: Host, gateway_unit: str) -> Addon:
         """Return the add-on that takes the host's RGW out of haproxy before each stop.
 
         systemd's ordering of units triggers it, so it also covers a restart by hand.
         """
         name = f"drain.{self.service}"
         folder = wanted.folder(name)
-        given = {
+        drain_settings = {
             "socket": self._socket,
-            "own": self._gateways[host.name],
-            "peers": list(self._proxies.values()),
+            "own": self._rgw_addresses[host.name],
+            "peers": list(self._haproxy_addresses.values()),
             "ports": [port for key, port in self._ports.items() if port and "gateway" in key],
         }
         proxy = supervisor.addon_unit(f"haproxy.{self.service}")
@@ -364,26 +393,26 @@ class _Address:
             name=name,
             host=host,
             reason="it takes the RGW out of haproxy before each stop",
-            unit=wanted.render("drain", gateway=gateway, proxy=proxy, folder=folder),
+            unit=wanted.render("drain", gateway=gateway_unit, proxy=proxy, folder=folder),
             files={
                 f"{folder}/drain.py": wanted.source("drain.py"),
-                f"{folder}/drain.json": json.dumps(given),
+                f"{folder}/drain.json": json.dumps(drain_settings),
             },
-            peers=self._gateways,
+            peers=self._rgw_addresses,
         )
 
     def _keepalived(self, host: Host, watched_unit: str, runtime_dir: str) -> Addon:
         name, cidr = f"keepalived.{self.service}", self._own_address(host)
-        conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
+        conf, runtime_name = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
         reason, files = f"one host of {self.service} has the address {self.address}", {}
         confined = _is_confined(host, name)
         # Only for NFS: keepalived runs `follow` to make the server active, or let it stand by.
         follow = probe = ""
-        multicast = len(self._peers) == 1 and _uses_multicast(host, name)
+        multicast = len(self._keepalived_addresses) == 1 and _uses_multicast(host, name)
         if not self.is_store:
             reason += "; the servers then restart, and all but one stand by"
             text = wanted.render(
-                "follow.sh", unit=watched_unit, run=run, cluster=self.child.key.name
+                "follow.sh", unit=watched_unit, run=runtime_name, cluster=self.child.key.name
             )
             script = f"{_SCRIPTS}/{name}" if confined else f"{wanted.folder(name)}/follow.sh"
             files[script] = f"#!/usr/bin/bash\n{text}" if confined else text
@@ -396,9 +425,10 @@ class _Address:
             prefix=cidr.partition("/")[2],
             interface=host.interfaces[cidr],
             router=self.router,
-            own=self._peers[host.name],
-            peers=self._peers,
+            own=self._keepalived_addresses[host.name],
+            peers=self._keepalived_addresses,
             multicast=multicast,
+            # keepalived gives up the address after `patience` checks have not found this folder.
             sign=runtime_dir,
             patience=3 if self.is_store else _NFS_TIMEOUT,
         )
@@ -409,10 +439,10 @@ class _Address:
             confined=confined,
             command=(
                 *("/usr/sbin/keepalived", "--dont-fork", "--vrrp", f"--use-file={conf}"),
-                *(f"--pid=/run/{run}/main", f"--vrrp_pid=/run/{run}/vrrp"),
+                *(f"--pid=/run/{runtime_name}/main", f"--vrrp_pid=/run/{runtime_name}/vrrp"),
             ),
             service=(
-                f"RuntimeDirectory={run}",
+                f"RuntimeDirectory={runtime_name}",
                 "KillMode=mixed",
                 "ExecReload=/bin/kill -HUP $MAINPID",
                 *([f"ExecStopPost=-/usr/bin/bash {script} standby"] if follow else ()),
@@ -432,5 +462,5 @@ class _Address:
             files=files,
             probe=probe,
             protocol="vrrp",
-            peers=self._peers,
+            peers=self._keepalived_addresses,
         )

@@ -6,7 +6,7 @@ This module does no I/O.
 
 A playbook takes the lock on its `lock_hosts`, renews it on its `lock_renewal_hosts` while it runs,
 and releases it on its `lock_release_hosts` at its end. The admin host is the one that runs Ceph's
-commands.
+commands. `lock_in_cluster` says that there is a quorum, so the lock is also kept in the mon store.
 """
 
 from dataclasses import replace
@@ -35,6 +35,7 @@ def hosts_to_lock(variables: Variables, facts: Facts) -> tuple[HostName, ...]:
         variables.playbook in MAY_LOSE_THE_QUORUM or variables.changes_mons or facts.cluster is None
     )
     admin = HostName(variables.extra["ceph_admin_host"])
+    # Without the variable `mon_targets`, all hosts that the step works on count as mon hosts.
     mon_hosts = map(HostName, variables.extra.get("mon_targets", variables.targets))
     return tuple(dict.fromkeys((admin, *(mon_hosts if needs_mon_hosts else ()))))
 
@@ -48,19 +49,22 @@ def add_lock_variables(
     - `kept`: we already hold the lock, so the playbook does not take it again. The lock is
       still renewed during a long run.
     """
-    lock_hosts = hosts_to_lock(variables, facts)
-    released = tuple(dict.fromkeys((*lock_hosts, *_locked_hosts(facts, owner)))) if last else ()
+    hosts_to_hold = hosts_to_lock(variables, facts)
+    hosts_to_release = (
+        tuple(dict.fromkeys((*hosts_to_hold, *_locked_hosts(facts, owner)))) if last else ()
+    )
     return replace(
         variables,
+        # The hosts of the lock must be in the playbook run too, even without host variables.
         hosts={
-            **{key: {} for key in (*variables.hosts, *lock_hosts, *released)},
+            **{key: {} for key in (*variables.hosts, *hosts_to_hold, *hosts_to_release)},
             **variables.hosts,
         },
         extra={
             **variables.extra,
-            "lock_hosts": [] if kept else [str(name) for name in lock_hosts],
-            "lock_renewal_hosts": [str(name) for name in lock_hosts],
-            "lock_release_hosts": [str(name) for name in released],
+            "lock_hosts": [] if kept else [str(name) for name in hosts_to_hold],
+            "lock_renewal_hosts": [str(name) for name in hosts_to_hold],
+            "lock_release_hosts": [str(name) for name in hosts_to_release],
             "lock_owner": owner.name,
             "lock_id": owner.id,
             "lock_seconds": owner.seconds,
@@ -85,14 +89,15 @@ def leftover_lock_variables(plan: Plan, facts: Facts, owner: Owner) -> Variables
     extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(plan.admin_host)}
     unlock = Variables(playbook="unlock.yml", targets=(), hosts={}, extra=extra)
     variables = add_lock_variables(unlock, facts, owner, last=True)
-    locked_hosts = {"lock_renewal_hosts": variables.extra["lock_release_hosts"]}
-    return replace(variables, extra={**variables.extra, **locked_hosts})
+    renewal_variable = {"lock_renewal_hosts": variables.extra["lock_release_hosts"]}
+    return replace(variables, extra={**variables.extra, **renewal_variable})
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:
     """Return the playbook variables `current`, with the locked hosts of `previous` added.
 
-    A single call of `unlock.yml` can then release the locks of both playbooks.
+    `lock_renewal_hosts` lists all hosts on which a playbook holds the lock. A single call of
+    `unlock.yml` can then release the locks of both playbooks.
     """
     if previous is None:
         return current

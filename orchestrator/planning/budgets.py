@@ -3,6 +3,8 @@
 The budgets protect against evictions such as `kubectl drain`, so they must not wait for other
 work. The operator runs this step in a separate loop; any other run has it as its first step.
 In the facts, the budgets appear as a service of one node, whose `notes` record the current drain.
+For example, `{"draining": "node-a", "noout": "true"}` says that the failure domain node-a is being
+drained, and that we have set `noout` on it.
 """
 
 from collections.abc import Iterator
@@ -26,7 +28,10 @@ from orchestrator.shared.wording import join_limited
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
-    """Plan the step that updates the budgets. While Ceph's state is unknown, they stay as is."""
+    """Plan the step that updates the budgets. While Ceph's state is unknown, they stay as is.
+
+    The proposal's `again` is the number of seconds after which to plan again.
+    """
     host, service = next(_reported_budgets(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
         return NOTHING
@@ -34,10 +39,11 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     recheck_seconds = None
     if spec.disruption_management.manage_pod_budgets:
         rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
-        if rules is None:
+        if rules is None:  # the facts do not suffice to decide, so ask again soon
             return Proposal(again=drains.UNKNOWN_SECONDS)
         wanted = _service(rules)
         if rules.noout and _has_lost_noout(service, rules.draining, facts.cluster):
+            # `drifted` lists changes made by others. It makes `change_of` apply the budgets again.
             service = replace(service, drifted=(f"noout of {rules.draining} was unset",))
         recheck_seconds = drains.recheck_seconds(spec) if rules.is_temporary else None
     elif service.notes.get("noout") == "true":
@@ -57,7 +63,10 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
 
 
 def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:
-    """Return which protection of the maintenance is not in force, or "" if all are."""
+    """Return which protection is missing for a host in maintenance, or "" if none is.
+
+    The protections are `noout` on its CRUSH bucket, and the budgets that guard the other nodes.
+    """
     cluster, request = facts.cluster, decommissioning.host_request(facts, host)
     if cluster is None or not facts.requests.are_known or "osd_flags" in cluster.unanswered:
         return "Ceph does not say whether its maintenance is in force"
@@ -87,7 +96,7 @@ def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Propose the step for the budgets, if the cluster may be changed at all."""
+    """Propose the step for the budgets, unless no host can run Ceph's commands (`admin_host`)."""
     return plan(inputs.spec, inputs.views.inventory) if inputs.layout.admin_host else NOTHING
 
 
@@ -102,7 +111,11 @@ def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
 
 
 def _service(rules: drains.EvictionRules) -> WantedService:
-    """Return the desired state of the budgets. The hash omits `released`, a one-time action."""
+    """Return the desired state of the budgets.
+
+    `record` is a hash of the settings, by which a later run detects changes. It omits `released`,
+    the failure domains on which `noout` is to be unset, because that is a one-time action.
+    """
     hashed_settings = {name: value for name, value in rules.settings.items() if name != "released"}
     return WantedService(
         name=BUDGETS,

@@ -2,6 +2,9 @@
 
 A round gathers facts, plans, and runs the plan's first step (see `one_round.py`). `World` bundles
 what a round depends on, such as Ansible, the stores and the clock.
+
+In a round's `Result`, `step` is the step that ran, if any, and `outcome` is Ansible's result.
+`plan` is made afterwards from the new facts, so `plan.first` is the step that would run next.
 """
 
 import time
@@ -75,7 +78,8 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     """Add the hosts with failed tasks to `world.memory.failed_hosts`, so that this run skips them.
 
     Returns False if no host was added. This happens if the failure is not specific to a
-    host, or if the hosts are already listed.
+    host, or if the hosts are already listed. If only OSDs failed to start, and for the first time,
+    the caller skips these changes instead of their hosts.
     """
     outcome = result.outcome
     if result.step is None or outcome is None or outcome.canceled:
@@ -83,18 +87,20 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     if isinstance(result.step, ConfigStep | ObjectStep):
         return False  # the fault is in Ceph, not in the host
     changed_hosts = {change.host for change in result.step.changes}
-    hosts = {failure.host: failure for failure in outcome.failures}
+    failure_by_host = {failure.host: failure for failure in outcome.failures}
     if (
         not _only_tasks_failed(outcome)
-        or not hosts.keys() <= changed_hosts
-        or hosts.keys() <= world.memory.failed_hosts.keys()
+        or not failure_by_host.keys() <= changed_hosts
+        or failure_by_host.keys() <= world.memory.failed_hosts.keys()
     ):
         return False
-    changes = [change for change in result.step.changes if change.host in hosts]
+    changes_on_failed_hosts = [
+        change for change in result.step.changes if change.host in failure_by_host
+    ]
     is_new_failure = not world.memory.given_up.keys() >= set(skipped_steps.change_keys(result.step))
-    if is_new_failure and all(map(early_starts.is_osd_start, changes)):
+    if is_new_failure and all(map(early_starts.is_osd_start, changes_on_failed_hosts)):
         return False  # a dead disk says nothing about the other daemons of its host
-    world.memory.failed_hosts.update(hosts)
+    world.memory.failed_hosts.update(failure_by_host)
     return True
 
 
@@ -105,6 +111,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
 
     Add nothing if all of the step's errors are already in `earlier_failures`. Repeated errors
     point to a general problem, such as a lost connection, and not to a fault in these changes.
+    Nor is a failed step skipped if Ansible itself failed, or if the step changes mons.
+
+    `result.without_effect` means that the step succeeded, but is planned again all the same.
     """
     step, outcome = result.step, result.outcome
     if (
@@ -118,13 +127,15 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
     ):
         return False
-    tried = step
+    failed_step = step
     if result.without_effect and result.plan.first:  # the step succeeded, but is needed again
-        tried = result.plan.first
+        failed_step = result.plan.first
     no_effect_message = "its run succeeded, and it is needed again"
     causes = {
         key: no_effect_message if result.without_effect else _error_of(change, outcome.failures)
-        for key, change in zip(skipped_steps.change_keys(tried), tried.changes, strict=True)
+        for key, change in zip(
+            skipped_steps.change_keys(failed_step), failed_step.changes, strict=True
+        )
     }
     if causes.keys() <= world.memory.given_up.keys():
         return False
@@ -133,11 +144,16 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
 
 
 def _error_of(change: Change, failures: Sequence[Failure]) -> str:
-    """Return the errors that name this change's resource, or all errors if none names it."""
-    of_object = [
+    """Return the errors that name this change's resource, or all errors if none names it.
+
+    `lineage` has the resource and those that contain it, such as a group and its filesystem.
+    """
+    messages_about_resource = [
         cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage
     ]
-    return "; ".join(dict.fromkeys(of_object or (failure.message for failure in failures)))
+    return "; ".join(
+        dict.fromkeys(messages_about_resource or (failure.message for failure in failures))
+    )
 
 
 def _only_tasks_failed(outcome: Outcome) -> bool:
@@ -152,7 +168,7 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     """
     waited = 0.0
     has_regathered = False
-    done: set[skipped_steps.ChangeKey] = set()
+    applied_changes: set[skipped_steps.ChangeKey] = set()
     while True:
         began = timeout.clock()
         result = reconcile(key, world)
@@ -179,26 +195,26 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             return result
         else:
             has_regathered = False
-            if _is_progress(result.step, done):
+            if _is_progress(result.step, applied_changes):
                 waited = 0.0
-            done.update(skipped_steps.change_keys(result.step))
+            applied_changes.update(skipped_steps.change_keys(result.step))
 
 
-def _is_progress(step: Step, done: Collection[skipped_steps.ChangeKey]) -> bool:
+def _is_progress(step: Step, applied_changes: Collection[skipped_steps.ChangeKey]) -> bool:
     """Return whether the step has brought the run forward, so that the timeout starts again.
 
     A change that this run has made before is no progress: a daemon that crashes after each start
     must not keep the run alive. Each batch of a backfill is progress, although all look alike.
     """
     is_upgrade = any(change.action is Action.UPGRADE for change in step.changes)
-    is_new = any(key not in done for key in skipped_steps.change_keys(step))
+    is_new = any(key not in applied_changes for key in skipped_steps.change_keys(step))
     return is_new or is_upgrade or isinstance(step, MoveStep)
 
 
-def _is_same_work(next_step: Step | None, done: Step) -> bool:
+def _is_same_work(next_step: Step | None, finished_step: Step) -> bool:
     if next_step is None:
         return False
-    return skipped_steps.change_keys(next_step) == skipped_steps.change_keys(done)
+    return skipped_steps.change_keys(next_step) == skipped_steps.change_keys(finished_step)
 
 
 def _no_progress_failure(result: Result) -> Result:

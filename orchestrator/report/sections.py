@@ -12,15 +12,22 @@ from orchestrator.report.timeline import BAD, Span
 from orchestrator.shared import wording
 
 SLOWEST = 12
+"""The number of tasks in the table of the slowest tasks."""
 NAMES = 6
 """The maximum number of host names in a list. Further hosts are only counted."""
 
 Tasks = Mapping[str, Sequence[TaskResult]]
+"""The task results of each playbook run, by the run's id, which is `PlaybookRun.run`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskRow:
-    """A table row for one Ansible task on all hosts. It shows the time of the slowest host."""
+    """A table row for one Ansible task on all hosts.
+
+    - `run`: the name of the playbook
+    - `slowest`, `seconds`: the slowest host and its time
+    - `hosts`: the number of hosts; `changed` and `failed` count the results in these states
+    """
 
     run: str
     role: str
@@ -36,7 +43,9 @@ class TaskRow:
 class RunRow:
     """A table row for one playbook run.
 
-    The field `known` is False if Ansible's artifacts for this run were deleted.
+    - `name`: the name of the playbook; `run` is the id of this run of it
+    - `known`: False if Ansible's artifacts for this run were deleted
+    - `changed_on`: the hosts on which a task changed something
     """
 
     number: int
@@ -67,17 +76,19 @@ def run_rows(record: RunRecord, tasks: Tasks, spans: Sequence[Span]) -> tuple[Ru
     )
 
 
-def _run_row(number: int, run: PlaybookRun, results: Sequence[TaskResult], span: Span) -> RunRow:
+def _run_row(
+    number: int, playbook_run: PlaybookRun, results: Sequence[TaskResult], span: Span
+) -> RunRow:
     changed = (result.host for result in results if result.state is TaskState.CHANGED)
     return RunRow(
         number=number,
         name=span.name,
-        run=run.run,
+        run=playbook_run.run,
         seconds=span.end - span.start,
         known=bool(results),
         hosts=len({result.host for result in results}),
         changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), NAMES),
-        changes=run.changes,
+        changes=playbook_run.changes,
         tasks=task_rows(results, span.name),
         failed=any(result.state in BAD for result in results),
     )
@@ -91,10 +102,10 @@ def task_rows(results: Sequence[TaskResult], run: str) -> tuple[TaskRow, ...]:
     return tuple(_task_row(run, role, task, of_task) for (role, task), of_task in grouped.items())
 
 
-def _task_row(run: str, role: str, task: str, results: Sequence[TaskResult]) -> TaskRow:
+def _task_row(playbook_name: str, role: str, task: str, results: Sequence[TaskResult]) -> TaskRow:
     slowest = max(results, key=lambda result: result.seconds)
     return TaskRow(
-        run=run,
+        run=playbook_name,
         role=role,
         task=task,
         seconds=slowest.seconds,
@@ -107,30 +118,30 @@ def _task_row(run: str, role: str, task: str, results: Sequence[TaskResult]) -> 
 
 def slowest_tasks(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
     """Return the tasks that took the longest time on a single host."""
-    every = [task for row in rows for task in row.tasks]
-    return tuple(sorted(every, key=lambda task: task.seconds, reverse=True)[:SLOWEST])
+    all_tasks = [task for row in rows for task in row.tasks]
+    return tuple(sorted(all_tasks, key=lambda task: task.seconds, reverse=True)[:SLOWEST])
 
 
 def spans(record: RunRecord, tasks: Tasks) -> tuple[Span, ...]:
     """Return the start and end time of each playbook run.
 
-    The name of a run begins with a timestamp, which gives the start time. The end time is
+    The id of a run begins with a timestamp, which gives the start time. The end time is
     the end of the last task.
     """
     return tuple(_span(run, tasks.get(run.run, ())) for run in record.runs)
 
 
-def _span(run: PlaybookRun, results: Sequence[TaskResult]) -> Span:
-    first = min((result.start for result in results), default=0.0)
-    start = _parse_start_time(run.run) or first
+def _span(playbook_run: PlaybookRun, results: Sequence[TaskResult]) -> Span:
+    first_task_start = min((result.start for result in results), default=0.0)
+    start = _parse_start_time(playbook_run.run) or first_task_start
     end = max((result.start + result.seconds for result in results), default=start)
-    name = run.playbook.removesuffix(".yml")
-    return Span(name=name, start=min(start, first or start), end=max(start, end))
+    name = playbook_run.playbook.removesuffix(".yml")
+    return Span(name=name, start=min(start, first_task_start or start), end=max(start, end))
 
 
-def _parse_start_time(run: str) -> float:
+def _parse_start_time(run_id: str) -> float:
     try:
-        start = datetime.strptime(f"{run.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
+        start = datetime.strptime(f"{run_id.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
     except ValueError:
         return 0.0
     return start.timestamp()
@@ -164,7 +175,7 @@ def total_seconds(record: RunRecord, run_spans: Sequence[Span]) -> float:
 
     If no end time was saved, count until the end of the last known task.
     """
-    begun = datetime.fromisoformat(record.started).timestamp()
+    started_at = datetime.fromisoformat(record.started).timestamp()
     if record.ended:
-        return datetime.fromisoformat(record.ended).timestamp() - begun
-    return max((span.end - begun for span in run_spans), default=0.0)
+        return datetime.fromisoformat(record.ended).timestamp() - started_at
+    return max((span.end - started_at for span in run_spans), default=0.0)

@@ -65,7 +65,8 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
     """Return the files that must hold the user's new key, in the order of writing."""
     if user in ("mon.", "client.admin"):
         shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
-        shared.append(layout.DATA / layout.fsid() / "config" / shared[0].name)  # of cephadm shell
+        # `cephadm shell` uses this copy of the admin keyring.
+        shared.append(layout.DATA / layout.fsid() / "config" / shared[0].name)
         return _keyrings_with_new_key(
             [*shared, *(mon.folder / "keyring" for mon in layout.daemons_with_data_folder("mon"))],
             user,
@@ -74,7 +75,7 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
     if user == "client.crash":
         files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)
         # Update our record of the keyring files that we created. Otherwise they would not be
-        # removed together with the service.
+        # removed together with the service. `content_after_removal` is None for such a file.
         created_by_us = [
             file
             for file in files
@@ -93,12 +94,17 @@ def _daemon_files(user: str, key: str) -> list[ManagedFile]:
         raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")
     if kind.name != "osd":
         return files
-    # Each time the OSD starts, this copy overrides the key in the OSD's disk label.
-    copy = folder / f"keyring.{managed_file.read(str(folder / 'fsid')).strip()}"
-    return [ManagedFile(str(copy), files[0].content, 0o600, "ceph"), *files]
+    # The file `keyring.<OSD uuid>` is a second copy of the new key. Each time the OSD starts, it
+    # overrides the key in the OSD's disk label.
+    key_copy = folder / f"keyring.{managed_file.read(str(folder / 'fsid')).strip()}"
+    return [ManagedFile(str(key_copy), files[0].content, 0o600, "ceph"), *files]
 
 
 def _keyrings_with_new_key(paths: Iterable[Path], user: str, key: str) -> list[ManagedFile]:
+    """Return those keyrings that have a key of the user, with the new key in its place.
+
+    With `keep`, a file keeps its mode and owner.
+    """
     texts = {str(path.resolve()): managed_file.read(str(path)) for path in paths}
     return [
         ManagedFile(path, ceph_conf.edit(text, {user: {"key": key}}), 0o600, keep=True)
@@ -120,7 +126,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             written.append(file.path)
             if not module.check_mode:
                 managed_file.write(file)
-    if str(ETC / "ceph.client.crash.keyring") in written:  # a container keeps the former file
+    # A running container still sees the replaced file, so the crash collector must restart.
+    if str(ETC / "ceph.client.crash.keyring") in written:
         restarts += [
             container.name for container in layout.containers() if container.type == "crash"
         ]

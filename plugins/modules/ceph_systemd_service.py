@@ -141,10 +141,10 @@ from ..module_utils.daemon import (
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["services"]
     services = [service_setup.parse(entry, module.params["descriptions"]) for entry in entries]
-    wanted = {
+    required_programs = {
         entry["program"] for entry in entries if entry["state"] == "present" and entry["program"]
     }
-    program.require(sorted(wanted))
+    program.require(sorted(required_programs))
     services = [container_services.for_containers(service) for service in services]
     uses_containers = container_setup.uses_containers()
     for service in services:
@@ -155,12 +155,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             else:
                 container_services.remove_collector()
     state = service_setup.observe(services)
+    # Fail if the unit of a wanted service is not installed. Hosts with containers skip this check.
     service_setup.check(state, [] if uses_containers else services)
     changes = service_setup.difference(state, services)
-    shown = service_setup.diff(changes)
+    diff = service_setup.diff(changes)
     if not module.check_mode:
         service_setup.apply(changes)
-    return {"changed": bool(changes.actions()), "actions": changes.actions(), "diff": shown}
+    return {"changed": bool(changes.actions()), "actions": changes.actions(), "diff": diff}
 
 
 def main() -> None:

@@ -19,8 +19,13 @@ import json  # noqa: E402 - Ansible wants the documentation first
 
 from ansible.plugins.shell import sh  # noqa: E402
 
+# This program runs on the host, and executes the module that Ansible sends on standard input.
+# `kept` replaces the function with which zipimport compiles each file of the module's zip. It
+# caches the bytecode under /run, but only if /var/lib/ceph-orchestrator exists: otherwise
+# os.stat() raises. lru_cache saves the second compilation of the same file.
 # The empty entry is removed from sys.path, because root must not import from the working directory.
-# gc.freeze() avoids a garbage collection of all objects when Python exits.
+# gc.set_threshold() makes garbage collections rare, and gc.freeze() avoids a collection of all
+# objects when Python exits.
 READ_AND_RUN = """import sys
 sys.path[:] = filter(None, sys.path)
 import atexit, contextlib, functools, gc, hashlib, marshal, os, zipimport
@@ -47,6 +52,7 @@ class ShellModule(sh.ShellModule):  # type: ignore[misc]
         self, env_string: str, shebang: str | None, cmd: str, arg_path: str | None = None
     ) -> str:
         command: str = super().build_module_command(env_string, shebang, cmd, arg_path)
-        is_piped_to_python = not cmd and "python" in (shebang or "")
-        line = f"exec({json.dumps(READ_AND_RUN)})"  # the login shell of a host may be csh
+        is_piped_to_python = not cmd and "python" in (shebang or "")  # pipelining has no `cmd`
+        # The program is put on one line, because the login shell of a host may be csh.
+        line = f"exec({json.dumps(READ_AND_RUN)})"
         return f"{command} -c {self.quote(line)}" if is_piped_to_python else command

@@ -22,6 +22,8 @@ from typing import Any
 
 from orchestrator.ansible import content
 
+# Modules of the collection that answer queries. The fork server imports `MODULE` in advance, and
+# `call` runs any of them.
 MODULE = "module_utils.views.kubernetes_view"
 PULSE = "module_utils.views.pulse"
 NEXT_PODS = "module_utils.views.next_pods"
@@ -56,8 +58,10 @@ class FactsServer:
         with self._lock:
             with suppress(ConnectionError):
                 if self._requests:
+                    # The dot means nothing: a file descriptor can only be sent along with data.
                     socket.send_fds(self._requests, [b"."], [connection.fileno()])
                     return
+            # The server was never started, or has died.
             self._requests = self._start()
             socket.send_fds(self._requests, [b"."], [connection.fileno()])
 
@@ -103,6 +107,7 @@ class FactsReader:
         with parent_end:
             with child_end:
                 self._server.fork(child_end)
+            # The forked process first sends its pid, which is also the id of its process group.
             pid = _receive_in_time(parent_end, seconds, canceled)
             try:
                 parent_end.send(({**os.environ, **self._environment}, json.dumps(parameters)))

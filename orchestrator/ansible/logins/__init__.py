@@ -10,7 +10,7 @@ from orchestrator.ansible.config_file import Config
 
 HOST_KEY_CHECKING = "ANSIBLE_HOST_KEY_CHECKING"
 _SCRIPT = Path(__file__).with_name("ssh.sh")
-_TO_KNOWN_HOSTS = "ssh-to-known-hosts"
+_STRICT_SSH_NAME = "ssh-to-known-hosts"
 _CHECKING_IN_INVENTORY = "ansible_ssh_host_key_checking | default(ansible_host_key_checking)"
 
 
@@ -24,7 +24,11 @@ class Wrapper:
 
 
 def host_key_checking(config: Config) -> bool | None:
-    """Return Ansible's setting of this name, or None if the user has not set it."""
+    """Return Ansible's setting `host_key_checking`, or None if the user has not set it.
+
+    `config.get` returns a setting's text from the environment or from ansible.cfg, and
+    `config.wants` returns the same as a boolean.
+    """
     keys = [(section, "host_key_checking") for section in ("defaults", "ssh_connection")]
     variable = "ANSIBLE_SSH_HOST_KEY_CHECKING"
     if variable not in config.environment:
@@ -42,21 +46,25 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
         return Wrapper()
     folder = private_dir / "ssh"
     folder.mkdir()
-    for name in ("ssh", _TO_KNOWN_HOSTS):
+    for name in ("ssh", _STRICT_SSH_NAME):
         (folder / name).symlink_to(_SCRIPT)
     is_strict = bool(host_key_checking(config))
-    # Ansible passes no option to ssh if a host enables key checking. So we tell the script through
-    # the name under which it is called.
-    choice = f"'{_TO_KNOWN_HOSTS}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
+    # Ansible passes no option to ssh if a host enables key checking. So the script has two names:
+    # called as `ssh-to-known-hosts`, it accepts only known hosts. A Jinja expression, which is
+    # completed below, chooses the name for each host.
+    strict_name_if_checking = (
+        f"'{_STRICT_SSH_NAME}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
+    )
     custom_ssh = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
     environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}
+    # The user's own ssh executable is not replaced, so the environment must tell the script.
     if custom_ssh and is_strict:
         environment["CEPH_ORCHESTRATOR_KNOWN_HOSTS_ONLY"] = "1"
     variables = {}
     if not custom_ssh:
-        variables["ansible_ssh_executable"] = "{{ " + choice + " else 'ssh' }}"
+        variables["ansible_ssh_executable"] = "{{ " + strict_name_if_checking + " else 'ssh' }}"
     return Wrapper(
-        command=_TO_KNOWN_HOSTS if is_strict else "ssh",
+        command=_STRICT_SSH_NAME if is_strict else "ssh",
         environment=environment,
         variables=variables,
     )

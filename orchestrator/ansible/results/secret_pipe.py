@@ -14,7 +14,7 @@ from typing import Any
 
 from orchestrator.ansible import private
 
-_MOST = 1 << 16
+_PIPE_CAPACITY_BYTES = 1 << 16
 """The capacity of a Linux pipe. Ansible can write this many bytes without waiting for a reader."""
 
 
@@ -26,7 +26,7 @@ class SecretPipe:
     def read(self) -> dict[str, Any]:
         """Return what the run has written to the pipe. Empty if it has written nothing."""
         try:
-            text = os.read(self.descriptor, _MOST)
+            text = os.read(self.descriptor, _PIPE_CAPACITY_BYTES)
         except BlockingIOError:
             return {}
         secrets: dict[str, Any] = json.loads(text)

@@ -1,7 +1,8 @@
 """Plans the removal of the subvolume group of a deleted CephFilesystemSubVolumeGroup.
 
-We remove only a group that is marked as ours in the mons' config-key store. `cluster.made` has
-those entries, or is None if they could not be read.
+We remove only a group that is marked as ours in the mons' config-key store. Such a mark is called a
+record, and has the key `CephFilesystemSubVolumeGroup/<filesystem>/<group>`. `cluster.made` has all
+records, or is None if they could not be read.
 """
 
 from collections.abc import Iterator
@@ -29,6 +30,7 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     if blockers := groups.mgr_module_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
     name, filesystem = groups.group_name(child), child.spec.filesystem_name
+    # `FORCED` is the annotation that forces the deletion of other kinds of resources.
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(
         action=Action.REMOVE,
@@ -40,6 +42,8 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     if groups.record_key(child) in groups.stored_records(cluster):
         return ObjectPlan(changes=(change,), roles=roles)
     if any(existing.name == filesystem for existing in cluster.filesystems):
+        # The group is not ours, so it stays in Ceph. The role runs only as a check, which fails
+        # while clients have data in the group.
         return takeover.leave_in_ceph(change.subject, checks=roles)
     return ObjectPlan()
 
@@ -51,8 +55,8 @@ def qualified_name(child: Child[GroupSpec]) -> str:
 
 def created_groups(facts: Facts) -> Iterator[Child[GroupSpec]]:
     """Yield a CephFilesystemSubVolumeGroup for each subvolume group that we created."""
-    for name in groups.stored_records(facts.cluster) if facts.cluster else ():
-        filesystem, _, group = name.removeprefix(f"{groups.KIND}/").partition("/")
+    for record_key in groups.stored_records(facts.cluster) if facts.cluster else ():
+        filesystem, _, group = record_key.removeprefix(f"{groups.KIND}/").partition("/")
         key = ObjectKey(groups.KIND, facts.namespace, group)
-        if not takeover.was_taken_over(name, facts.cluster):
+        if not takeover.was_taken_over(record_key, facts.cluster):
             yield Child(key=key, spec=GroupSpec(filesystem_name=filesystem))

@@ -13,15 +13,26 @@ from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.support import FieldEffects
 
+# The spec fields that have an effect: on hosts and in Kubernetes, or only in Kubernetes.
 _EFFECTS = FieldEffects(
     everywhere=("placement", "resources"), in_pods=("annotations", "labels", "priorityClassName")
 )
 
 
-def _kind(daemons: DaemonType) -> Kind:
-    check_resources = partial(resource_rules.check_daemon_resources, ("resources",), daemons)
+def _kind(daemon_type: DaemonType) -> Kind:
+    """Return what the entries of both kinds have in common.
+
+    - `opened`: the spec fields in which the API server keeps unknown fields
+    - `refusals`: the validation rules of the spec
+    - `first_status`: default status fields, which are added when a resource is ready
+    - `made`: lists the resources that we created
+    - `called`: a resource's name in Ceph. Here all have the name of the program, so nothing is
+      removed from Ceph until the last one is deleted.
+    - `reported`: returns the status fields that are specific to this kind
+    """
+    check_resources = partial(resource_rules.check_daemon_resources, ("resources",), daemon_type)
     return Kind(
-        name=planning.KINDS[daemons],
+        name=planning.KINDS[daemon_type],
         spec=MirrorSpec,
         status=MirrorStatus,
         opened=frozenset({"annotations", "labels", "placement", "resources"}),
@@ -29,11 +40,11 @@ def _kind(daemons: DaemonType) -> Kind:
         effects=_EFFECTS,
         first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
         has_finalizer=False,
-        plan=partial(planning.plan, daemons),
-        remove=partial(planning.plan_removal, daemons),
-        made=partial(planning.created, daemons),
-        called=lambda _child: daemons.about.program,
-        reported=lambda _child, facts: key_generations.daemon_status(facts, daemons),
+        plan=partial(planning.plan, daemon_type),
+        remove=partial(planning.plan_removal, daemon_type),
+        made=partial(planning.created, daemon_type),
+        called=lambda _child: daemon_type.about.program,
+        reported=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
     )
 
 
@@ -44,6 +55,7 @@ RBD_MIRROR = replace(
     spec=RbdMirrorSpec,
     effects=replace(_EFFECTS, everywhere=(*_EFFECTS.everywhere, "count", "peers.secretNames")),
     secrets=peers.daemon_secrets,
+    # This kind shows `Failed` in `status.phase` where others show `Failure`.
     phases={"Failure": "Failed"},
 )
 

@@ -9,12 +9,13 @@ from orchestrator.model.manifest.kind import Kind
 NFS = Kind(
     name="CephNFS",
     plural_ending="es",
-    access=access.describe,
+    access=access.describe,  # the connection details for `orchestrator credentials`
     short_names=("nfs",),
     about="Servers (NFS-Ganesha) through which clients use filesystems with the protocol NFS 4, "
     "and the directories that they export.",
     spec=NfsSpec,
     status=NfsStatus,
+    # In these spec fields the API server keeps unknown fields.
     opened=frozenset(
         {
             "security.kerberos.configFiles.volumeSource",
@@ -27,11 +28,13 @@ NFS = Kind(
             "server.resources",
         }
     ),
-    refusals=rules.REFUSALS,
-    effects=effects.NFS,
+    refusals=rules.REFUSALS,  # the validation rules of the spec
+    effects=effects.NFS,  # the spec fields that have an effect; any other causes a warning
+    # Default status fields, which are added when a CephNFS is ready.
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     remove=removal.plan,
-    made=removal.created,
+    made=removal.created,  # lists the NFS clusters that we created
+    # The status fields that only this kind has: the generation of its daemons' cephx keys.
     reported=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
 )

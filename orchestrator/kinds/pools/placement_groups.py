@@ -20,7 +20,7 @@ class Budget:
     """
 
     def __init__(self, cluster: Cluster) -> None:
-        self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
+        self._options, self._osd_count, self._pg_replicas = _options_osds_and_replicas(cluster)
         self._default_limit = cluster.pg_limit or pg_counts.usual_limit(cluster)
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
@@ -28,18 +28,18 @@ class Budget:
 
         A lower `pg_num` frees nothing yet, because merging placement groups takes time.
         """
-        now = existing.pg_num * existing.size if existing else 0
-        return max(0, self._pg_num(spec, existing) * _copies(spec, existing) - now)
+        current_replicas = existing.pg_num * existing.size if existing else 0
+        return max(0, self._pg_num(spec, existing) * _copies(spec, existing) - current_replicas)
 
     def reserve(self, name: str, spec: PoolSpec, existing: Pool | None) -> tuple[Reason, ...]:
         """Add a pool's PG replicas to the cluster's total.
 
         If the total would exceed `mon_max_pg_per_osd`, add nothing and return the reason.
         """
-        more = self.needed(spec, existing)
-        excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, existing)})", more)
+        added_replicas = self.needed(spec, existing)
+        excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, existing)})", added_replicas)
         if not excess:
-            self._used += more
+            self._pg_replicas += added_replicas
         return excess
 
     def excess(self, pools_label: str, added_replicas: int) -> tuple[Reason, ...]:
@@ -48,7 +48,7 @@ class Budget:
         Return a reason if the new total would exceed `mon_max_pg_per_osd`. `pools_label` describes
         the pools in the reason's message, for example "all planned pools".
         """
-        per_osd = (self._used + added_replicas) // self._osds
+        per_osd = (self._pg_replicas + added_replicas) // self._osd_count
         limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._default_limit)
         if not added_replicas or per_osd <= limit:
             return ()
@@ -64,13 +64,13 @@ class Budget:
 
     def _initial_pg_num(self, spec: PoolSpec) -> int:
         """Return the `pg_num` that Ceph gives a new pool. It is 1 if the autoscaler is on."""
-        usual = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
-        if spec.parameters.get("pg_autoscale_mode", usual) == "on":
+        default_mode = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
+        if spec.parameters.get("pg_autoscale_mode", default_mode) == "on":
             return 1
         return _int_or_default(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
 
 
-@derived
+@derived  # caches the result for each `cluster`
 def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int, int]:
     options = {
         option.name: option.value
@@ -84,17 +84,18 @@ def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int
 def autoscaled_parameters(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
     """Return the names `pg_num` and `pgp_num`, if the autoscaler would undo the spec's values.
 
-    We do not set these parameters. Otherwise we and the autoscaler would keep changing them back
-    and forth, and move data forever.
+    It would if the largest of these values and the pool's current `pg_num` exceeds the smallest by
+    more than the autoscaler's threshold factor. We then do not set these parameters. Otherwise we
+    and the autoscaler would keep changing them back and forth, and move data forever.
     """
     if {**pool.parameters, **spec.parameters}.get("pg_autoscale_mode") != "on":
         return ()
-    named = tuple(name for name in ("pg_num", "pgp_num") if name in spec.parameters)
+    in_spec = tuple(name for name in ("pg_num", "pgp_num") if name in spec.parameters)
     numbers = [
         pool.pg_num,
-        *(_int_or_default(spec.parameters[name], pool.pg_num) for name in named),
+        *(_int_or_default(spec.parameters[name], pool.pg_num) for name in in_spec),
     ]
-    return named if max(numbers) > pg_counts.AUTOSCALER_THRESHOLD * min(numbers) else ()
+    return in_spec if max(numbers) > pg_counts.AUTOSCALER_THRESHOLD * min(numbers) else ()
 
 
 def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:
@@ -102,13 +103,17 @@ def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:
 
     Doubling or halving the number moves half of the data. Coding chunks are not counted.
     """
-    now = _int_or_default(pool.parameters.get(parameter), pool.pg_num)
-    fewer, more = sorted((now, _int_or_default(value, now)))
+    current = _int_or_default(pool.parameters.get(parameter), pool.pg_num)
+    fewer, more = sorted((current, _int_or_default(value, current)))
     data = pool.stored * (1 if pool.erasure_coded else pool.size)
     return data * (more - fewer) // max(more, 1)
 
 
 def _copies(spec: PoolSpec, existing: Pool | None) -> int:
+    """Return the pool's future `size`: its number of replicas, or of erasure-coded chunks.
+
+    An existing pool keeps its size if it or its spec is erasure-coded.
+    """
     if existing and (existing.erasure_coded or spec.is_erasure_coded):
         return existing.size
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks

@@ -225,6 +225,7 @@ class Owned:
     """Everything that the orchestrator has set in this cluster. The cluster stores this list.
 
     - `settings`, `secrets`: our config options, by section and name
+    - `mutes`: the health checks that we muted
     - `replaced`: the old values that we overwrote
     - `users`: the original caps of each Ceph user that we changed temporarily
     - `clients`: the Ceph users that we created for applications
@@ -250,7 +251,8 @@ class HealthMute:
 class Dashboard:
     """The present setup of Ceph's dashboard.
 
-    `password` is a digest of the password that we have set. `served` is its certificate, as PEM.
+    - `certificate`: whether it has a certificate; `served` is that certificate, as PEM
+    - `password`: a digest of the password that we have set
     """
 
     certificate: bool = False
@@ -291,7 +293,7 @@ class Cluster:
     - `safe_to_destroy`: OSDs that are down and out, and whose data has copies on other OSDs; None
       if unknown
     - `request_states`: the progress of each unfinished request to decommission an OSD or to
-      maintain a host; the keys are the same as in `intents`
+      maintain a host, by the request's key, such as `osd/3/<uuid>` or `host/<name>`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
     - `osd_usage`: empty if no mgr answered; None if the pools are too empty to ask
     - `forecast`: the predicted data movement; None unless it was requested. `move`: the progress of
@@ -305,9 +307,11 @@ class Cluster:
     - `tiebreaker`: the name of the tiebreaker mon; empty unless stretch mode is on
     - `pools`, `filesystems`: None if unknown
     - `intents`: the saved progress of work that takes several runs, such as a key rotation. The
-      keys have the form "topic/name". None if unknown. Read them as `requests`.
+      keys have the form "topic/name". None if unknown. The property `requests` parses them.
     - `made`: our markers of the resources that we created, such as RGW users. The mons cannot list
-      such resources. Maps kind and name to a hash of the settings. None if unknown.
+      such resources. Maps `<kind>/<name>` to a hash of the settings. None if unknown.
+    - `locks`: the entries of the cluster lock, which lets only one run at a time make changes
+    - `cephadm`: the state of cephadm while its mgr module is on
     - `rados_namespaces`: the namespaces of each pool in which we manage any; None if unreadable
     - `object_stores`: the current state of the RGW users, buckets and topics listed in `made`
     - `realms`: the realms of CephObjectRealms; a realm that could not be read is left out
@@ -367,7 +371,7 @@ class Cluster:
     ok_to_stop: tuple[StopAnswer, ...] | None = None
 
     @property
-    @derived
+    @derived  # caches the result
     def requests(self) -> StoredRequests:
         """The typed values of `intents`."""
         return StoredRequests(self.intents)

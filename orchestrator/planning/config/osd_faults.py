@@ -17,6 +17,7 @@ from orchestrator.planning.upgrades.known_versions import ELASTIC_SHARED_BLOBS a
 from orchestrator.planning.upgrades.releases import parse_version
 
 OPTION = "bluestore_elastic_shared_blobs"
+# `FAULT` describes the bug: its `effect`, and the range of releases that begins with `first`.
 REASON = f"OSDs that Ceph 19.2.0 to 19.2.3 makes with it {FAULT.effect}"
 
 
@@ -33,10 +34,11 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
         if parse_version(host.ceph_version) in FAULT
     )
     has_new_osd_on_faulty_host = any(
-        decision.wanted
+        decision.wanted  # set if the disk is selected for a new OSD
         for name in faulty_hosts
         for decision in context.disk_inventory.decisions.get(name, ())
     )
+    # A mon older than the first faulty release would not know the option.
     oldest_mon_version = mon_release.oldest_version(context)
     if (
         has_new_osd_on_faulty_host
@@ -44,12 +46,16 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
         and oldest_mon_version >= FAULT.first
         and not _is_set_by_others(context)
     ):
+        # `owned=False`: the option is not recorded as ours, so no later run removes it.
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
 
 
 def _is_set_by_others(context: Context) -> bool:
+    """Return whether the option is in Ceph's config database or in the manifest's `cephConfig`."""
     cluster = context.view.cluster
-    stored = {entry.name for entry in cluster.config} if cluster else set()
-    given = context.spec.ceph_config.items()
-    named = {option_key(section, name)[1] for section, options in given for name in options}
-    return OPTION in stored | named
+    options_in_cluster = {entry.name for entry in cluster.config} if cluster else set()
+    manifest_sections = context.spec.ceph_config.items()
+    options_in_manifest = {
+        option_key(section, name)[1] for section, options in manifest_sections for name in options
+    }
+    return OPTION in options_in_cluster | options_in_manifest

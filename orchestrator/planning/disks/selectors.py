@@ -18,6 +18,7 @@ from orchestrator.planning.disks.osd_settings import (
 )
 
 EVERY = "useAllDevices"
+"""The value of `Request.asked_by` if the manifest selects all devices."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +47,7 @@ class Request:
 class Selector:
     """The storage section of the manifest as it applies to one host.
 
+    - `entries`: the manifest's `devices` list, by device name
     - `data_filters`: filters, such as size or model, that a selected data device must also pass
     - `filters`: the filters that select WAL and DB devices, under the keys "wal" and "metadata"
     """
@@ -65,8 +67,10 @@ class Selector:
         """
         if self.entries:
             return self._request_by_name(disk)
-        rule = self._selecting_field(disk)
-        return Request(asked_by=rule, settings=self.settings) if rule else None
+        selecting_field = self._selecting_field(disk)
+        return (
+            Request(asked_by=selecting_field, settings=self.settings) if selecting_field else None
+        )
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
         """Return the names in the manifest's `devices` list that match no disk of the host."""
@@ -161,9 +165,9 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         settings=parse_osd_settings(config),
         data_filters=parse_device_filters(config),
         filters={
-            use: data_filters
-            for use, data_filters in filters.items()
-            if data_filters != DeviceFilters()
+            use: role_filters
+            for use, role_filters in filters.items()
+            if role_filters != DeviceFilters()
         },
     )
 

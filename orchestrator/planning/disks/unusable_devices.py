@@ -51,7 +51,7 @@ class Tree:
         return {disk.name: disk for disk in self.host.devices}
 
     @cached_property
-    def _lvm_devices(self) -> Mapping[str, Sequence[OsdLabel]]:
+    def _labels_by_lvm_path(self) -> Mapping[str, Sequence[OsdLabel]]:
         """Maps each device path to the LVM-based OSDs on that device.
 
         The keys are the paths of logical volumes and of their physical disks. This mapping
@@ -71,16 +71,19 @@ class Tree:
         return [self.by_name[name] for name in disk.children if name in self.by_name]
 
     def labels(self, disk: Disk, levels: int = LEVELS) -> tuple[OsdLabel, ...]:
-        """Return the OSDs on the device itself or in its volumes.
+        """Return the labels of the OSDs on the device itself or in its volumes.
 
-        OSDs on its partitions do not count.
+        `disk.osd` is the BlueStore label on the device itself. OSDs on its partitions do not count.
+        `levels` limits how many layers of volumes are searched.
         """
         if disk.osd is None and not disk.children and not self.host.osds_lvm:
             return ()
         by_uuid = {disk.osd.uuid: disk.osd} if disk.osd else {}
-        if self._lvm_devices:
-            known = (self._lvm_devices.get(name, ()) for name in device_names(disk))
-            by_uuid |= {label.uuid: label for labels in known for label in labels}
+        if self._labels_by_lvm_path:
+            labels_per_name = (
+                self._labels_by_lvm_path.get(name, ()) for name in device_names(disk)
+            )
+            by_uuid |= {label.uuid: label for labels in labels_per_name for label in labels}
         if levels:
             for child in self.children(disk):
                 if child.type in {"lvm", "crypt", "mpath"}:
@@ -94,14 +97,14 @@ class Tree:
         of logical volumes.
         """
         parent_device = self.parent(disk) if disk.type == "crypt" else None
-        known = set(device_names(disk))
+        names_and_paths = set(device_names(disk))
         if parent_device:
-            known.update(device_names(parent_device))
-        known.discard("")
+            names_and_paths.update(device_names(parent_device))
+        names_and_paths.discard("")
         return tuple(
             osd
             for osd in self.host.osds_lvm
-            if known & {osd.db, osd.wal, *osd.db_devices, *osd.wal_devices}
+            if names_and_paths & {osd.db, osd.wal, *osd.db_devices, *osd.wal_devices}
         )
 
     def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
@@ -126,12 +129,13 @@ def unusable_findings(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fin
 def _osd_data_problems(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     """Yield why the device cannot be used because of BlueStore data on it or on its parent.
 
-    A label with a negative id belongs to a DB, a WAL or an unfinished OSD.
+    A label with a negative id belongs to a DB, a WAL or an unfinished OSD. `disk.unfinished` means
+    that we began to prepare this device and were interrupted, so that data is no obstacle.
     """
     parent = tree.parent(disk)
-    served = tree.served(disk)
-    if served:
-        yield _database_problem(served, fsid)
+    osds_with_db_here = tree.served(disk)
+    if osds_with_db_here:
+        yield _database_problem(osds_with_db_here, fsid)
     elif disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:
         if not disk.unfinished:
             yield (
@@ -234,6 +238,7 @@ def request_mismatches(disk: Disk, host: Host, request: Request) -> Iterator[Fin
                 "operator's ROOK_CEPH_ALLOW_LOOP_DEVICES"
             ),
         )
+    # `request.name` is the name in the manifest's `devices` list. It is empty for any other field.
     if disk.type == "loop" and not request.name:
         yield "NotExplicit", "loop devices are used only when a devices entry names them"
     if disk.type == "lvm" and "/" not in request.name:
@@ -247,8 +252,8 @@ def request_mismatches(disk: Disk, host: Host, request: Request) -> Iterator[Fin
 
 
 def _settings_problems(disk: Disk, request: Request) -> Iterator[Finding]:
-    wanted = request.settings
+    settings = request.settings
     kind = {"lvm": "a logical volume", "part": "a partition"}.get(disk.type)
-    if kind and wanted.osds_per_device > 1:
-        text = f"is {kind}, and osdsPerDevice {wanted.osds_per_device} needs a whole disk"
+    if kind and settings.osds_per_device > 1:
+        text = f"is {kind}, and osdsPerDevice {settings.osds_per_device} needs a whole disk"
         yield "SeveralNotPossible", text

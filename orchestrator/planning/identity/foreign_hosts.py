@@ -18,15 +18,17 @@ from orchestrator.planning.identity import other_clusters
 from orchestrator.planning.identity.identity import FsidSighting, format_locations, fsids_on_host
 
 Foreign = Mapping[HostName, Sequence[FsidSighting]]
+"""For each host, the fsids of other clusters, each with the place where it was found."""
 
 
 def exclude(view: View) -> tuple[View, tuple[Reason, ...]]:
     """Return the view in which hosts of other clusters are unreachable, and a reason for each."""
     our_fsid = _our_fsid(view)
     foreign = _foreign_fsids_by_host(view, our_fsid) if our_fsid else {}
+    # `view.cluster` is None if our mons have no quorum.
     if view.cluster is None and _has_running_daemon(foreign):
         return view, ()
-    reasons = {name: _reason(name, our_fsid, sources) for name, sources in foreign.items()}
+    reasons = {name: _reason(name, our_fsid, sightings) for name, sightings in foreign.items()}
     if view.cluster is not None:
         reasons |= _hosts_of_other_tools(view, our_fsid)
     if not reasons:
@@ -60,15 +62,15 @@ def _our_fsid(facts: Facts) -> Fsid:
 
 
 def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
-    sources_by_host = {
-        host.name: tuple(source for source in fsids_on_host(host) if source.fsid != our_fsid)
+    sightings_by_host = {
+        host.name: tuple(sighting for sighting in fsids_on_host(host) if sighting.fsid != our_fsid)
         for host in facts.hosts.values()
     }
-    return {name: sources for name, sources in sources_by_host.items() if sources}
+    return {name: sightings for name, sightings in sightings_by_host.items() if sightings}
 
 
-def _has_running_daemon(sources_by_host: Foreign) -> bool:
-    return any(source.alive for sources in sources_by_host.values() for source in sources)
+def _has_running_daemon(sightings_by_host: Foreign) -> bool:
+    return any(sighting.alive for sightings in sightings_by_host.values() for sighting in sightings)
 
 
 def _mark_unreachable(host: Host) -> Host:
@@ -77,9 +79,9 @@ def _mark_unreachable(host: Host) -> Host:
     )
 
 
-def _reason(name: HostName, our_fsid: Fsid, sources: Sequence[FsidSighting]) -> Reason:
-    other_fsids = ", ".join(dict.fromkeys(source.fsid for source in sources))
-    places = format_locations([source.where for source in sources])
+def _reason(name: HostName, our_fsid: Fsid, sightings: Sequence[FsidSighting]) -> Reason:
+    other_fsids = ", ".join(dict.fromkeys(sighting.fsid for sighting in sightings))
+    places = format_locations([sighting.where for sighting in sightings])
     return Reason(
         code="FsidMismatch",
         host=name,

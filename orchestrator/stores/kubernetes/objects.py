@@ -1,4 +1,12 @@
-"""Reads a CephCluster's child resources, such as pools, and writes their finalizers and status."""
+"""Reads a CephCluster's child resources, such as pools, and writes their finalizers and status.
+
+Tenants are users of other namespaces, who create ObjectBucketClaims (OBCs, or claims), for example.
+An excerpt is a copy of an object that was trimmed to a bounded size. A `prepared` object is one
+that is not validated yet, with the `context` that was read for it from other objects.
+
+`Kind` is an API version and kind. `TableKind` is our description of a kind. Its `cluster_namespace`
+is set only if objects of that kind may be in another namespace than their CephCluster.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -45,10 +53,11 @@ from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 from orchestrator.stores.kubernetes.orphans import Orphans
 
 MOST_SINGLE_READS = 10
+"""Up to this many objects are read one by one. For more, their whole kind is listed."""
 OF_TENANTS = tuple(kind for kind in CHILDREN if kind.cluster_namespace)
 
 Listed = Mapping[str, Sequence[tuple[Object, children.Object]]]
-"""What `Finder.resources` has returned, by the name of the kind."""
+"""The objects of each kind, by the kind's name. Each is a pair: its excerpt, and it prepared."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,8 +106,8 @@ class ChildResource:
     @property
     def ready(self) -> bool:
         condition = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
-        named = self.kind.phases.get(Phase.READY, Phase.READY)
-        return self.phase == named and condition.get("status") != "False"
+        ready_phase = self.kind.phases.get(Phase.READY, Phase.READY)
+        return self.phase == ready_phase and condition.get("status") != "False"
 
     @property
     def has_outdated_status(self) -> bool:
@@ -130,7 +139,9 @@ class Objects:
     profiles: ClientProfiles
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     warn: Callable[[str], None] = lambda _text: None
-    _last: dict[str, tuple[CephCluster, dict[str, ChildResource]]] = field(default_factory=dict)
+    _cache_by_namespace: dict[str, tuple[CephCluster, dict[str, ChildResource]]] = field(
+        default_factory=dict
+    )
 
     def found(
         self, cluster: CephCluster, listed: Listed | None = None
@@ -159,19 +170,21 @@ class Objects:
     ) -> tuple[ChildResource, ...] | None:
         """Like `found`, but read only the OBCs that are in `changed` or are not ready.
 
+        `changed` has `namespace/name` for an OBC, and `/name` for an ObjectBucket.
+
         CephBucketNotifications are left out. Returns None if all OBCs must be read: a deletion must
         find its dependents, and a notification affects many OBCs.
         """
-        last = self._known(cluster)
-        if last is None or cluster.deleting:
+        cached = self._cached_resources(cluster)
+        if cached is None or cluster.deleting:
             return None
         known_claims = {
             str(key_of(resource.raw)): resource
-            for resource in last.values()
+            for resource in cached.values()
             if resource.kind is CLAIM
         }
         claims_to_read = _claims_to_read(known_claims, changed)
-        notifications = [resource for resource in last.values() if resource.kind is NOTIFICATION]
+        notifications = [resource for resource in cached.values() if resource.kind is NOTIFICATION]
         if (
             claims_to_read is None
             or len(claims_to_read) > MOST_SINGLE_READS
@@ -191,13 +204,13 @@ class Objects:
         return resources
 
     def _read_with_claims(
-        self, namespace: str, named: Collection[str]
+        self, namespace: str, claim_names: Collection[str]
     ) -> Iterator[tuple[Object, children.Object]]:
         finder = replace(self._finder(namespace), gets_by_name=True)
         for kind in CHILDREN:
             if kind is CLAIM:
                 api_kind = Kind(kind.api_version, kind.name)
-                for name in sorted(named):
+                for name in sorted(claim_names):
                     raw = self.connection.get(api_kind, *name.split("/"))
                     if raw and finder.cluster_namespace(kind, raw) == namespace:
                         yield excerpts.of_resource(kind, raw), finder.prepared(kind, raw)
@@ -205,13 +218,13 @@ class Objects:
                 yield from finder.resources(kind)
 
     def _parsed(
-        self, cluster: CephCluster, read: Iterable[tuple[Object, children.Object]]
+        self, cluster: CephCluster, raw_and_prepared: Iterable[tuple[Object, children.Object]]
     ) -> tuple[ChildResource, ...]:
         """Parse and validate the objects. Reuse the last result for each that is unchanged."""
-        known = self._known(cluster) or {}
+        cached = self._cached_resources(cluster) or {}
 
         def parsed(raw: Object, prepared: children.Object) -> ChildResource:
-            old = known.get(uid_of(raw))
+            old = cached.get(uid_of(raw))
             is_reusable = old and not (
                 old.lacks_context or old.is_unknown or prepared.lacks_context
             )
@@ -219,15 +232,15 @@ class Objects:
                 return old
             return _parse_resource(raw, prepared, cluster)
 
-        return tuple(parsed(*pair) for pair in read)
+        return tuple(parsed(*pair) for pair in raw_and_prepared)
 
-    def _known(self, cluster: CephCluster) -> Mapping[str, ChildResource] | None:
+    def _cached_resources(self, cluster: CephCluster) -> Mapping[str, ChildResource] | None:
         """Return the last resources read, by uid. Return None if the CephCluster has changed."""
-        last_cluster, last = self._last.get(cluster.key.namespace, (None, {}))
+        last_cluster, last = self._cache_by_namespace.get(cluster.key.namespace, (None, {}))
         return last if last_cluster == cluster else None
 
     def _remember(self, cluster: CephCluster, resources: Iterable[ChildResource]) -> None:
-        self._last[cluster.key.namespace] = (
+        self._cache_by_namespace[cluster.key.namespace] = (
             cluster,
             {uid_of(resource.raw): resource for resource in resources},
         )
@@ -265,14 +278,15 @@ class Objects:
         An example is `{"CephFilesystems": ("myfs",)}`. To find dependents in other namespaces
         too, pass all child resources of the cluster in the argument `every`.
         """
-        named = {
+        names_by_plural = {
+            # `needed_by` maps each dependent kind to its spec field that names the resource.
             other.plural: _dependents_anywhere(resource, other, every)
             if other.cluster_namespace
             else self._dependents_in_namespace(resource, other)
             for other in KINDS
             if other.name in resource.kind.needed_by
         }
-        by_plural = {plural: tuple(sorted(names)) for plural, names in named.items()}
+        by_plural = {plural: tuple(sorted(names)) for plural, names in names_by_plural.items()}
         return {plural: names for plural, names in by_plural.items() if names}
 
     def _dependents_in_namespace(self, resource: ChildResource, other: TableKind) -> Iterator[str]:
@@ -289,7 +303,7 @@ class Objects:
         """
         if resource.held:
             return True
-        name = resource.kind.finalizer
+        finalizer = resource.kind.finalizer
         exists = False
 
         def read() -> Object | None:
@@ -299,7 +313,10 @@ class Objects:
             return _with_cluster_namespace(current, resource) if current and exists else None
 
         change_finalizers(
-            self.connection, resource.asked, read, lambda names: [*names, *({name} - set(names))]
+            self.connection,
+            resource.asked,
+            read,
+            lambda names: [*names, *({finalizer} - set(names))],
         )
         return exists
 
@@ -340,6 +357,7 @@ class Objects:
             raise failures[0]
 
     def _release_orphan(self, kind: TableKind, raw: Object, namespace: str) -> None:
+        """Release a deleted object. Keep what clients need, unless its data was meant to go."""
         decision = DeletionIntents(self.connection).of(kind, raw, namespace)
         if decision.intent is DeletionIntent.DELETE:
             self._release_object(kind, raw)
@@ -358,6 +376,7 @@ class Objects:
     def _release_object(self, kind: TableKind, raw: Object) -> None:
         if kind.name == bucket_names.KIND:
             claims.release(self.connection, raw)
+        # `kind.profile` is set if objects of this kind have a ClientProfile for the CSI driver.
         if kind.profile and not self._is_profile_shared(raw):
             self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
         self._remove_finalizer(kind, raw)
@@ -426,16 +445,18 @@ class Objects:
                 state, message="; ".join(filter(None, (state.message, resource.warnings)))
             )
             if not resource.kind.is_external(resource.child.spec):
+                # `first_status` has the defaults for the status of a ready object.
                 before = {**resource.kind.first_status, **before}
         before = _without(before, resource.kind.polled)
         status = states.build_status(state, before, resource.generation, self.now())
+        # Some kinds have their own names for phases, or a phase that only a deletion ends.
         status["phase"] = resource.kind.phases.get(status["phase"], status["phase"])
         if before.get("phase") == resource.kind.lasting_phase and not resource.deleting:
             status["phase"] = before["phase"]
-        if recorded := immutable.values_to_store(
+        if original_values := immutable.values_to_store(
             resource.kind, resource.raw, valid=not resource.problems
         ):
-            status["info"] = {**(status.get("info") or {}), **recorded}
+            status["info"] = {**(status.get("info") or {}), **original_values}
         return status
 
     def _reread_if_unedited(self, resource: ChildResource) -> Object | None:
@@ -455,23 +476,25 @@ class Objects:
 
 
 def _claims_to_read(
-    earlier: Mapping[str, ChildResource], changed: Collection[str]
+    known_claims: Mapping[str, ChildResource], changed: Collection[str]
 ) -> set[str] | None:
     """Return the OBCs that have changed or are not ready.
 
-    Returns None if a changed ObjectBucket cannot be mapped to its OBC.
+    An ObjectBucket has no namespace, so it appears in `changed` as `/name`. Returns None if a
+    changed ObjectBucket cannot be mapped to its OBC.
     """
     claims_of_buckets = {
         f"/{bucket_names.object_bucket_name(*name.split('/'))}": name
-        for name in (*earlier, *changed)
+        for name in (*known_claims, *changed)
     }
-    named = {claims_of_buckets.get(name, name) for name in changed}
-    if any(name.startswith("/") for name in named):
+    changed_claims = {claims_of_buckets.get(name, name) for name in changed}
+    if any(name.startswith("/") for name in changed_claims):
         return None
-    return named | {name for name, claim in earlier.items() if not claim.ready}
+    return changed_claims | {name for name, claim in known_claims.items() if not claim.ready}
 
 
 def _with_cluster_namespace(raw: Object, resource: ChildResource) -> Object:
+    """Annotate the object with its CephCluster's namespace, if it may be in another namespace."""
     if resource.kind.cluster_namespace is None:
         return raw
     meta = metadata(raw)

@@ -62,6 +62,7 @@ class Place:
     @property
     def inside(self) -> Path:
         """The daemon's data folder as seen inside its container, or on the host with packages."""
+        # For a mon, `kind.folder` is `mon`, and `kind.data(id)` is `ceph-<id>`.
         kind = daemon_types.by_name(self.type)
         return DATA / kind.folder / kind.data(self.id)
 
@@ -104,21 +105,24 @@ def conf_fsid() -> str:
 
 def fsid() -> str:
     """Return the fsid of this host's cluster if it has cephadm's folder, and otherwise ""."""
-    present = [path.name for path in DATA.glob("*-*") if FSID.fullmatch(path.name)]
-    if not present:
+    fsid_folders = [path.name for path in DATA.glob("*-*") if FSID.fullmatch(path.name)]
+    if not fsid_folders:
         return ""
     if configured_fsid := conf_fsid() or CALLER.fsid:
-        return configured_fsid if configured_fsid in present else ""
+        return configured_fsid if configured_fsid in fsid_folders else ""
     # cephadm writes ceph.conf only on the hosts for admins. So look for the only cluster that
     # has daemons here, and prefer one that runs.
-    with_daemons = [name for name in present if any((DATA / name).glob("*.*/unit.run"))]
+    with_daemons = [name for name in fsid_folders if any((DATA / name).glob("*.*/unit.run"))]
     running = [name for name in with_daemons if (RUN / name).exists()]
     candidates = running or with_daemons
     return candidates[0] if len(candidates) == 1 and accepts_containers() else ""
 
 
 def accepts_containers() -> bool:
-    """Return whether this host is configured for containers, or we have used them here."""
+    """Return whether this host is configured for containers, or we have used them here.
+
+    `image_view.RECORD` is the file in which we note the host's container setup, such as its engine.
+    """
     return CALLER.runtime in ENGINES or image_view.RECORD.exists()
 
 
@@ -148,19 +152,23 @@ def of(kind: str, daemon_id: str) -> Place:
 
 def containers() -> list[Place]:
     """List all containers of the cluster, including those that we do not manage."""
-    cluster = fsid()
-    folders = sorted((DATA / cluster).glob("[a-z]*.*")) if cluster else ()
-    return [_parse_cephadm_name(folder.name, cluster) for folder in folders if folder.is_dir()]
+    cluster_fsid = fsid()
+    folders = sorted((DATA / cluster_fsid).glob("[a-z]*.*")) if cluster_fsid else ()
+    return [_parse_cephadm_name(folder.name, cluster_fsid) for folder in folders if folder.is_dir()]
 
 
-def _parse_cephadm_name(name: str, cluster: str) -> Place:
+def _parse_cephadm_name(name: str, cluster_fsid: str) -> Place:
     kind, __, daemon_id = name.partition(".")
     our_type_names = {cephadm_name: our_name for our_name, cephadm_name in _CEPHADM_TYPES.items()}
-    return Place(our_type_names.get(kind, kind), daemon_id, cluster)
+    return Place(our_type_names.get(kind, kind), daemon_id, cluster_fsid)
 
 
 def is_managed(container: Place) -> bool:
-    """Return whether we manage a container: it is of a core type, or we have set it up."""
+    """Return whether we manage a container.
+
+    We do if its type is in `_SAME_AS_CEPHADM`, or if the host has the file (the record) that we
+    write for each daemon that we set up.
+    """
     return (
         container.type in _SAME_AS_CEPHADM or records.path_of(container.type, container.id).exists()
     )
@@ -168,6 +176,8 @@ def is_managed(container: Place) -> bool:
 
 def daemons_with_data_folder(*kinds: str) -> list[Place]:
     """List the daemons that have a data folder on this host, optionally only of some types."""
+    # `kind.folders` is a glob for the data folders of a type. `extract_id` returns the part of a
+    # name that stands where the pattern has its wildcard, `ANY`.
     packaged = (
         Place(kind.name, daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
         for kind in daemon_types.TYPES.values()
@@ -203,5 +213,8 @@ def is_container_path(path: str | Path) -> bool:
 
 
 def removed_folder(cluster: str) -> Path:
-    """Return the folder under which the data of removed daemons is kept, in subfolders by type."""
+    """Return the folder under which the data of removed daemons is kept, in subfolders by type.
+
+    `cluster` is the fsid for containers, and "" for daemons from packages.
+    """
     return DATA / cluster / "removed" if cluster else DATA

@@ -5,6 +5,10 @@ the CephFS directory that it serves. We store the root's inode to notice when it
 
 An export is known in two places, which can disagree: in the RADOS pool that the NFS servers read
 (`_in_pool`), and in the mgr's cache (`_in_mgr`). Both are indexed by pseudo path.
+
+A "record" is our entry in the mons' config-key store, by `<kind>/<name>`. An export's `NFS_EXPORT`
+record marks it as managed by us, and reads `<hash of its settings>-<pool id>`. Its `ROOT` record
+has the ids of its filesystem, its root inode and the export itself.
 """
 
 from __future__ import annotations
@@ -46,10 +50,10 @@ class Exports:
     def __init__(self, client: CephClient, cluster: str, *, check: bool) -> None:
         self._client, self._cluster, self._check = client, cluster, check
         pools = {pool["poolname"]: pool["poolnum"] for pool in client.command("osd lspools")}
-        self._pool = int(pools.get(ganesha_conf.POOL, 0))
-        maps = client.command("fs dump")["filesystems"]
-        self._filesystems = {
-            filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in maps
+        self._pool_id = int(pools.get(ganesha_conf.POOL, 0))
+        fs_maps = client.command("fs dump")["filesystems"]
+        self._filesystem_ids = {
+            filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in fs_maps
         }
         self._records = made_objects.parse_records(made_objects.dump_records(client))
         self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
@@ -63,8 +67,8 @@ class Exports:
         wanted.sort(key=lambda export: export["pseudo_path"])  # parents before nested exports
         leaving = [export for export in given if export["state"] == "absent"]
         failures = dict(self._apply_to_each(self._ensure, wanted))
-        if lacking := [path for path in failures if path not in self._in_mgr]:
-            why = f"it stays until {lacking[0]} is exported, which may be its successor"
+        if unexported_paths := [path for path in failures if path not in self._in_mgr]:
+            why = f"it stays until {unexported_paths[0]} is exported, which may be its successor"
             failures.update((export["pseudo_path"], why) for export in leaving)
         else:
             failures.update(self._apply_to_each(self._remove, leaving))
@@ -89,16 +93,20 @@ class Exports:
         recreated.
         """
         path, wanted = export["pseudo_path"], exports.document(export)
-        stored = self._in_pool.get(path)
-        differing = exports.differences(stored, wanted) if stored else []
+        export_in_pool = self._in_pool.get(path)
+        differing = exports.differences(export_in_pool, wanted) if export_in_pool else []
         name = f"{self._cluster}{path}"
         owner_mark = made_objects.OwnerMark(
-            self._client, NFS_EXPORT, name, self._pool, check=self._check
+            self._client, NFS_EXPORT, name, self._pool_id, check=self._check
         )
         # This raises if somebody else created the export and we would change it.
-        owner_mark.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
+        owner_mark.claim(
+            exists=bool(export_in_pool), differences=[] if export["take_over"] else differing
+        )
         can_update = bool(
-            stored and path in self._in_mgr and not exports.changes_directory(stored, wanted)
+            export_in_pool
+            and path in self._in_mgr
+            and not exports.changes_directory(export_in_pool, wanted)
         )
         old_root = self._recorded_root(path)
         root = self._ensure_root(export, follow=can_update)
@@ -116,16 +124,19 @@ class Exports:
         if can_update and (is_filesystem_recreated or export["new_filesystem"]):
             self._request_restart()  # nothing else ends the servers' mount of the former filesystem
             is_same_root = True
-        if stored and not stored["has_caps"]:
+        # `has_caps` and `has_key` say whether the export's Ceph user has enough caps, and the key
+        # that the export names.
+        if export_in_pool and not export_in_pool["has_caps"]:
             can_update = False  # the mgr sets the caps only for a new export
             self._request_restart()  # a server's session keeps the caps with which it began
         if not (can_update and is_same_root and self._in_pool[path]["has_key"]):
             self._create({**wanted, "export_id": self._free_id(root.export_id)})
         elif differing:
+            # The mgr's `sectype` is reset, unless the wanted export has one.
             self._apply({**self._in_mgr[path], "sectype": None, **wanted})
         root = root._replace(export_id=int(self._in_mgr[path]["export_id"]))
         self._store_record(ROOT, name, root.format())
-        owner_mark.write(export["record"])
+        owner_mark.write(export["record"])  # the hash of the export's settings
 
     def _create(self, document: Export) -> None:
         """Create an export.
@@ -133,12 +144,13 @@ class Exports:
         An existing export with the same pseudo path is deleted first. It is restored if Ceph
         rejects the new export.
         """
-        former = self._in_mgr.get(document["pseudo"])
+        replaced_export = self._in_mgr.get(document["pseudo"])
         if any(path.startswith(f"{document['pseudo']}/") for path in self._in_pool):
             self._request_restart()  # in a running server, a new export hides those below it
-        if former:
+        if replaced_export:
             self._delete(document["pseudo"])
             self._has_replaced_export = True
+        # If the Ceph user lacks caps, the first attempt updates them, but may fail. Then try again.
         if not self._in_pool.get(document["pseudo"], {}).get("has_caps", True):
             with suppress(CephError):  # the mgr treats "updated caps" as an error
                 self._apply(document)
@@ -147,20 +159,24 @@ class Exports:
         try:
             self._apply(document)
         except CephError as error:
-            if former and error.refused:
-                fsal = {name: value for name, value in former["fsal"].items() if name != "user_id"}
-                self._apply({**former, "fsal": fsal})
+            if replaced_export and error.refused:
+                fsal = {
+                    name: value
+                    for name, value in replaced_export["fsal"].items()
+                    if name != "user_id"
+                }
+                self._apply({**replaced_export, "fsal": fsal})
             raise
 
-    def _free_id(self, former: int) -> int:
+    def _free_id(self, former_id: int) -> int:
         """Return the id for a new export: `former` if that is free, or else a new id.
 
         A running server continues to map a used id to its old directory. If an export was removed
         by hand, reusing its former id makes it work again for clients that still have it mounted.
         """
-        if former and former not in self._ids():
-            self._last_id = max(self._last_id, former)
-            return former
+        if former_id and former_id not in self._ids():
+            self._last_id = max(self._last_id, former_id)
+            return former_id
         self._last_id += 1
         return self._last_id
 
@@ -172,7 +188,7 @@ class Exports:
         path = export["pseudo_path"]
         record = self._records.get(f"{NFS_EXPORT}/{self._cluster}{path}", "")
         # A record ends with the id of the pool.
-        is_managed = record.rpartition("-")[2] == str(self._pool)
+        is_managed = record.rpartition("-")[2] == str(self._pool_id)
         was_adopted = record.startswith(TAKEN_PREFIX)
         if is_managed and not was_adopted and path in self._in_mgr:
             self._delete(path)
@@ -186,26 +202,30 @@ class Exports:
         return Root.parse(self._records.get(f"{ROOT}/{self._cluster}{path}"))
 
     def _ensure_root(self, export: Export, *, follow: bool) -> Root:
+        """Create the export's directory if it is missing. The result has no export id yet (0)."""
         inode, is_new = self._ensure_directory(export["filesystem"], export["path"], follow=follow)
-        return Root(self._filesystems.get(export["filesystem"], 0), inode, 0, int(is_new))
+        return Root(self._filesystem_ids.get(export["filesystem"], 0), inode, 0, int(is_new))
 
-    def _ensure_mount_points(self, changed: str, listed: Mapping[str, Export]) -> None:
+    def _ensure_mount_points(self, changed_path: str, future_exports: Mapping[str, Export]) -> None:
         """Create the directories on which nested exports are mounted.
 
         `listed` has all exports as they will be after the change of the pseudo path `changed`.
         """
-        for path in (path for path in listed if f"{path}/".startswith(f"{changed}/")):
-            parent, directory = exports.mount_point(path, listed)
-            if parent and listed[parent]["fsal"].get("fs_name") in self._filesystems:
-                self._ensure_directory(listed[parent]["fsal"]["fs_name"], directory)
+        for path in (path for path in future_exports if f"{path}/".startswith(f"{changed_path}/")):
+            parent, directory = exports.mount_point(path, future_exports)
+            if parent and future_exports[parent]["fsal"].get("fs_name") in self._filesystem_ids:
+                self._ensure_directory(future_exports[parent]["fsal"]["fs_name"], directory)
 
     def _ensure_directory(
         self, filesystem: str, path: str, *, follow: bool = False
     ) -> tuple[int, bool]:
-        """Create a directory if it is missing. Return its inode, and whether it is new."""
+        """Create a directory if it is missing. Return its inode, and whether it is new.
+
+        With `follow`, a symbolic link to a directory is also accepted.
+        """
         if self._check:
             return 0, False  # the filesystem may not exist yet
-        if filesystem not in self._filesystems:
+        if filesystem not in self._filesystem_ids:
             raise CephError(errno.ENOENT, f"there is no filesystem {filesystem}")
         inode, is_new = self._client.call(
             partial(file_trees.ensure_directory, filesystem=filesystem, path=path, follow=follow)
@@ -222,7 +242,10 @@ class Exports:
         self._awaits_restart = True
 
     def _wait_for_servers(self, written: Sequence[Export]) -> Iterator[tuple[str, str]]:
-        """Make the servers reload, and return the path and the reason of each export that fails."""
+        """Make the servers reload, and return the path and the reason of each export that fails.
+
+        `export["servers"]` is the number of running servers that must mount its filesystem.
+        """
         waiting = [export for export in written if export["servers"]]
         if self._has_replaced_export:
             # A server that reads a removal and a creation together refuses the new export.
@@ -239,12 +262,13 @@ class Exports:
         return ((export["pseudo_path"], why) for export in waiting)
 
     def _exports_not_loaded(self, waiting: Sequence[Export]) -> list[Export]:
-        stored = self._read_pool() if waiting else {}
+        """Return the exports whose Ceph user has fewer CephFS mounts than there are servers."""
+        exports_in_pool = self._read_pool() if waiting else {}
         unloaded: list[Export] = []
         for name in sorted({export["filesystem"] for export in waiting}):
             mounts = self._client.call(partial(file_trees.describe, filesystem=name))["mounts"]
             for export in (export for export in waiting if export["filesystem"] == name):
-                user = stored.get(export["pseudo_path"], {}).get("user")
+                user = exports_in_pool.get(export["pseudo_path"], {}).get("user")
                 if mounts is not None and mounts.get(user, 0) < export["servers"]:
                     unloaded.append(export)
         return unloaded
@@ -252,7 +276,7 @@ class Exports:
     # Ceph
 
     def _read_pool(self) -> dict[str, Export]:
-        blocks = self._with_objects(methodcaller("export_blocks"))[0] if self._pool else []
+        blocks = self._with_objects(methodcaller("export_blocks"))[0] if self._pool_id else []
         return exports.parse(blocks, self._client.command("auth ls"))
 
     def _list_exports_in_mgr(self) -> dict[str, Export]:
@@ -261,7 +285,7 @@ class Exports:
                 "nfs export ls", target="mgr", cluster_id=self._cluster, detailed=True
             )
         except CephError as error:
-            if error.errno != errno.ENOENT or (self._pool and not self._check):
+            if error.errno != errno.ENOENT or (self._pool_id and not self._check):
                 raise
             return {}  # the NFS cluster is not prepared yet, or its pool is gone
         return {export["pseudo"]: exports.as_document(export) for export in listed or ()}
@@ -273,6 +297,8 @@ class Exports:
     def _delete(self, path: str) -> None:
         remaining = {other: export for other, export in self._in_mgr.items() if other != path}
         self._ensure_mount_points(path, remaining)
+        # `index` is the complete list of exports. If it is too long, the mgr cuts it off during the
+        # removal, so it is restored afterwards.
         index = self._with_objects(methodcaller("prepare_removal", self._in_mgr[path]["export_id"]))
         self._send("nfs export rm", path, pseudo_path=path)
         self._in_mgr = remaining

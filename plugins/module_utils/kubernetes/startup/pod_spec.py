@@ -38,9 +38,11 @@ def amounts(quantities_by_resource: Mapping[str, Any] | None) -> Counter[str]:
 
 
 def resources(pod: Pod, section: str = "requests") -> Counter[str]:
-    """Return the pod's effective `requests` or `limits` in thousandths, and the pod itself.
+    """Return the pod's effective `requests` or `limits` in thousandths.
 
+    The result also counts one of the resource `pods`, because a node has a limit on its pods.
     Init containers run one after the other. Sidecars are init containers that keep running.
+    For counters, `|` takes the maximum of each resource.
     """
     running: Counter[str] = Counter()
     init_peak: Counter[str] = Counter()
@@ -51,8 +53,8 @@ def resources(pod: Pod, section: str = "requests") -> Counter[str]:
             init_peak |= running + _of_container(container, section)
     for container in pod["spec"]["containers"]:
         running += _of_container(container, section)
-    of_whole_pod = amounts((pod["spec"].get("resources") or {}).get(section))
-    return (running | init_peak | of_whole_pod) + amounts({"pods": 1, **_overhead(pod)})
+    pod_level = amounts((pod["spec"].get("resources") or {}).get(section))
+    return (running | init_peak | pod_level) + amounts({"pods": 1, **_overhead(pod)})
 
 
 def _overhead(pod: Pod) -> dict[str, str]:
@@ -61,7 +63,8 @@ def _overhead(pod: Pod) -> dict[str, str]:
 
 def _of_container(container: Mapping[str, Any], section: str) -> Counter[str]:
     given = container.get("resources") or {}
-    return amounts({**(given.get("limits") or {}), **(given.get(section) or {})})  # as defaulted
+    # Kubernetes uses a container's limit as the default for its request.
+    return amounts({**(given.get("limits") or {}), **(given.get(section) or {})})
 
 
 def is_best_effort(pod: Pod) -> bool:
