@@ -22,8 +22,9 @@ from orchestrator.ansible.launching import holding
 class HeadStart(Launch):
     """An ansible-playbook process that starts early, and pauses until `run` is called.
 
-    The first `with` statement starts the process. The runner enters this object a second time,
-    which does nothing. The process ends when either `with` statement ends.
+    The first `with` statement, in `start_gathering_facts`, starts the process. The code that runs
+    playbooks (`run.py`) later enters this object a second time, which does nothing. The process
+    ends when either `with` statement ends.
     """
 
     def __init__(self, setup: Setup, request: PlaybookRequest) -> None:
@@ -44,11 +45,14 @@ class HeadStart(Launch):
 
     def run(
         self,
-        registered: processes.Run,  # noqa: ARG002 - the process runs already, and has the token
+        registered: processes.Run,  # noqa: ARG002 - only needed to start a process
         on_event: OnEvent,
         canceled: Callable[[], bool],
     ) -> tuple[str, int]:
-        """Pass on the events so far, let the paused process continue, and wait for its end."""
+        """Pass on the events so far, let the paused process continue, and wait for its end.
+
+        Return ansible-runner's status and the exit code.
+        """
         with self._lock:
             for event in self._early_events:
                 on_event(event)
@@ -68,6 +72,7 @@ class HeadStart(Launch):
             return super()._handle(event)
 
     def _environment(self) -> dict[str, str]:
+        """Add the variable that makes Ansible pause before its first task."""
         return {**super()._environment(), holding.HOLDER: f"{os.getpid()}:{self.folder}"}
 
 

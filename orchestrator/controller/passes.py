@@ -74,6 +74,10 @@ class Passes:
     """Reconciles CephClusters. The state of each cluster is in its ManagedCluster.
 
     `tell` writes an Event. `patience_seconds` is how long `converge` may wait for a blocker.
+
+    In the methods, `raw` is the CephCluster as the API server returned it. `managed.source` reads
+    and changes that object, and `managed.world` has the stores, caches and clock for `converge`.
+    In a PassResult, `again` is the number of seconds until the next pass.
     """
 
     connection: Connection
@@ -110,6 +114,7 @@ class Passes:
             if pass_result:
                 return pass_result
         other_clusters = self._other_cluster_names(managed)
+        # Deleting a surplus CephCluster must not touch the Ceph cluster that another one owns.
         if is_being_deleted(raw) and other_clusters and not self._owns_ceph_cluster(managed):
             managed.source.release()
             return PassResult(ending=Ending.GONE)
@@ -121,6 +126,7 @@ class Passes:
             return self._report_blocked(
                 managed, raw, choice.several_clusters_reason(other_clusters)
             )
+        # A CephCluster without our finalizer is new. It adopts what a deleted one has left.
         if FINALIZER not in raw["metadata"].get("finalizers", ()):
             Orphans(self.connection).adopt(CLUSTER_KIND, raw)
         managed.source.hold()
@@ -140,6 +146,8 @@ class Passes:
         """
         decision, orphans = managed.source.decide_deletion(raw), Orphans(self.connection)
         if decision.intent is DeletionIntent.DELETE:
+            # The user has confirmed the deletion with an annotation. While it was blocked, we may
+            # have removed the owner references, so set them again.
             if has_deletion_annotation(raw):
                 orphans.adopt(CLUSTER_KIND, raw)
             return None
@@ -147,6 +155,7 @@ class Passes:
             orphans.disown(CLUSTER_KIND, raw)
             managed.source.release()
             return PassResult(ending=Ending.GONE)
+        # It is not clear that the user wants the deletion, so keep the finalizer and wait.
         blocked = condition_times.deletion_condition(
             blocked=True, reason=decision.code, text=decision.message
         )
@@ -184,7 +193,7 @@ class Passes:
         except StoreError as error:
             self.tell(raw, WARNING, "ExternalMetricsFailed", str(error))
             return
-        if not complete:
+        if not complete:  # Kubernetes has no ServiceMonitors, or we may not use them
             self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
     def _write_csi_objects(self, cluster: CephCluster, raw: Object, ceph_state: Cluster) -> None:
@@ -306,7 +315,7 @@ class Passes:
     def _converge_and_report(
         self, managed: ManagedCluster, raw: Object, token: Token
     ) -> PassResult:
-        managed.world.cache.facts.pop(managed.key, None)
+        managed.world.cache.facts.pop(managed.key, None)  # so that `converge` gathers new facts
         self._check_new_image(managed, raw, token)
         result = converge(
             managed.key, managed.world, WaitLimit(seconds=self.patience_seconds, sleep=token.sleep)
@@ -317,16 +326,20 @@ class Passes:
         return pass_result
 
     def _check_new_image(self, managed: ManagedCluster, raw: Object, token: Token) -> None:
-        """Check a new Ceph image. Until it passes, all other work uses the running image."""
+        """Check a new Ceph image. Until it passes, all other work uses the running image.
+
+        `source.unchecked_image` names the new image until it has passed the check.
+        `memory.unusable_image` says why it has failed.
+        """
         source, memory, image = managed.source, managed.world.memory, new_image(raw)
         if image != source.unchecked_image:
             source.unchecked_image, memory.unusable_image = image, None
         if not image or is_being_deleted(raw):
             return
-        why = managed.child_runner.inner.upgrade_image_error(image)
+        image_error = managed.child_runner.inner.upgrade_image_error(image)
         token.check()
-        if why:
-            text = f"{why}. Meanwhile the cluster keeps {running_image(raw)}"
+        if image_error:
+            text = f"{image_error}. Meanwhile the cluster keeps {running_image(raw)}"
             memory.unusable_image = Reason(code="ImageUnusable", message=text)
             announce(self.tell, raw, [memory.unusable_image])
         else:

@@ -1,4 +1,4 @@
-"""The inputs of a planner. They contain no steps, so planners cannot depend on each other's."""
+"""The inputs of a planner. They contain no steps, so no planner can depend on another's steps."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
@@ -22,13 +22,16 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Views:
-    """The same facts and decisions, with different hosts and daemons.
+    """Four views of the same facts and decisions. They differ in their hosts and daemons.
 
-    - `inventory`: all hosts, because the gate must count whatever is there
+    - `inventory`: all hosts. The gate, which delays steps that would stop a needed daemon, must
+      count every daemon that exists.
     - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
-    - `in_service`: `usable` without decommissioned OSDs and hosts; for mons, mgrs and OSDs
-    - `with_clients`: `inventory` without them; for resources. Any host may get a client's keyring,
-      and any unreachable host may have an RGW.
+    - `in_service`: `usable` without decommissioned OSDs and hosts. The planners of mons, mgrs and
+      OSDs use it.
+    - `with_clients`: `inventory` without decommissioned OSDs and hosts. The planners of child
+      resources, such as a CephClient, use it. They need all hosts, because any host may get a
+      client's keyring, and any unreachable host may have an RGW.
     """
 
     inventory: View
@@ -39,11 +42,13 @@ class Views:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Location:
-    """Where the cluster is, as found by `location.py`. `layout` has fsid, mons and admin host.
+    """Where the cluster is, as found by `location.py`.
 
+    - `layout`: the fsid, the mons, and the admin host, on which `ceph` commands run
     - `findings`: the blockers and notices of the search, such as why nothing may be changed
     - `is_refused`: the manifest cannot be applied at all
-    - `context`, `mons`: None unless it is known where the mons are, or will be
+    - `context`: the spec, the facts and the layout in one object, for the planning rules
+    - `context` and `mons` are None unless it is known where the mons are, or will be
     """
 
     layout: Layout = field(default_factory=Layout)
@@ -57,8 +62,11 @@ class Location:
 class Inputs:
     """The manifests, the views, and what earlier planners will have done.
 
-    - `packages`, `images`: these are decided first, because the views show the hosts with them
+    - `objects`: the manifests
+    - `packages`, `images`: the plans for Ceph's packages and images. They are made first, because
+      the views show the hosts as they will be after these plans.
     - `expected`: `location.context` as it will be after the steps for mons and mgrs so far
+    - `outlook`: the effects of all steps that were proposed so far, such as new daemons
     """
 
     objects: Objects
@@ -88,7 +96,11 @@ class Inputs:
         return context.layout if context and is_repair else self.layout
 
     def after(self, proposal: Proposal) -> "Inputs":
-        """Return the inputs for the next planner."""
+        """Return the inputs for the next planner, with the effects of this proposal.
+
+        Besides its steps, a proposal has postponed changes (`later`) and decisions about disks
+        (`devices`).
+        """
         if not (proposal.steps or proposal.later or proposal.devices):
             return self
         expected = None
@@ -101,9 +113,10 @@ Planner = Callable[[Inputs], Proposal]
 
 
 def needs_admin_host(propose: Callable[[Inputs, Context], Proposal]) -> Planner:
-    """Decorate a planner so that it proposes nothing while the cluster must not be changed.
+    """Decorate a planner so that it proposes nothing while there is no admin host.
 
-    Without a quorum, Ceph does not answer. Existing pools, for example, would seem to be missing.
+    That is so while the cluster must not be changed. Without a quorum, for example, Ceph does not
+    answer, and existing pools would seem to be missing.
     """
 
     @wraps(propose)

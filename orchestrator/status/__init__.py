@@ -5,9 +5,13 @@ status field is read separately from Ceph's output, with a JMESPath expression. 
 the output has an unexpected format, the other fields can still be read.
 
 The conditions behave as in Rook. The condition `Progressing` is temporary. The condition
-`Ready` stays in the status after it was first set. A `Condition` also sets our own condition
-`UpToDate`: `cause` is its reason, and `lacking`, if set, is its message. The cause AS_DESCRIBED
-means that the cluster matches the manifest.
+`Ready` stays in the status after it was first set.
+
+One `Condition` object describes two conditions in the status:
+
+- Rook's condition, with `type`, `status`, `reason` and `message`.
+- Our own condition `UpToDate`. Its reason is `cause`; AS_DESCRIBED means that the cluster matches
+  the manifest. Its message is `lacking`, which says what is still wrong, or else `message`.
 """
 
 import math
@@ -110,6 +114,7 @@ MESSAGES: Mapping[type[Step], str] = {
 
 DELETING = "Deleting the CephCluster"
 _OUTAGES = frozenset({"NodeDrained", "NotServing"})
+"""The codes of blockers and notices that are put at the start of the message of UpToDate."""
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
@@ -183,16 +188,17 @@ def end_of_pass_condition(
     condition = _pass_condition(plan, outcome, deleting=deleting)
     for code, cause in _ALARMS.items():
         condition = _with_alarm(condition, plan, code, cause)
+    # `lost` lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
     condition = replace(condition, lost=losses.planned(plan.changes))
     # If the plan has no steps, the condition's message already lists the blockers.
     unreported = (*(plan.blocked if plan.steps else ()), *plan.notices)
     outages = [format_reason(reason) for reason in unreported if reason.code in _OUTAGES]
     if not outages:
         return condition
-    problems = outages
+    up_to_date_messages = outages
     if condition.cause is not Cause.AS_DESCRIBED:
-        problems = [*outages, condition.lacking or condition.message]
-    return replace(condition, lacking="; ".join(problems)[:LONGEST_TEXT])
+        up_to_date_messages = [*outages, condition.lacking or condition.message]
+    return replace(condition, lacking="; ".join(up_to_date_messages)[:LONGEST_TEXT])
 
 
 def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
@@ -247,10 +253,14 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     unused, because a device filter can match more disks than the user wanted.
     """
     for host, of_host in grouped(decisions, lambda decision: decision.host).items():
-        missed = [decision for decision in of_host if decision.missed]
-        if missed and all(decision.state is State.SKIPPED for decision in of_host):
-            first = missed[0]
-            others = f", and {len(missed) - 1} more" if len(missed) > 1 else ""
+        selected_but_skipped = [decision for decision in of_host if decision.missed]
+        if selected_but_skipped and all(decision.state is State.SKIPPED for decision in of_host):
+            first = selected_but_skipped[0]
+            others = (
+                f", and {len(selected_but_skipped) - 1} more"
+                if len(selected_but_skipped) > 1
+                else ""
+            )
             yield (
                 f"{host}: no disk that the manifest asks for is used: {first.disk.stable_path}: "
                 f"{first.reason}{others}"
@@ -327,6 +337,7 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     message = str(previous.get("message", ""))
     up_to_date = condition_times.find_condition(previous, "UpToDate")
     cause = up_to_date.get("reason", Cause.CHANGES_PENDING)
+    # Rook's state is "Creating" during any step, not only for a new cluster.
     if previous.get("state") != "Creating" or cause != Cause.CHANGES_PENDING:
         return dict(previous)
     text = f"no run is active; `orchestrator run` continues with this: {message}"
@@ -450,7 +461,7 @@ def _ceph_status(
             **readable,
         }
     details = _health_details(values["checks"])
-    # Ceph reports only their number, so add which OSDs are full.
+    # Ceph's message has only the number of full OSDs, so add which ones they are.
     if "OSD_FULL" in details and (full := full_osds.describe(cluster)):
         details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
     return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
@@ -470,10 +481,10 @@ def _search(name: str, raw: Mapping[str, Any]) -> Any:  # noqa: ANN401 - whateve
 
 def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     stamp = timestamp(now)
-    before = previous.get("health")
+    previous_health = previous.get("health")
     entry = {"health": health, "lastChecked": stamp}
-    if before and before != health:
-        return {**entry, "previousHealth": before, "lastChanged": stamp}
+    if previous_health and previous_health != health:
+        return {**entry, "previousHealth": previous_health, "lastChanged": stamp}
     unchanged_fields = ("previousHealth", "lastChanged")
     return {**entry, **{name: previous[name] for name in unchanged_fields if name in previous}}
 
@@ -550,7 +561,11 @@ def _storage(cluster: Cluster) -> dict[str, Any]:
 
 
 def _version(cluster: CephCluster, facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the mons' version of Ceph and its image. A new image counts once they run it."""
+    """Return `status.version`: the mons' Ceph version, and the image in the spec.
+
+    The previous image is reported while no host has the version that the mons run, because the
+    mons have then not been upgraded to the new image yet.
+    """
     versions = facts.cluster.versions if facts.cluster else {}
     text = str(_search("mon_version", {"versions": versions}) or "")
     match = re.search(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?", text)

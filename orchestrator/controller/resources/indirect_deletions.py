@@ -25,8 +25,10 @@ from orchestrator.stores.kubernetes.orphans import Orphans
 class IndirectDeletions:
     """Handles indirect deletions during one reconcile pass over child resources.
 
-    `isolate` calls a function and reports its errors in the status of one resource. `retry`
-    collects the resources that need another pass soon.
+    - `try_write`: calls a function that writes to Kubernetes, and returns its result. If the write
+      fails, it returns False and an Event says why.
+    - `isolate`: calls a function and reports its errors in the status of one resource
+    - `retry`: collects the resources that need another pass soon
     """
 
     objects: Objects
@@ -52,7 +54,7 @@ class IndirectDeletions:
 
         Returns the resources that may be planned in this pass.
         """
-        orphans, earlier = Orphans(self.objects.connection), set(self.retry)
+        orphans, already_in_retry = Orphans(self.objects.connection), set(self.retry)
         for resource in resources:
             has_our_finalizer = resource.held
             was_reported_invalid = resource.problems and resource.phase
@@ -60,9 +62,10 @@ class IndirectDeletions:
             if resource.kind.has_finalizer and is_new:
                 adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
                 if adopted and resource.kind.context:
-                    # Its Secret was read before the adoption, so read it again.
+                    # A kind with a `context` function reads other objects, such as a Secret, for
+                    # its planner. They were read before the adoption, so read them again.
                     self.retry.add(resource.child.key)
-        postponed = self.retry - earlier
+        postponed = self.retry - already_in_retry
         return [resource for resource in resources if resource.child.key not in postponed]
 
     def _is_deleted_on_purpose(
@@ -71,13 +74,16 @@ class IndirectDeletions:
         kind, raw = resource.kind, resource.raw
         decision = intents.of(kind, raw, resource.cluster_namespace)
         if decision.intent is DeletionIntent.DELETE:
-            # A blocked deletion may have removed the owner references.
+            # The user has confirmed the deletion with an annotation. While it was blocked, we may
+            # have removed the owner references, so set them again.
             if has_deletion_annotation(raw):
                 self.try_write(resource, lambda _: orphans.adopt(kind, raw))
             return True
         if decision.intent is DeletionIntent.KEEP:
             self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
             return False
+        # It is not clear that the user wants the deletion, so keep the finalizer and wait.
+        # `held` lists conditions for the status, each as (type, status, reason, message).
         blocked = (DEPENDENTS, True, decision.code, decision.message)
         state = State(phase=Phase.DELETING, message=decision.message, held=(blocked,))
         self.write_status(resource, state)

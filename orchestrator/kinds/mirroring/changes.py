@@ -3,6 +3,10 @@
 A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.record` returns the settings
 that we last applied, from the mons' config-key store. `target.state` returns what Ceph reports now.
 To "release" something means that we stop managing it, and leave it as it is in Ceph.
+
+An `entry` has the settings that the manifest asks for, as input for the Ansible module
+`ceph_mirroring`. A `Subject` names a thing in the plan's text, and `subject.part(...)` names a part
+of that thing, such as one schedule.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -50,10 +54,7 @@ Each value is a pair:
 
 
 def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
-    """Return the plan that turns on or updates mirroring.
-
-    `entry` has the mirroring settings, as input for the Ansible module `ceph_mirroring`.
-    """
+    """Return the plan that turns on or updates mirroring."""
     if facts.cluster and not facts.cluster.requests.are_known:
         return ObjectPlan(blocked=(UNKNOWN,))
     purpose = f"a snapshot schedule for the {target.subject}"
@@ -83,6 +84,7 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
     record = target.record(facts)
     if not record:
         return ObjectPlan()
+    # `is_taken`: somebody else had enabled the mirroring, and we took it over.
     if record.is_taken and not asked:
         reason = "somebody else turned it on, so it stays as it is"
         change = Change(action=Action.RELEASE, subject=target.subject, reason=reason)
@@ -127,6 +129,7 @@ def _interrupts(record: MirroringRecord, entry: Entry) -> bool:
 
 
 def _mirrored_image_blockers(target: Target, facts: Facts) -> tuple[Reason, ...]:
+    """Return a blocker if the target still has mirrored RBD images."""
     count = target.state(facts).images
     text = (
         f"the {target.subject} stays as it is: "
@@ -141,13 +144,14 @@ def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Cha
     record, state, subject = target.record(facts), target.state(facts), target.subject
     if not record:
         how = f"in mode {entry['mode']}" if target.kind == POOL else "for snapshots of directories"
-        taken = "and changed" if entry.get("take_over") else "only if its settings agree"
-        reason = f"{how}; if it is on already, it is taken over {taken}"
+        takeover_note = "and changed" if entry.get("take_over") else "only if its settings agree"
+        reason = f"{how}; if it is on already, it is taken over {takeover_note}"
         yield Change(action=Action.ENABLE, subject=subject, reason=reason)
         return
     problems = list(state.drifted)
     if record.is_unfinished:
         problems = ["the last run did not finish it"]
+    # `checked` is when Ceph was asked. `token` is a digest of the bootstrap token for peers.
     elif state.checked and not state.token:
         problems.append("the user of its token is missing")
     if problems:
@@ -165,8 +169,8 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
         "schedules": record.schedules,
         "retention": record.retention,
     }
-    for part, (label, consequence) in _ITEMS.items():
-        old, new = stored[part], entry.get(part, ())
+    for field_name, (label, consequence) in _ITEMS.items():
+        old, new = stored[field_name], entry.get(field_name, ())
         for setting in old:
             if setting not in new:
                 subject = target.subject.part(label(setting), "in the")
@@ -181,11 +185,12 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
 def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator[Change]:
     """Yield the changes that import, update and remove peers.
 
-    A peer's `digest` is empty if its token is missing; no peer is removed in that case. `kept`
-    marks a peer that a CephRBDMirror names. Such a peer is released instead of removed.
+    A peer is identified by the name of the Secret with its bootstrap token. Its `digest` is that of
+    the token. It is empty if the token is missing, and then no peer at all is removed. `kept` marks
+    a peer that a CephRBDMirror names. Such a peer is released instead of removed.
     """
-    old = {peer.secret: peer for peer in target.record(facts).peers}
-    lost = target.state(facts).lost_peers
+    stored_peers = {peer.secret: peer for peer in target.record(facts).peers}
+    lost = target.state(facts).lost_peers  # we imported them, but Ceph no longer has them
 
     def change(action: Action, secret: str, reason: str) -> Change:
         return Change(
@@ -193,17 +198,17 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
         )
 
     for peer in wanted:
-        before = old.pop(peer["secret"], None)
+        stored_peer = stored_peers.pop(peer["secret"], None)
         if not peer["digest"]:
             continue
-        if before is None or peer["secret"] in lost:
+        if stored_peer is None or peer["secret"] in lost:
             yield change(Action.CREATE, peer["secret"], "its token is imported")
-        elif (before.digest, before.kept) != (peer["digest"], peer["kept"]):
+        elif (stored_peer.digest, stored_peer.kept) != (peer["digest"], peer["kept"]):
             yield change(Action.UPDATE, peer["secret"], "its token is imported again")
     if not all(peer["digest"] for peer in wanted):
         return
-    for secret, before in old.items():
-        if before.kept:
+    for secret, stored_peer in stored_peers.items():
+        if stored_peer.kept:
             yield change(Action.RELEASE, secret, "no CephRBDMirror names it; it stays in Ceph")
         else:
             yield change(Action.REMOVE, secret, "it has left the manifest; its copies stay")

@@ -1,6 +1,11 @@
 """Validates combinations of fields in a CephObjectStore.
 
 Rook refuses such manifests too.
+
+Each check yields `Finding(path of the field, message, remedy, offending value)`. `REFUSALS` make
+the manifest invalid, and `WARNINGS` do not. The second argument of a `Rule` lists the fields that
+its check reads, with `**` for all nested fields. The check is skipped if one of them is invalid.
+`WithPools` is the spec of a CephObjectStore or a CephObjectZone.
 """
 
 import re
@@ -62,7 +67,7 @@ def _check_placements(spec: WithPools) -> Iterator[Finding]:
             yield Finding(
                 (*path, "name"), "is only for the default", "add default: true", placement.name
             )
-        names = [shared_pools.STANDARD]
+        names = [shared_pools.STANDARD]  # every placement has this storage class already
         for number, storage in enumerate(placement.storage_classes):
             if storage.name in names:
                 where = (*path, "storageClasses", number, "name")
@@ -89,13 +94,13 @@ def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _check_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for use in vault.of_store(spec):
-        yield from use.mistakes()
+    for vault_settings in vault.of_store(spec):
+        yield from vault_settings.mistakes()
 
 
 def _warn_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for use in vault.of_store(spec):
-        yield from use.warnings()
+    for vault_settings in vault.of_store(spec):
+        yield from vault_settings.warnings()
 
 
 def _check_tls(spec: ObjectStoreSpec) -> Iterator[Finding]:
@@ -173,13 +178,13 @@ def _is_plain_path(path: str) -> bool:
 
 
 def _check_mounts(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    taken = set()
+    used_folders = set()
     for index, mount in enumerate(spec.gateway.additional_volume_mounts):
         path, folder = ("gateway", "additionalVolumeMounts", index), mount.sub_path.strip("/")
-        if not _is_plain_path(folder) or folder in taken:
+        if not _is_plain_path(folder) or folder in used_folders:
             problem = "must be a folder of its own below /var/rgw"
             yield Finding((*path, "subPath"), problem, "write a name like ldap", mount.sub_path)
-        taken.add(folder)
+        used_folders.add(folder)
         items = value_at(mount.volume_source, "secret", "items") or []
         if not isinstance(items, list | tuple) or not all(
             text_at(item, "key") and _is_plain_path(text_at(item, "path")) for item in items
@@ -206,6 +211,7 @@ def _check_resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def check_against_cluster(spec: WithPools, cluster: CephClusterSpec) -> Iterator[Finding]:
+    """Check the pools against the spec of the CephCluster."""
     return pools.check_nested_against_cluster(_pools_with_paths(spec), cluster)
 
 

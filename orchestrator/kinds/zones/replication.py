@@ -18,7 +18,10 @@ from orchestrator.model.objects import Child
 
 POLL_SECONDS = 60.0
 _STUCK_MINUTES = 15
-"""Far above normal delays: RGWs poll every 20 seconds, and replace a dead RGW in 2 minutes."""
+"""Sync counts as stuck if a change has waited this long to be copied.
+
+Normal delays are far shorter: RGWs poll every 20 seconds, and replace a dead RGW in 2 minutes.
+"""
 _CHECK = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
 _RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
 _HEALTH_BY_STATE = {
@@ -43,6 +46,7 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
     if record is None:
         return
     replication = partial(Replication, object=child.key, subject=f"zone {name}")
+    # `words` are the fields of our entry. The second is the name of the realm.
     realm = drift.realm_in_ceph(record.words[1], facts)
     if realm is None:
         yield replication(
@@ -51,9 +55,10 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
         return
     zone = realm.zones.get(name)
     if zone is None or zone.sources is None:
-        if set(realm.members) - {name}:
+        if set(realm.members) - {name}:  # the realm has other zones, so this one should sync
             yield replication(health=Health.STUCK, why="the zone is incomplete; a run repairs it")
     elif sources := [source for source in zone.sources if source.state is not Sync.UNUSED]:
+        # `zone.checked` is the time at which the sync status was read.
         results = [_evaluate(source, zone.checked) for source in sources]
         worst = max((health for health, _ in results), key=lambda health: health.rank)
         reasons = dict.fromkeys(why for health, why in results if health is worst)
@@ -65,6 +70,10 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
 
 
 def _evaluate(source: Source, now: str) -> tuple[Health, str]:
+    """Return the health of the sync from one source zone, and the reason for it.
+
+    `source.copied_until` is the time of the oldest change that is not copied yet.
+    """
     what = f"{'users and buckets' if source.metadata else 'objects'} of zone {source.zone}"
     if source.state is Sync.BEHIND and source.copied_until:
         waited = datetime.fromisoformat(now) - datetime.fromisoformat(source.copied_until)

@@ -37,7 +37,7 @@ class Image:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherContainer(Supervised):
-    """A container of a cephadm service that we do not manage."""
+    """A container of a cephadm service that we do not manage. `active` is its unit's state."""
 
     name: str
     unit: str
@@ -47,7 +47,23 @@ class OtherContainer(Supervised):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Containers:
-    """The section `containers` of the module ceph_host_info, which documents the fields."""
+    """The section `containers` in the result of the module ceph_host_info, for one host.
+
+    - `engine`: the container engine that runs the existing containers
+    - `image`, `in_use`: the host's Ceph image, and whether new daemons run from it
+    - `has_commands`: whether Ceph's commands are set up on the host
+    - `pulled`: an image that was pulled but is not used yet
+    - `unused`: former images
+    - `services`: the cephadm service of each container
+    - `made_here`: the containers that have our start script
+    - `others`: the containers that we leave alone
+
+    For a take-over from cephadm:
+
+    - `own_confs`: whether containers have their own ceph.conf
+    - `obstacles`: the blockers of the take-over
+    - `scraped_mgrs`: the mgrs that cephadm's Prometheus scrapes
+    """
 
     engine: str = ""
     has_podman: bool = False

@@ -15,7 +15,8 @@ from orchestrator.planning.decommissioning import host_steps, leaving_osd
 def directives(view: View) -> Directives:
     """Return the directives that suspend the daemons of a host until its maintenance ends.
 
-    `rest` is why a daemon is suspended. `held`, an upgrade's pin on the version, stays as it is.
+    A `Directive` tells the planners how to treat one daemon. Its field `rest` says why the daemon
+    is suspended. Its field `held` says that an upgrade pins the daemon's version, and is preserved.
     """
     return {
         (host.name, daemon.name): Directive(held=view.directive(host, daemon).held, rest=why)
@@ -24,8 +25,9 @@ def directives(view: View) -> Directives:
 
 
 def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]]:
-    # If the stored requests could not be read, a stopped daemon may be in maintenance, so do not
-    # start it. This is common: just after an admin stops a mon, Ceph often answers too late.
+    # Maintenance requests are stored in the mons. If they could not be read, a stopped daemon may
+    # be in maintenance, so do not start it. This is common: just after an admin stops a mon, Ceph
+    # often answers too late.
     if decommissioning.are_requests_unanswered(facts):
         for host in facts.hosts.values():
             stopped = (daemon for daemon in host.daemons if not daemon.running)
@@ -41,11 +43,16 @@ def without_decommissioned(facts: Facts) -> View:
 
     These are decommissioned OSDs that must not start again, and drained hosts that are unreachable.
     """
-    return _without_lost_hosts(_without_stopped_osds(View.of(facts)))
+    return _without_unreachable_drained_hosts(_without_stopped_osds(View.of(facts)))
 
 
 def _without_stopped_osds(view: View) -> View:
-    """Return the view without the units and Deployments of leaving OSDs that must not run."""
+    """Return the view without the units and Deployments of leaving OSDs that must not run.
+
+    An OSD is leaving if a stored request drains, removes or replaces it. The goal KEEP cancels such
+    a request. `osd.unit` is a pair: the host that reports the OSD's unit or Deployment, and its
+    facts. `host.stranded` lists the daemons that a host reports for unreachable nodes.
+    """
     osds = [osd for osd in leaving_osd.find_all(view) if osd.request.goal is not OsdGoal.KEEP]
     if not osds:
         return view
@@ -63,7 +70,7 @@ def _without_stopped_osds(view: View) -> View:
     return view.with_hosts(hosts)
 
 
-def _without_lost_hosts(view: View) -> View:
+def _without_unreachable_drained_hosts(view: View) -> View:
     for request in decommissioning.host_requests(view):
         host = view.hosts.get(request.host)
         if host and request.goal is HostGoal.DRAIN and _is_lost(host, view):
@@ -76,12 +83,13 @@ def _is_lost(host: Host, facts: Facts) -> bool:
     """Return whether the host is unreachable and may be left out of the facts.
 
     The last host of an inventory group such as `osds` always stays in the facts. Otherwise the
-    group would disappear, and the planner would allow OSDs on every host.
+    group would disappear, and the planner would allow OSDs on every host. A host that is only
+    marked unreachable because a task has failed on it (`failed_in_run`) stays too.
     """
-    others = inventory_groups.group_names(
+    groups_of_other_hosts = inventory_groups.group_names(
         other for other in facts.hosts.values() if other is not host
     )
-    exclusive_groups = frozenset(host.groups) - others
+    exclusive_groups = frozenset(host.groups) - groups_of_other_hosts
     is_last_of_group = any(
         inventory_groups.allowed_groups(kind, exclusive_groups) for kind in DaemonType
     )

@@ -3,6 +3,9 @@
 Each host that is not done has a `RebootRequest` in the mons' config-key store. Just before the
 host reboots, its boot id and its running daemons are saved there. So a command that was
 interrupted can be run again, and can tell whether the host has rebooted and is fully back.
+
+`roster.rows` has one row for each Ceph daemon, and `roster.addons` one for each add-on, such as
+keepalived. A row's `set_name` names the daemons that can replace each other, such as `rgw.objects`.
 """
 
 import re
@@ -54,8 +57,9 @@ def has_begun(facts: Facts, name: HostName) -> bool:
 def foreign_request_reason(facts: Facts, name: HostName) -> str:
     """Return a message if somebody else has drained the host or put it into maintenance, or "".
 
-    A maintenance belongs to the reboot if it has the flag `for_reboot`. If the reboot request
-    lacks `marks_maintenance`, that flag was not written, so any maintenance counts as ours.
+    A maintenance request that the reboot itself has stored has the flag `for_reboot`. Release 0.2
+    did not write that flag, and its reboot requests have `marks_maintenance` false. For such a
+    reboot, any maintenance counts as ours.
     """
     request = decommissioning.host_request(facts, name)
     if request and request.for_reboot:
@@ -80,6 +84,7 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
             f"the cluster has no host {unknown[0]}; it has {join_limited([*facts.hosts])}"
         )
     if remaining := [name for name in facts.hosts if name in facts.requests.reboots]:
+        # The user may name the remaining hosts, or repeat the names of the earlier command.
         earlier_names = facts.requests.reboots[remaining[0]].names
         if names and {*names} != {*remaining} and tuple(sorted(names)) != earlier_names:
             raise RefusedError(
@@ -116,7 +121,8 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     Hosts whose reboot has begun come first, and then those in maintenance. The hosts of the
     active mgr and MDS come last, so that these fail over only once.
     """
-    cluster, rows = require_cluster(facts), roster.rows(facts)
+    cluster, daemon_rows = require_cluster(facts), roster.rows(facts)
+    # Group by a CRUSH bucket type that the pools use as their failure domain, such as `rack`.
     domain_type = next(
         (
             bucket_type
@@ -127,11 +133,11 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     )
     daemon_types: dict[HostName, set[str]] = {name: set() for name in names}
     redundant_types = {*DaemonType, "keepalived"} - {"osd"}
-    for row in (*rows, *roster.addons(facts)):  # one row for each daemon and add-on
+    for row in (*daemon_rows, *roster.addons(facts)):  # one row for each daemon and add-on
         if row.host and row.host in daemon_types and row.type in redundant_types:
             daemon_types[row.host].add(row.type)
-    begun = tuple(name for name in names if has_begun(facts, name))
-    others = (facts.hosts[name] for name in names if name not in begun)
+    already_rebooting = tuple(name for name in names if has_begun(facts, name))
+    others = (facts.hosts[name] for name in names if name not in already_rebooting)
     hosts_by_domain = grouped(
         others, lambda host: survival.location(host, cluster).get(domain_type, host.name)
     )
@@ -151,7 +157,7 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     ordered.sort(
         key=lambda group: (in_maintenance.isdisjoint(group), len(active_daemons(facts, group)))
     )
-    return [begun, *ordered] if begun else ordered
+    return [already_rebooting, *ordered] if already_rebooting else ordered
 
 
 def active_daemons(facts: Facts, group: Group) -> list[str]:
@@ -234,6 +240,8 @@ def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[Decommis
     Ceph's `ok-to-stop` checks run later, when the request is stored, unless `force` is set.
     """
     for name in group:
+        # `force=True` only skips the checks while the request is built. The stored request gets
+        # the user's `force`. `stored` lists the requests to store.
         (request,) = host_requests.maintenance(facts, name, force=True, for_reboot=True).stored
         in_ceph = work.store_task(replace(request, force=force))
         yield _host_change(Action.SET, name, "maintenance", in_ceph)
@@ -242,11 +250,14 @@ def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[Decommis
 def hand_over(facts: Facts, group: Group) -> Iterator[DecommissionChange]:
     """Yield the change that makes the active daemons of these hosts fail over to standbys."""
     key = StoredRequests.hosts.key(group[0])
+    # A RetirementOrder is an item of the option `orders` of the module `ceph_retirement`. For this
+    # action, `users` lists daemons.
     task = RetirementOrder(key=key, action="hand_over", users=serving_daemons(facts, group))
     yield _host_change(Action.RELEASE, group[0], "standbys take over", {"orders": task})
 
 
 def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[DecommissionChange]:
+    """Yield the changes that end the maintenance of these hosts, unless somebody else began it."""
     for name in (name for name in group if not foreign_request_reason(facts, name)):
         task = RetirementOrder(key=StoredRequests.hosts.key(name), action="return")
         yield _host_change(Action.RELEASE, name, "it returns to service", {"orders": task})

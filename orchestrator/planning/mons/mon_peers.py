@@ -6,6 +6,9 @@ state `probing` until mon.b restarts.
 
 We restart mon.b only if it started before the last monmap change. The restart gives mon.b
 a later start time. So mon.b restarts only once, and we store no state.
+
+In the facts of a mon's daemon, `monmap_age` is the number of seconds since the last monmap change,
+or negative if it is unknown. `unreached` names the other mons that its host cannot connect to.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -70,15 +73,17 @@ def find_rejected_mon(
     replaced.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
-    voters = [
+    mons_in_quorum = [
         (mon, daemon) for mon in members if mon.name in quorum for daemon in _daemon(facts, mon)
     ]
     monmap_age = min(
-        (daemon.monmap_age for _, daemon in voters if daemon.monmap_age >= 0), default=None
+        (daemon.monmap_age for _, daemon in mons_in_quorum if daemon.monmap_age >= 0), default=None
     )
     if monmap_age is None:
         return None
-    started_before_change = (mon for mon, daemon in voters if daemon.running_seconds > monmap_age)
+    started_before_change = (
+        mon for mon, daemon in mons_in_quorum if daemon.running_seconds > monmap_age
+    )
     excluded_mons = (
         mon
         for mon in members
@@ -93,21 +98,24 @@ def find_rejected_mon(
     peers = tuple(sorted(reachable, key=lambda peer: peer.name == leader))
     if not peers:
         return None
-    running = [daemon for _, daemon in voters] + list(_daemon(facts, rejected))
-    certain = monmap_age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
+    involved_daemons = [daemon for _, daemon in mons_in_quorum] + list(_daemon(facts, rejected))
+    certain = monmap_age >= GRACE and all(
+        daemon.running_seconds >= GRACE for daemon in involved_daemons
+    )
     return RejectedMon(mon=rejected, peers=peers, certain=certain)
 
 
-def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
+def _is_out_since_map_change(facts: Facts, mon: PlacedMon, monmap_age: float) -> bool:
     """Return whether a running mon has been out of quorum since about the last monmap change."""
     outage = decommissioning.unexpected_outages(facts).get(mon.name)
     running = any(daemon.running and daemon.mon_state in OUTSIDE for daemon in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False
-    return running and outage.seconds + MAX_OUTAGE_DELAY_SECONDS >= age
+    return running and outage.seconds + MAX_OUTAGE_DELAY_SECONDS >= monmap_age
 
 
 def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
+    """Return how long a mon must be out of quorum before we suspect its peers."""
     host = facts.hosts.get(mon.host) if mon.host else None
     return POD_OUTAGE_SECONDS if host is not None and host.platform.places_daemons else 0.0
 
@@ -134,7 +142,8 @@ def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Itera
 def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
     """Return the mons to restart if there is no quorum and all mons are stuck in `probing`.
 
-    A restart does no harm then, because there is no quorum to lose.
+    A restart does no harm then, because there is no quorum to lose. Only the mons that started
+    before the last monmap change are returned.
     """
     daemons = [(mon, daemon) for mon in members for daemon in _daemon(facts, mon)]
     if facts.cluster or len(daemons) < len(members):

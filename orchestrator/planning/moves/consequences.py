@@ -3,6 +3,10 @@
 An edit is a change to the OSD map or the CRUSH map that moves data, such as marking an OSD out.
 Planning runs twice: the first plan lists its edits, `reconcile` asks Ceph for a forecast of them,
 and the second plan uses the answer. Each edit's `key` names its group, such as "the drain".
+
+The groups `edits.NEW`, `edits.OUT` and `edits.OF_OSDS` have the edits that add OSDs, that drain
+them, and that change their weights or device classes. An edit with `forced` is never blocked.
+`cluster.move` is the throttled backfill that is under way, if there is one.
 """
 
 from collections.abc import Iterator
@@ -22,12 +26,15 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     facts = inputs.views.in_service
     if (cluster := facts.cluster) is None:
         return plan
-    moving = cluster.move.osds if cluster.move else ()
+    throttled_osds = cluster.move.osds if cluster.move else ()
     planned = step_edits.of_steps(plan.steps, facts)
-    planned = [edit for edit in planned if edit.get("osd") not in moving or edit.get("forced")]
+    planned = [
+        edit for edit in planned if edit.get("osd") not in throttled_osds or edit.get("forced")
+    ]
     # New OSDs come first, because the other edits may need their capacity.
     planned.sort(key=lambda edit: edit["key"] != edits.NEW)
     plan, forecast = replace(plan, edits=tuple(planned)), cluster.forecast
+    # Without a forecast that covers all these edits, this is the first of the two plans.
     if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
     # A failed forecast does not block new disks, because the cluster may need them to recover.
@@ -45,7 +52,11 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
 
 
 def needs_forecast(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
-    """Return whether to request a forecast now: if the next step moves data, or if `all_steps`."""
+    """Return whether to request a forecast now.
+
+    That is so if the plan has edits but no forecast, and its next step moves data or it has no
+    step. With `all_steps`, it does not matter which step is next.
+    """
     if not plan.edits or plan.forecast:
         return False
     first = plan.first

@@ -3,6 +3,10 @@
 Wrong caps can stop us from setting up a daemon, because `ceph auth get-or-create` fails
 if the user exists with other caps. A repair changes only the caps. The key stays, and no
 daemon restarts.
+
+The `record` of a daemon or service is the hash of the config that we applied, so it is empty unless
+we have set it up. `DaemonType.about` has the constants of a daemon type, such as its `caps`, and
+`about.entity(id)` is the name of a daemon's Ceph user.
 """
 
 from collections.abc import Iterator, Mapping
@@ -63,7 +67,8 @@ def plan_repairs(view: View, *, crashes: bool = False) -> Iterator[tuple[Change,
     """Yield a repair for each Ceph user that we manage and that has wrong caps.
 
     Pass `crashes=True` if the crash collector will be installed. Then we also check
-    `client.crash`.
+    `client.crash`. In an adopted cluster, caps that date from before the adoption are not repaired
+    (`as_found.keeps_caps`).
     """
     if view.cluster is None:
         return
@@ -92,7 +97,7 @@ def is_lost(entity: str, cluster: Cluster | None) -> bool:
 def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
     """Return the daemon, marked for repair if we manage it and its Ceph user was removed.
 
-    Such a daemon works only until its cephx tickets expire.
+    Such a daemon works only until its cephx tickets expire. The mark is a message in `drifted`.
     """
     user = daemon.type.about.entity(daemon.id)
     if not daemon.record or not is_lost(user, cluster):
@@ -119,7 +124,8 @@ def _entities(cluster: Cluster | None) -> frozenset[str]:
 def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User]]:
     """Yield a repair for each OSD whose Ceph user was removed. The next plan delivers the key.
 
-    An OSD that is down and out is left alone: an admin may be removing it by hand.
+    An OSD that is down and out is left alone: an admin may be removing it by hand. So is an OSD
+    that is suspended (`rest`), for example during the maintenance of its host.
     """
     needed = {(str(osd.id), osd.uuid) for osd in cluster.osds if osd.up or osd.in_}
     names = dict.fromkeys(
@@ -158,25 +164,26 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
 
     The result covers `client.admin`, the daemons on the hosts, and the services that we set up.
     """
-    daemons: dict[str, Mapping[str, str]] = {}
+    caps_of_daemons: dict[str, Mapping[str, str]] = {}
     for kind in DaemonType:
         if not kind.about.caps:
             continue
         for _, daemon in facts.daemons(kind):
             is_set_up_by_us = bool(daemon.record)
-            # The CephCluster takes over existing daemons of its own types (`kept`).
+            # `kept` is true for the daemon types that the CephCluster's own plan sets up. Existing
+            # daemons of these types are taken over.
             will_be_taken_over = kind.about.kept and (daemon.data or daemon.running)
             if is_set_up_by_us or will_be_taken_over:
-                daemons[kind.about.entity(daemon.id)] = kind.about.caps
-    known = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
-    collectors = {
-        csi_users.latest_generation(known, user): CAPS[user]
+                caps_of_daemons[kind.about.entity(daemon.id)] = kind.about.caps
+    existing_users = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
+    caps_of_services = {
+        csi_users.latest_generation(existing_users, user): CAPS[user]
         for host in facts.hosts.values()
         for service in host.services
         if service.record
         for user in COLLECTORS.get(service.name, ())
     }
-    return {ADMIN: CAPS[ADMIN], **collectors, **daemons}
+    return {ADMIN: CAPS[ADMIN], **caps_of_services, **caps_of_daemons}
 
 
 def _normalize_caps(caps: Mapping[str, str]) -> dict[str, str]:

@@ -1,7 +1,9 @@
 """Finds the container image that provides Ceph's programs on a host without Ceph packages.
 
 Such programs run on the host, with the image's files mounted (see `image_view`). `record()` returns
-the host's state file, which names the image that we chose.
+the state file that the module `ceph_image` writes on the host. Its key `image` has the `digest` of
+the image that we chose, and the `uid` and `gid` of the user `ceph` in it. Its key `packages` is
+true if the host uses packages nevertheless.
 """
 
 from __future__ import annotations
@@ -35,7 +37,7 @@ _CEPH_PROGRAM_PREFIXES = (
 _FROM_IMAGE_IF_MISSING = ("cryptsetup",)
 _STARTS_CONTAINER = re.compile(r"^ExecStart=.*\b(?:podman|docker|ceph-[a-z]+-run)\b", re.MULTILINE)
 _NAMED_IMAGE = re.compile(r"CONTAINER_IMAGE=(\S+)")
-_CANNOT_RUN = 126
+_CANNOT_RUN = 126  # the exit code of a shell for a command that it cannot execute
 record = image_view.record
 
 
@@ -72,7 +74,11 @@ def ceph_ansible_unit(kind: str) -> str:
 
 
 def is_ceph_ansible_container(place: layout.Place) -> bool:
-    """Return whether ceph-ansible runs this daemon in a container. Only cephadm's have an fsid."""
+    """Return whether ceph-ansible runs this daemon in a container.
+
+    `place` says where a daemon's files and unit are. Its `fsid` is set only for a container in
+    cephadm's layout, whose paths include the fsid.
+    """
     return not place.fsid and bool(ceph_ansible_unit(place.type))
 
 
@@ -85,7 +91,7 @@ def root() -> Path | None:
 
 
 def root_with(program: str) -> Path | None:
-    """Return `root()` if this program comes from the image."""
+    """Return the folder with the image's files if this program comes from the image, or None."""
     host_lacks_it = program in _FROM_IMAGE_IF_MISSING and not shutil.which(
         program, path="/usr/sbin:/sbin"
     )
@@ -108,6 +114,7 @@ def options_for(image: Path | None, environment: Mapping[str, str]) -> dict[str,
 
 
 def _enter(image: Path) -> None:
+    """Mount the image's files for the child process, just before it executes the program."""
     try:
         image_view.enter(image)
     except OSError as error:  # subprocess would hide the cause
@@ -129,8 +136,8 @@ def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
     if owner != "ceph" or not _is_read_in_container(path):
         with suppress(KeyError):
             return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
-    if owner == "ceph" and (stored := record().get("image")):
-        return stored["uid"], stored["gid"]
+    if owner == "ceph" and (stored_image := record().get("image")):
+        return stored_image["uid"], stored_image["gid"]
     if owner == "ceph" and (image := root()):
         return ids_in(image)
     return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid

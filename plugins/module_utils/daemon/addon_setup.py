@@ -30,7 +30,21 @@ _SHORTEST_SECRET = 6
 
 @dataclass(frozen=True)
 class Addon:
-    """One add-on. `entry` is an item of the module option `addons`; `given` has all options."""
+    """One add-on. `given` has all options of `ceph_addon`, and `entry` is an item of `addons`.
+
+    The keys of `entry` whose names do not explain them:
+
+    - `unit`: the text of the unit file; empty if the add-on consists only of files
+    - `given_files`: for each secret file, the name and key of the values in `given["secrets"]` that
+      form its content
+    - `check`: a command that validates the add-on's files
+    - `probe`: a URL at which the add-on must respond
+    - `protocol`, `peers`: a further protocol, such as vrrp, and the hosts that may send it
+    - `free_address`: a virtual IP that no machine may have yet
+
+    The add-on's state file on the host has the config hash and the digests of the files that we
+    wrote last. `records.read` and `found_addons.stored` both read that file.
+    """
 
     entry: Mapping[str, Any]
     given: Mapping[str, Any] = field(repr=False)
@@ -66,7 +80,7 @@ class Addon:
     def is_current(self) -> bool:
         """Return whether the add-on matches its state file and `entry`, and its unit runs.
 
-        `entry["record"]` is the hash of the desired config. The state file has the applied one.
+        `entry["record"]` is the hash of the desired config, and `record.text` is the applied one.
         """
         record = records.read(found_addons.KIND, self.name)
         if (
@@ -106,14 +120,14 @@ class Addon:
 
     def _install(self) -> None:
         names = self.entry["packages"] if installation.manager_name() else ()
-        lacking = installation.lacking_of(names) if names else ()
-        if lacking:
+        to_install = installation.lacking_of(names) if names else ()
+        if to_install:
             if not self.given["install"]:
                 raise HostError(
-                    f"{self.name} needs {', '.join(lacking)}, and ceph_packages is unmanaged"
+                    f"{self.name} needs {', '.join(to_install)}, and ceph_packages is unmanaged"
                 )
             installation.install_without_starting(
-                lacking, self.given["repository"], self.given["release"]
+                to_install, self.given["repository"], self.given["release"]
             )
 
     def _write_or_roll_back(self, files: Sequence[ManagedFile]) -> None:
@@ -132,12 +146,12 @@ class Addon:
             output = self._hide_secrets(
                 program.last_output_lines(getattr(error, "output", "") or str(error))
             )
-            names = {
+            secret_names = {
                 source["name"]
                 for sources in self.entry["given_files"].values()
                 for source in sources
             }
-            remedy = "".join(f"; look at {name} in ceph_secrets" for name in sorted(names))
+            remedy = "".join(f"; look at {name} in ceph_secrets" for name in sorted(secret_names))
             raise HostError(
                 f"{self.name} was left as it is: {' '.join(output.split())}{remedy}"
             ) from None
@@ -148,7 +162,7 @@ class Addon:
         systemctl.run("enable", [self.unit])
         if unit_file_changed or systemctl.show([self.unit])[self.unit].active != "active":
             systemctl.require_next_start([self.unit])
-            with suppress(HostError):  # the journal says more
+            with suppress(HostError):  # the wait below reports a failure, with the unit's journal
                 systemctl.restart([self.unit], seconds=_SECONDS)
         elif "ExecReload=" in self.entry["unit"]:
             systemctl.run("reload", [self.unit])
@@ -191,15 +205,20 @@ class Addon:
 def _refuse_used_address(address: str) -> None:
     """Raise HostError if another machine has the virtual IP.
 
-    A machine with a firewall drops our connection, but it still answers the ARP request.
+    We connect to the address only to make the kernel send an ARP request, and then read the
+    neighbour table. A machine with a firewall drops the connection, but it still answers ARP.
     """
     if not address:
         return
     program.run(["ip", "neighbour", "flush", address], _SECONDS)
     with suppress(OSError):
         socket.create_connection((address, 9), 1.0).close()
-    if "REACHABLE" in (known := program.run(["ip", "neighbour", "show", address], _SECONDS)):
-        raise HostError(f"another machine has the virtual IP ({known.strip()}); choose a free one")
+    if "REACHABLE" in (
+        neighbour_entry := program.run(["ip", "neighbour", "show", address], _SECONDS)
+    ):
+        raise HostError(
+            f"another machine has the virtual IP ({neighbour_entry.strip()}); choose a free one"
+        )
 
 
 def remove(name: str) -> None:

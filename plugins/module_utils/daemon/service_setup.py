@@ -35,8 +35,11 @@ class Service:
 
     A service is either a systemd unit from a package or a command that runs at intervals.
 
+    - `unit`: the name of the package's unit; empty if the service is a command
     - `every`: the command's interval in seconds
     - `record`: a hash of the settings. It is saved in the service's state file (`record_file`).
+    - `described`: the settings from which that hash was computed. They are saved with it.
+    - `resources`: the resource limits for the unit
     - `present`: false if the service must be removed
     - `as_found`: used only for a removal. If true, a unit that was enabled or active before our
       setup stays enabled or active.
@@ -74,6 +77,7 @@ class Service:
         return self.record_path, str(keyring_record.path_of(self.name))
 
     def units(self) -> tuple[ManagedFile, ...]:
+        """Return the unit files to write: our service and timer, or a drop-in with the limits."""
         limits = "".join(f"{line}\n" for line in daemon_description.limits(self.resources))
         if self.unit:
             text = f"{_HEAD}[Service]\n{limits}"
@@ -112,6 +116,7 @@ class Service:
         return (*(file.path for file in self.files), *unit_paths)
 
     def record_file(self, *, was_on: bool | None = None) -> ManagedFile:
+        """Return the state file. `was_on`: the unit was enabled or active before our setup."""
         content = {
             "record": self.record,
             **({"described": self.described} if self.described else {}),
@@ -141,11 +146,14 @@ def parse(entry: Mapping[str, Any], descriptions: dict[str, Any] | None = None) 
 
 @dataclass(frozen=True)
 class State:
+    """What `observe` has found on the host."""
+
     units: Mapping[str, systemctl.Unit]
     files: Sequence[ManagedFile] = ()  # only those that must be written
-    present: frozenset[str] = frozenset()  # existing records and unwanted files
-    foreign: frozenset[str] = frozenset()  # folders that are missing or have another owner
-    was_on: Mapping[str, bool | None] = field(default_factory=dict)  # as the records say
+    present: frozenset[str] = frozenset()  # the state files and unwanted files that exist
+    foreign: frozenset[str] = frozenset()  # folders that are missing or not owned by `ceph`
+    # By service: whether its unit was enabled or active before our setup, as its state file says.
+    was_on: Mapping[str, bool | None] = field(default_factory=dict)
 
 
 @dataclass
@@ -225,14 +233,14 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
 
 def _add_setup_changes(changes: Changes, state: State, service: Service) -> None:
     unit = state.units.get(service.main_unit, systemctl.Unit(service.main_unit))
-    differing = [file for file in state.files if file in service.wanted()]
-    changes.files += differing
+    outdated_files = [file for file in state.files if file in service.wanted()]
+    changes.files += outdated_files
     changes.remove += [path for path in service.unwanted() if path in state.present]
     changes.folders += [path for path in service.folders if path in state.foreign]
     if not unit.enabled:
         changes.enable.append(service.main_unit)
     if unit.active != "active" or f"{UNITS}/{service.main_unit}" in {
-        file.path for file in differing
+        file.path for file in outdated_files
     }:
         changes.restart.append(service.main_unit)
     if service.unit and service.record_path not in state.present:

@@ -32,7 +32,12 @@ class _RequestAction(TypedDict):
 
 
 class RetirementOrder(_RequestAction, total=False):
-    """An item of `orders` of `ceph_retirement`: one action for the stored request `key`."""
+    """An item of the option `orders` of `ceph_retirement`: one action for the stored request `key`.
+
+    - `request`: the request to write, for `store`
+    - `weight`: a new CRUSH weight for the OSD, for `out`, `restore` and `finish`
+    - `users`: the Ceph users to delete, for `drained`; the daemons to fail over, for `hand_over`
+    """
 
     request: dict[str, Any]
     weight: float
@@ -87,7 +92,10 @@ class DaemonName(TypedDict):
 
 
 class RemovedId(TypedDict):
-    """A mon, mgr or OSD that its role removes. `data` is `keep`, `aside` or `delete`."""
+    """A mon, mgr or OSD that its Ansible role removes.
+
+    `data` says what happens to its data directory: `keep`, `aside` (rename it) or `delete`.
+    """
 
     id: str
     data: str

@@ -62,9 +62,15 @@ _COMMANDS = (
     _LOCKS,
     _PG_LIMIT,
 )
-# The keys in `answers` for results that are not the output of one Ceph command. MADE has our
-# records of the pools, filesystems and other objects that we created. INTENTS has the stored
-# requests of users, such as the removal of an OSD.
+# The keys in `answers` for results that are not the output of one Ceph command. Among them:
+#
+# - MADE: our records of the pools, filesystems and other objects that we created
+# - INTENTS: the stored requests of users, such as the removal of an OSD
+# - REQUESTS: how far Ceph is with the requests to take OSDs or hosts out of service
+# - SPARE: the OSDs that are safe to destroy
+# - GROWN: the OSDs that are larger than their CRUSH weight
+# - SECRETS: the digests of the config values that must not be shown
+# - OWNED: our record of the config options, health mutes and users that we manage
 SECRETS = "secrets"
 SPARE = "spare osds"
 REQUESTS = "request states"
@@ -98,7 +104,9 @@ def collect(
       pair, the next pair is tried.
     - `secret_digests`: digests of secret values. A config option with such a value is shown only
       as its digest.
-    - `restart_queue`: the OSDs to check with `ok-to-stop`, and the options for further queries
+    - `restart_queue`: the OSDs that wait for a restart (`osds`), to check with `ok-to-stop`, and
+      how many may stop together (`most`). It also carries the options of `run_queries`, and the
+      `question` for `_placement_facts`.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
@@ -141,9 +149,15 @@ def collect(
 
 
 def _placement_facts(
-    client: ceph_client.CephClient, stored: object, question: Mapping[str, Any] | None
+    client: ceph_client.CephClient, stored_requests: object, question: Mapping[str, Any] | None
 ) -> dict[str, Any]:
-    is_moving = isinstance(stored, dict) and f"{intents.PREFIX}move/current" in stored
+    """Return facts about data placement, if they are asked for or a throttled backfill runs.
+
+    `question` is a what-if query. With the key `details`, it asks for an audit's details instead.
+    """
+    is_moving = (
+        isinstance(stored_requests, dict) and f"{intents.PREFIX}move/current" in stored_requests
+    )
     if not (is_moving or question):
         return {}
     if question and "details" in question:
@@ -171,6 +185,9 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     Queries to the mgr come last, because a mgr that has just failed does not answer. The flag
     `grown` adds a query for OSDs that are larger than their CRUSH weight. With `thorough`, long
     lists are read completely instead of as a sample, and the queries have more time.
+
+    `claimed` has the store, bucket and user of each ObjectBucketClaim in Kubernetes. `only_claims`
+    names the claims whose users and buckets are read; None means all.
     """
     answers: dict[str, Any] = {}
     until = time.monotonic() + timeout + (sampling.THOROUGH_SECONDS if thorough else 0)
@@ -245,12 +262,12 @@ def build_sections(
     If an answer cannot be parsed, only the sections that depend on it are left out.
     """
     object_records = answers.get(MADE)
-    hidden = (
+    secret_option_digests = (
         gateway_options.hidden(made_objects.parse_records(object_records))
         if isinstance(object_records, dict)
         else ()
     )
-    answers = {**answers, SECRETS: frozenset((*secret_digests, *hidden))}
+    answers = {**answers, SECRETS: frozenset((*secret_digests, *secret_option_digests))}
     sections = {}
     for section, (commands, make) in _SECTIONS.items():
         if all(command in answers for command in commands):
@@ -297,8 +314,10 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
 
 
 def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[OsdFacts]:
-    placed = osd_hosts_and_classes(tree)
-    listed = [_osd(osd, *placed.get(int(osd["osd"]), ("", ""))) for osd in dump["osds"]]
+    host_and_class_by_id = osd_hosts_and_classes(tree)
+    listed = [
+        _osd(osd, *host_and_class_by_id.get(int(osd["osd"]), ("", ""))) for osd in dump["osds"]
+    ]
     stamps = {osd["osd"]: osd["down_stamp"] for osd in dump.get("osd_xinfo", ())}
     return [osd if osd["up"] else _with_down_since(osd, stamps.get(osd["id"])) for osd in listed]
 
@@ -345,23 +364,27 @@ def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
 
 
 def crush_links(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
-    """Map each host in several CRUSH trees to its locations that `crush_hosts` omits."""
+    """Map each host that is in several CRUSH trees to its other locations.
+
+    `crush_hosts` returns only the last location of such a host.
+    """
     return {host: paths[:-1] for host, paths in _paths_of_hosts(tree).items() if paths[1:]}
 
 
 def _paths_of_hosts(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
+    """Map each host to its locations in the CRUSH map, one for each path from it to a root."""
     parents: dict[int, dict[int, Mapping[str, Any]]] = {}
     for node in tree["nodes"]:
         for child in node.get("children", ()):
             parents.setdefault(child, {})[node["id"]] = node
     names = {node["id"]: node.get("name") for node in tree["nodes"]}
 
-    def paths(item: int, below: tuple[int, ...]) -> Iterator[dict[str, str]]:
-        if item in below:
+    def paths(item: int, visited: tuple[int, ...]) -> Iterator[dict[str, str]]:
+        if item in visited:
             raise ValueError(f"bucket {names[item]} stands above itself")
         for parent in parents.get(item, {}).values():
             level = {str(parent["type"]): str(parent["name"])}
-            yield from ({**level, **above} for above in paths(parent["id"], (*below, item)))
+            yield from ({**level, **above} for above in paths(parent["id"], (*visited, item)))
         if item not in parents:
             yield {}
 
@@ -489,6 +512,8 @@ def lock_holders(config_key_dump: Any) -> list[dict[str, object]]:  # noqa: ANN4
     return locks.describe_cluster_locks(config_key_dump, time.time())
 
 
+# For each section of the facts: the keys of the answers that it needs, and the function that builds
+# the section from these answers.
 _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "status": (("status",), require_dict),
     "versions": (("versions",), require_dict),

@@ -1,6 +1,6 @@
 ---
-# `_mon_identity` has the cluster's fsid and keys, whether the cluster is `new`, and as `seed` a host whose mon has been
-# in quorum.
+# `_mon_identity` has the cluster's fsid and keys. Its field `new` says whether the cluster is being created, and its
+# field `seed` names a host whose mon has been in quorum.
 - name: Find the mons
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
@@ -13,6 +13,7 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: mon_preflight
 
+# `mon_need_consent` lists the mons that this run restarts. `state: begun` is the module's call before a restart.
 - name: Wait until the mons can restart without the loss of quorum
   ceph_orchestrator.ceph.ceph_restart:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -28,6 +29,7 @@
   ansible.builtin.import_tasks: keyrings.yml
   tags: mon_prepare
 
+# `_mon_joining` is true if this run adds mons to an existing cluster.
 - name: Read the monmap that new mons join
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _mon_identity.fsid }}"

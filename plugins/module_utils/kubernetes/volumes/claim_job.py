@@ -33,6 +33,7 @@ RETRY_SECONDS = 300
 """Kubernetes deletes a finished Job after this time. A failed Job is then created again."""
 
 _MANIFEST_KEY = "prepareosd"
+"""The key for this Job in the CephCluster's labels, annotations, resources and priority classes."""
 
 
 def name(claim: str) -> str:
@@ -44,8 +45,12 @@ def job(
 ) -> Object:
     """Return the Job that creates an OSD on the given data PVC.
 
-    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD. `request` describes the
-    OSD, with its device set and all its PVCs. `program` is the source of the script to run.
+    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD. `program` is the source of
+    the script to run. `request` describes the OSD:
+
+    - `volumes`: the name of each of its PVCs, by the PVC's role, such as `data`
+    - `record`: a hash of its settings, which is stored in an annotation
+    - `key_store`: where the Job stores the encryption key; empty if the OSD is not encrypted
     """
     claim_name, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
     labels = {
@@ -83,7 +88,7 @@ def job(
 def _pod(
     cluster: Cluster, request: Mapping[str, Any], program: str, osd_arguments: list[str]
 ) -> Object:
-    admin, claims = kubernetes_identity.ADMIN_KEYRING, request["volumes"]
+    admin_keyring_secret, claims = kubernetes_identity.ADMIN_KEYRING, request["volumes"]
     conf_mount, conf_volume = kubernetes_pod.mounts()[0], kubernetes_pod.volumes(cluster)[0]
     mounts = [conf_mount, kubernetes_osd.admin_mount()]
     container = {
@@ -104,7 +109,7 @@ def _pod(
         "containers": [container],
         "volumes": [
             conf_volume,
-            {"name": admin, "secret": {"secretName": admin}},
+            {"name": admin_keyring_secret, "secret": {"secretName": admin_keyring_secret}},
             *map(kubernetes_volume_claims.volume, sorted(claims.values())),
         ],
     }
@@ -124,7 +129,7 @@ def _with_encryption(
     """
     (unencrypted_container,) = pod["containers"]
     folder = {"name": "bridge", "mountPath": "/mnt"}
-    mapper = kubernetes_osd_on_claims.device_mapper(cluster, request, folder)
+    device_copier = kubernetes_osd_on_claims.device_mapper(cluster, request, folder)
     encrypting = kubernetes_osd_encryption.container(cluster, "prepare", request, folder, program)
     container = {
         **encrypting,
@@ -136,7 +141,11 @@ def _with_encryption(
     return {
         **pod,
         "initContainers": [
-            {**mapper, "volumeMounts": [folder], "resources": unencrypted_container["resources"]}
+            {
+                **device_copier,
+                "volumeMounts": [folder],
+                "resources": unencrypted_container["resources"],
+            }
         ],
         "containers": [container],
         "volumes": [*pod["volumes"], folder_volume, kubernetes_osd_encryption.account_volume()],
