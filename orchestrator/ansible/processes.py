@@ -29,7 +29,7 @@ PROC = Path("/proc")
 BOOT = PROC / "sys" / "kernel" / "random" / "boot_id"
 END_SECONDS = 5.0
 PRIVATE = "ceph-orchestrator-"
-"""The name prefix of the private temporary directories."""
+"""The name prefix of a "private directory": a temporary directory that belongs to one run."""
 
 NOT_LINUX = (
     "this workstation has no /proc, and the orchestrator needs Linux; "
@@ -212,6 +212,7 @@ def make_private_directory(directory: Path) -> None:
 def find_process(pid: int) -> Process | None:
     """Return the process that has this pid now, or None if there is none or it has ended."""
     text = _read_bytes_or_empty(PROC / str(pid) / "stat").decode(errors="replace")
+    # The state follows the process name, which is in parentheses. "Z" is a zombie.
     state = text.rpartition(")")[2].split()[:1]
     return None if state == ["Z"] else _parse_proc_stat(text)
 

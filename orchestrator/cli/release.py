@@ -45,24 +45,32 @@ def release(  # noqa: PLR0913 - one for each option
     from orchestrator.reconcile.planner import Release
     from orchestrator.workstation import on_hosts
 
-    view, parsed = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
-    parsed = replace(parsed, cluster=replace(parsed.cluster, deleting=False))
-    given = passwords.prompt_for_passwords(asked)
+    view, parsed_manifest = (
+        reading.progress_view(output),
+        reading.manifest(manifest, name, warn=False),
+    )
+    # A release must never delete the cluster, even if the manifest marks it for deletion.
+    parsed_manifest = replace(
+        parsed_manifest, cluster=replace(parsed_manifest.cluster, deleting=False)
+    )
+    entered_passwords = passwords.prompt_for_passwords(asked)
     workstation = on_hosts.build_workstation(
-        parsed,
+        parsed_manifest,
         inventories,
         reading.state_directory(),
         reading.quiet_progress_view() if check else view,
-        given,
+        entered_passwords,
     )
+    # In this mode, the planner plans the release instead of reconciling the manifest.
     workstation.world.memory.mode = Release()
     if check:
-        wanted, outcome = workstation.plan()
+        plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)
-        as_json = documents.dumps_line("check", documents.plan_document(wanted))
-        echo(as_json if output == "json" else plans.plan_text(parsed.cluster.key, wanted))
-        sys.exit(ending.plan_exit_code(wanted))
+        as_json = documents.dumps_line("check", documents.plan_document(plan))
+        echo(as_json if output == "json" else plans.plan_text(parsed_manifest.cluster.key, plan))
+        sys.exit(ending.plan_exit_code(plan))
     with view.showing():
+        # `patience` is the value of --timeout.
         result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))

@@ -44,11 +44,13 @@ RESYNC_SECONDS = 600
 """All objects are listed again after this time, in case a watch has missed a change."""
 
 LATE_SECONDS = 30
+"""The read timeout of a request is the resync period plus this margin."""
 FIRST_PAUSE, LONGEST_PAUSE = 0.5, 10.0
 QUIET_SECONDS = 60.0
 """The counter of HTTP 410 (Gone) errors is reset if none occurs for this many seconds."""
 
 TRIED_BEFORE_LISTING = 3
+"""After this many consecutive failures, all objects are listed again before the next watch."""
 
 METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
 METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json"
@@ -127,6 +129,7 @@ class Source:
         """
         watching = bool(arguments.get("watch"))
         if watching and self.failures >= TRIED_BEFORE_LISTING:
+            # The client's informer reacts to 410 Gone by listing all objects again.
             raise ApiException(status=GONE, reason="the watch failed again and again")
         request = partial(
             self.connection.resource(self.subject.kind).get,
@@ -139,6 +142,7 @@ class Source:
             header_params=self._headers(watching=watching),
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
+        # `of_watched` drops oversized metadata, and `dict` keeps the whole object.
         cut: pages.Cut = excerpts.of_watched if self.subject.metadata_only else dict
         if watching:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
@@ -159,6 +163,7 @@ class Informer:
     """Watches one kind of Kubernetes object, and reports each relevant change to a callback.
 
     `on_change` is that callback. `failed` is called with each error of a list or watch request.
+    `synced` is set when the initial list is complete and the first watch begins.
     """
 
     connection: Connection
@@ -171,11 +176,11 @@ class Informer:
     _source: Source = field(init=False)
     _informer: SharedInformer = field(init=False)
     _stopped: threading.Event = field(default_factory=threading.Event)
-    _connected: float = 0.0
-    _expired: float = -math.inf
-    _expiries: int = 0
+    _connected: float = 0.0  # when the last watch began, on the monotonic clock
+    _expired: float = -math.inf  # when the last 410 Gone error occurred
+    _expiries: int = 0  # the number of recent 410 Gone errors
     _stream: Any = None
-    _was_served: bool = False
+    _was_served: bool = False  # a watch has connected before, so the kind was installed then
 
     def __post_init__(self) -> None:
         self._seen_objects = SeenObjects(self.subject.view)

@@ -25,6 +25,7 @@ RULE = "default_stretch_cluster_rule"
 COPIES_IN_ZONE = 2
 _POOLS_OF_MGR = (".mgr", "device_health_metrics")
 _WEIGHT_UNITS = 0x10000
+"""CRUSH stores weights as fixed-point numbers: a weight of 1.0 is this many units."""
 _TOLERANCE, _DEFAULT_TOLERANCE = "mon_stretch_max_bucket_weight_delta", 0.1
 
 NOT_IN_MANIFEST = Reason(
@@ -43,8 +44,10 @@ HAS_POOLS = Reason(
 def blocks_resources(spec: CephClusterSpec, facts: Facts) -> bool:
     """Return whether pools and all other child resources must wait for stretch mode."""
     cluster = facts.cluster
-    is_too_late = cluster is not None and bool(cluster.tiebreaker or _has_pools_of_users(cluster))
-    return mon_zones.of_stretch_cluster(spec) is not None and not is_too_late
+    is_on_or_too_late = cluster is not None and bool(
+        cluster.tiebreaker or _has_pools_of_users(cluster)
+    )
+    return mon_zones.of_stretch_cluster(spec) is not None and not is_on_or_too_late
 
 
 def _has_pools_of_users(cluster: Cluster) -> bool:
@@ -55,7 +58,7 @@ def propose(inputs: Inputs) -> Proposal:
     """Propose the step that turns stretch mode on, or say what that waits for."""
     spec, layout, facts = inputs.spec, inputs.layout, inputs.views.usable
     zones, cluster = mon_zones.of_stretch_cluster(spec), facts.cluster
-    if cluster and cluster.tiebreaker:
+    if cluster and cluster.tiebreaker:  # stretch mode is already on
         return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))
     if zones is None or layout.admin_host is None:
         return NOTHING
@@ -66,12 +69,19 @@ def propose(inputs: Inputs) -> Proposal:
         return Proposal(steps=(_step(spec, zones, layout),))
     text = f"stretch mode is turned on, and pools are made, when {missing}"
     waits = (Reason(code="StretchWaits", message=text),)
+    # Other steps of this plan may meet the condition. Without any steps, the plan is blocked.
     return Proposal(notices=waits) if inputs.outlook.has_steps else Proposal(blocked=waits)
 
 
 def _missing_conditions(
     spec: CephClusterSpec, zones: Zones, layout: Layout, cluster: Cluster | None
 ) -> Iterator[str]:
+    """Yield each unmet condition for stretch mode, worded to follow "when".
+
+    - `zones.seats`: the number of mons for each zone
+    - `zones.level`: the CRUSH bucket type of the zones, such as `datacenter`
+    - `zones.with_data`: the zones other than the tiebreaker's
+    """
     if cluster is None or cluster.pools is None:
         yield "the mons and OSDs run"
         return
@@ -80,14 +90,14 @@ def _missing_conditions(
     are_all_in_quorum = {mon.name for mon in layout.mons} == set(cluster.quorum_names)
     if not are_mons_in_their_zones or not are_all_in_quorum:
         yield f"the mons in quorum are in these zones: {', '.join(wanted_zones)}"
-    buckets = {above.get(zones.level, "") for above in cluster.crush_hosts.values()}
+    buckets = {ancestors.get(zones.level, "") for ancestors in cluster.crush_hosts.values()}
     if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
         where = f"{zones.level} {others[0]}" if others[0] else f"no {zones.level}"
         yield f"all OSDs are in the zones {' and '.join(zones.with_data)}; some are in {where}"
-    below = _level_in_zone(spec)
+    subdomain = _level_in_zone(spec)
     for zone in zones.with_data:
-        if len(_buckets_with_working_osds(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
-            yield f"zone {zone} has OSDs that are up for two replicas, each in another {below}"
+        if len(_buckets_with_working_osds(cluster, zones.level, zone, subdomain)) < COPIES_IN_ZONE:
+            yield f"zone {zone} has OSDs that are up for two replicas, each in another {subdomain}"
     yield from _unequal_weights(cluster, zones)
 
 
@@ -124,6 +134,7 @@ def _weights_in(cluster: Cluster, level: str, zone: str) -> dict[int, int]:
 def _weight_tolerance(cluster: Cluster) -> float:
     """Return how much the mons let the sites' weights differ, as a fraction of the lower one."""
     mons = releases.count_daemons_by_version(cluster, "mon")
+    # `UNEQUAL_SITES` has the Ceph versions that tolerate a difference at all.
     if any(mon not in known_versions.UNEQUAL_SITES for mon in mons):
         return 0.0
     values = {option.who: option.value for option in cluster.config if option.name == _TOLERANCE}
@@ -135,10 +146,12 @@ def _level_in_zone(spec: CephClusterSpec) -> str:
     return (stretch.sub_failure_domain if stretch else "") or "host"
 
 
-def _buckets_with_working_osds(cluster: Cluster, level: str, zone: str, below: str) -> set[str]:
+def _buckets_with_working_osds(
+    cluster: Cluster, level: str, zone: str, bucket_type: str
+) -> set[str]:
     """Return the CRUSH buckets in the zone that have a working OSD.
 
-    `below` is the type of these buckets, such as `host`.
+    `level` is the CRUSH type of the zone, and `bucket_type` that of these buckets, such as `host`.
     """
     osd_locations = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": str(osd.id)}
@@ -146,9 +159,9 @@ def _buckets_with_working_osds(cluster: Cluster, level: str, zone: str, below: s
         if osd.up and osd.in_
     )
     return {
-        place[below]
+        place[bucket_type]
         for place in osd_locations
-        if place.get(level) == crush_name(zone) and below in place
+        if place.get(level) == crush_name(zone) and bucket_type in place
     }
 
 

@@ -235,6 +235,7 @@ if TYPE_CHECKING:
 
 KIND = "CephObjectStoreUser"
 UNFINISHED = "unfinished"
+"""Stored in a record instead of the manifest's hash while the user's changes are incomplete."""
 _USER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     **arguments.ANY_STORE,
@@ -270,22 +271,24 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for words in object_users.commands(user, None)
         )
         return commands.result(list(new))
-    done: list[str] = []
+    command_log: list[str] = []
     failures: list[Failure] = []
     foreign: list[dict[str, str]] = []
     with external.connect(module.params) as client:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
-        pools[""] = 0  # external stores have no pool, so their markers use the id 0
+        pools[""] = 0  # external stores have no pool, so their records use the pool id 0
         for account in module.params["accounts"]:
-            if problems := list(_reconcile_account(module, client, account, pools, done)):
+            if problems := list(_reconcile_account(module, client, account, pools, command_log)):
                 failures += problems
                 foreign.append({"name": account["root_user"], "store": account["store"]})
         for user in wanted:
             try:
-                keyed = {**user, "keys": given_keys.read(user, module.params["secrets"])}
-                failures += _ensure_user(client, keyed, pools, done, check=module.check_mode)
+                user_with_keys = {**user, "keys": given_keys.read(user, module.params["secrets"])}
+                failures += _ensure_user(
+                    client, user_with_keys, pools, command_log, check=module.check_mode
+                )
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(
                     Failure(f"user {user['name']} of object store {user['store']}", error)
@@ -295,11 +298,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += [
             failure
             for user in module.params["removed"]
-            for failure in _remove_user(client, user, pools, done, check=module.check_mode)
+            for failure in _remove_user(client, user, pools, command_log, check=module.check_mode)
         ]
         for account in module.params["removed_accounts"]:
-            failures += _reconcile_account(module, client, {**account, "absent": True}, pools, done)
-    return commands.result_or_fail(module, done, failures, foreign=foreign)
+            failures += _reconcile_account(
+                module, client, {**account, "absent": True}, pools, command_log
+            )
+    return commands.result_or_fail(module, command_log, failures, foreign=foreign)
 
 
 def _reconcile_account(
@@ -362,12 +367,14 @@ def _ensure_user(
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
     if user["record"] and existing:
+        # `record.taken` means that somebody else created the user, and we adopted it.
         # A user that we created gets a key if it has none, unless the task gives its keys.
         may_generate_key = not record.taken and not user["keys"]
         pending += object_users.key_commands(name, existing) if may_generate_key else ()
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # mark the user as ours only after we have created it
+        # This is a tenant's new user, and the first pending command creates it.
         _run(user, [pending.pop(0)], command_log, check=check)
         record.write(UNFINISHED)
     _run(user, pending, command_log, check=check)
@@ -380,34 +387,40 @@ def _ensure_user(
         _mark_as_syncing(client, user, check=check)
 
 
-def _lacks_keys(user: Mapping[str, Any], present: Mapping[str, Any] | None) -> bool:
-    return bool(user["keys"]) and user["keys"] != given_keys.of_user(present or {})
+def _lacks_keys(user: Mapping[str, Any], existing: Mapping[str, Any] | None) -> bool:
+    return bool(user["keys"]) and user["keys"] != given_keys.of_user(existing or {})
 
 
 def _check_ownership(
     client: CephClient,
     record: made_objects.OwnerMark,
     user: Mapping[str, Any],
-    present: Mapping[str, Any] | None,
+    existing: Mapping[str, Any] | None,
     *,
     check: bool,
 ) -> None:
     """Check and mark the user's ownership. Raise ForeignError if it is somebody else's."""
-    if present and user["proof"]:
-        stored_hash = record.read().rpartition("-")[0]
+    if existing and user["proof"]:
+        stored_hash = record.read().rpartition("-")[0]  # the text is `HASH-POOL_ID`
         if stored_hash in ("", NEW_MARK):  # we never finished creating or adopting this user
-            tenant_users.check(user, present)
-    if not check:  # the tenant's entry is valid only together with the owner marker
+            tenant_users.check(user, existing)
+    # Store which tenant owns the user, in a second config-key entry. That entry is valid only
+    # together with the record.
+    if not check:
         tenant_users.note(client, user)
     differing = []
-    if present and not user["take_over"]:
-        differing = object_users.differences(user, present)
-        differing += ["other keys"] if _lacks_keys(user, present) else []
-    record.claim(exists=present is not None, differences=differing)
+    if existing and not user["take_over"]:
+        differing = object_users.differences(user, existing)
+        differing += ["other keys"] if _lacks_keys(user, existing) else []
+    record.claim(exists=existing is not None, differences=differing)
 
 
 def _mark_as_syncing(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
-    """Store that a user is still syncing to this zone, so that later runs do not call it lost."""
+    """Store the time of a change that was sent to a master zone elsewhere.
+
+    The user or account reaches this zone only after a sync. Until then, later runs must not report
+    it as lost.
+    """
     if not check and user_commands.goes_to_master(entry):
         now = str(int(time.time()))
         made_objects.write_record(client, object_users.SENT_TO_MASTER, entry["store"], now)
@@ -437,15 +450,15 @@ def _remove_user(
             _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
-            tenant_users.note(client, user)
+            tenant_users.note(client, user)  # `user` has no tenant here, so this deletes that entry
     except ANY_ERROR as error:
         yield Failure(f"user {name} of object store {store}", error)
 
 
 def _buckets(user: Mapping[str, Any]) -> list[str]:
     """List the first few buckets of a user. Older Ceph releases ignore the limit and list all."""
-    asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={user['name']}")
-    answer = user_commands.query(user, asked)
+    command = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={user['name']}")
+    answer = user_commands.query(user, command)
     listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
     return [str(bucket) for bucket in listed]
 

@@ -231,6 +231,7 @@ def send_batch(
     client: CephClient, command_by_pool: Mapping[str, commands.Command]
 ) -> dict[str, Exception]:
     """Send one Ceph command per pool, all at the same time. Return the errors by pool."""
+    # `rbd pool init` is no mon command, so it runs as a separate program.
     to_init = [
         pool for pool, command in command_by_pool.items() if command.prefix == pool_setup.INIT
     ]
@@ -264,13 +265,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         new = (command for pool in wanted for command in pool_setup.commands(pool, None, ()))
         return commands.result([command.shown for command in new])
-    done: list[str] = []
+    command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing, rules = observe(client)
-        owned = any(pool["owner"] for pool in wanted)
+        has_owned_pools = any(pool["owner"] for pool in wanted)
         # Config-key entries mark the pools whose creation an interrupted run has begun.
         creations_begun = (
-            client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
+            client.command("config-key dump", key=made_objects.NEW_POOL) if has_owned_pools else ()
         )
         pending: dict[str, list[commands.Command]] = {}
         failures: list[Failure] = []
@@ -284,12 +285,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         is_recording = bool(wanted) and module.params["record"] and not module.check_mode
         if is_recording:
             _record_earlier_values(client, wanted, existing)
+        # `shown` is a command's text in the log. A pool is finished if all its texts are logged.
         planned = {name: {command.shown for command in pending[name]} for name in pending}
-        failures += _add_crush_rules(client, pending, done, check=module.check_mode)
-        failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
-        failures += _send_commands(client, pending, done, check=module.check_mode)
+        failures += _add_crush_rules(client, pending, command_log, check=module.check_mode)
+        failures += _set_roots(
+            client, module.params["rule_roots"], command_log, check=module.check_mode
+        )
+        failures += _send_commands(client, pending, command_log, check=module.check_mode)
         if is_recording:
-            sent = set(done)
+            sent = set(command_log)
             finished = [pool for pool in wanted if planned[pool["name"]] <= sent]
             failures += _record_pools(client, finished)
         if not module.check_mode:
@@ -297,12 +301,14 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 client, set(module.params["emptied"]) & existing.keys()
             )
         failures += _remove_pools(
-            client, module.params["removed"], existing, done, check=module.check_mode
+            client, module.params["removed"], existing, command_log, check=module.check_mode
         )
         failed = {failure.object for failure in failures}
         deleted = [name for name in module.params["removed"] if f"pool {name}" not in failed]
-        failures += _set_rbd_statistics(client, wanted, deleted, done, check=module.check_mode)
-    return commands.result_or_fail(module, done, failures)
+        failures += _set_rbd_statistics(
+            client, wanted, deleted, command_log, check=module.check_mode
+        )
+    return commands.result_or_fail(module, command_log, failures)
 
 
 def _record_earlier_values(
@@ -310,6 +316,7 @@ def _record_earlier_values(
     wanted: Iterable[Mapping[str, Any]],
     existing_pools: Mapping[str, Mapping[str, Any]],
 ) -> None:
+    """Store the current values of the settings that are about to change, to restore them later."""
     stored = earlier_values.read(client)
     earlier_values.write(
         client, stored, pool_records.before_changes(stored, wanted, existing_pools)
@@ -317,7 +324,7 @@ def _record_earlier_values(
 
 
 def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[Failure]:
-    """Save the list of existing pools in the cluster. Yield a message if that fails."""
+    """Update the pools' records after the changes. Yield a failure if that is not possible."""
     try:
         stored, (existing_pools, __) = earlier_values.read(client), observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
@@ -341,15 +348,15 @@ def _add_crush_rules(
     If a rule cannot be added, yield the error and drop all commands of its pool. The pool is
     then not created.
     """
-    for pool, of_pool in pending_commands.items():
-        rules = [command for command in of_pool if command.prefix == pool_setup.TEXT_RULE]
+    for pool, pool_commands in pending_commands.items():
+        rules = [command for command in pool_commands if command.prefix == pool_setup.TEXT_RULE]
         try:
             for rule in rules:
                 program.require([crush_text.PROGRAM])
                 if not check:
                     crush_text.add_rule(client, **rule.arguments)
                 command_log.append(rule.shown)
-            pending_commands[pool] = [command for command in of_pool if command not in rules]
+            pending_commands[pool] = [command for command in pool_commands if command not in rules]
         except ANY_ERROR as error:
             pending_commands[pool] = []
             yield Failure(f"pool {pool}", error)
@@ -392,7 +399,9 @@ def _remove_pools(
 ) -> Iterator[Failure]:
     """Delete the named pools if they are empty. If a pool cannot be deleted, yield the reason."""
     for name in names:
-        used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name}
+        rules_of_other_pools = {
+            str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name
+        }
         try:
             contents = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
         except ANY_ERROR as error:
@@ -401,7 +410,11 @@ def _remove_pools(
         if contents:
             yield Failure(f"pool {name}", NotEmptyError(contents))
         else:
-            pending = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
+            pending = {
+                name: list(
+                    pool_removal.commands(name, existing_pools.get(name), rules_of_other_pools)
+                )
+            }
             yield from _send_commands(client, pending, command_log, check=check)
 
 
@@ -448,9 +461,9 @@ def _send_commands(
     failed: set[str] = set()
     for number in range(max(map(len, pending_commands.values()), default=0)):
         wave = {
-            pool: of_pool[number]
-            for pool, of_pool in pending_commands.items()
-            if number < len(of_pool) and pool not in failed
+            pool: pool_commands[number]
+            for pool, pool_commands in pending_commands.items()
+            if number < len(pool_commands) and pool not in failed
         }
         try:
             errors = {} if check else send_batch(client, wave)

@@ -80,11 +80,13 @@ class VisitorApi(Api):
         self.visit.config_maps.pop(name, None)
 
     def _own_selector(self, selector: str) -> str:
+        """Prefix the selector's labels as `_relabelled` does: `app=x` becomes `VISIT/app=x`."""
         return re.sub(
             rf"(^|,)({'|'.join(_SELECTOR_LABELS)})\b", rf"\1{self.visit.name}/\2", selector
         )
 
     def _relabelled(self, body: Object) -> Object:
+        """Prefix the selector labels with the visit's name, to hide the object from operators."""
         labels = {
             f"{self.visit.name}/{key}" if key in _SELECTOR_LABELS else key: value
             for key, value in body["metadata"]["labels"].items()

@@ -26,7 +26,11 @@ from orchestrator.stores.kubernetes.clusters import is_being_deleted, uid_of
 from orchestrator.stores.kubernetes.connection import Connection
 
 PAUSE_SECONDS = 20.0
-"""A deleted object store must leave the targets before its alert has waited for a minute."""
+"""The time between updates.
+
+It is short, because a deleted object store must be removed from Prometheus' probe targets before
+its alert has been pending for a minute.
+"""
 CEPH_RULES = Path("/etc/prometheus/ceph")
 """The folder of the package ceph-prometheus-alerts, in the operator's image."""
 
@@ -42,7 +46,11 @@ def read_ceph_groups(folder: Path) -> list[Raw]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AlertingLoop:
-    """Looks after all clusters. `_cleared` has the uids of those whose objects are deleted."""
+    """Updates the alert rules, probes and operation metrics of all clusters periodically.
+
+    `_cleared` has the uids of the clusters whose monitoring is off, and whose monitoring objects
+    (such as the PrometheusRule) we have already deleted.
+    """
 
     connection: Connection
     operator_namespace: str
@@ -53,7 +61,8 @@ class AlertingLoop:
         while not end.wait(PAUSE_SECONDS):
             for managed in clusters():
                 try:
-                    with suppress(SpecError):  # the pass reports it, and the objects stay
+                    # A reconcile pass reports an invalid spec. The monitoring objects stay.
+                    with suppress(SpecError):
                         self._update(managed)
                 except StoreError as error:
                     log.warning("alerts are outdated", cluster=str(managed.key), why=str(error))
@@ -61,11 +70,13 @@ class AlertingLoop:
                     log.exception("the update of alerts broke", cluster=str(managed.key))
 
     def _update(self, managed: ManagedCluster) -> None:
+        # `raw` is the CephCluster as the API server last sent it.
         raw = managed.source.latest
         if not raw or is_being_deleted(raw) or cluster_view(raw).skipped:
             return
         cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
         facts = managed.world.cache.facts.get(managed.key)
+        # Operations are unfinished work, such as a host's maintenance. None means unknown.
         if facts and (operations := alerts.open_operations(cluster.spec, facts)) is not None:
             self.metrics.set_operations(managed.key, operations)
         # `raw` is from before the last status was written, so it may lack a new cluster's fsid.
@@ -74,10 +85,11 @@ class AlertingLoop:
             self._update_objects(cluster, raw)
 
     def _update_objects(self, cluster: CephCluster, raw: Raw) -> None:
+        """Write the cluster's monitoring objects, or delete them once if monitoring is off."""
         alerting, monitoring = Alerting(self.connection, raw), cluster.spec.monitoring
         if monitoring.enabled and not monitoring.metrics_disabled:
             self._cleared.discard(uid_of(raw))
-            if alerting.is_served():
+            if alerting.is_served():  # the CRDs of the Prometheus operator are installed
                 operator_namespace = self.operator_namespace or cluster.key.namespace
                 alerting.ensure(cluster, operator_namespace, read_ceph_groups(CEPH_RULES))
         elif uid_of(raw) not in self._cleared:

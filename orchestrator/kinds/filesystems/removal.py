@@ -45,36 +45,42 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     asks_to_preserve = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     is_preserved = asks_to_preserve or not spec.data_pools
     storage = () if is_preserved else tuple(_storage_to_delete(child, facts, cluster))
+    # `known` looks up what exists in Ceph, according to the facts.
     existing = known.filesystems(cluster).get(name)
     if existing and existing.active:
+        # The role needs the mgr module `volumes` to list subvolumes, so it must not have failed.
         purpose = f"the search for subvolumes before filesystem {name} is deleted"
         if blockers := failed_modules.blocking_reasons(facts, "volumes", purpose):
             return ObjectPlan(blocked=blockers)
     if facts.platform.deletes_like_rook and existing and not planning.is_managed(existing, cluster):
         return _leave_in_ceph(existing, facts, cluster)
-    entry: dict[str, Any] = {
+    role_input: dict[str, Any] = {
+        # With an empty name, the role removes only the MDS daemons.
         "name": name if storage or existing else "",
         "preserve": is_preserved,
         "pools": [subject.name for subject in storage if subject.noun is Noun.POOL],
+        # If we have set up mirroring (`record` has its settings), the role turns it off first.
         **({"mirrored": True} if storage and mirroring.target_of(child).record(facts) else {}),
         **_mds_leftovers(name, facts, cluster),
     }
-    entities = (*entry["users"], *(option["section"] for option in entry["settings"]))
-    daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in entry["mds"])
+    entities = (*role_input["users"], *(option["section"] for option in role_input["settings"]))
+    # The plan shows each MDS user and config section as a generic `Noun.PART`.
+    daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in role_input["mds"])
     subjects = (*storage, *daemons, *(Subject(Noun.PART, entity) for entity in entities))
     changes = tuple(
         Change(action=Action.REMOVE, subject=subject, reason=_reason(subject, child, cluster))
         for subject in dict.fromkeys(subjects)
     )
     mds_hosts: dict[HostName, dict[str, Any]] = {}  # the role runs there, without extra variables
-    if changes and not facts.platform.places_daemons:
+    if changes and not facts.platform.places_daemons:  # outside Kubernetes
         for host, daemon in facts.daemons(DaemonType.MDS):
             if mds.belongs_to_filesystem(name, daemon.id):
                 mds_hosts[host.name] = {}
     return ObjectPlan(
         changes=changes,
+        # The role checks the filesystem first. If that check fails, it explains skipped changes.
         checked=mirroring.target_of(child).subject.lineage,
-        roles={ROLE: {VARIABLE: [entry]}} if changes else {},
+        roles={ROLE: {VARIABLE: [role_input]}} if changes else {},
         hosts=mds_hosts,
     )
 
@@ -86,7 +92,7 @@ def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> Ob
     the resource.
     """
     name = filesystem.name
-    if cluster.made is None:
+    if cluster.made is None:  # our markers of the resources that we created could not be read
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if filesystem.ranks and not filesystem.active and _mds_leftovers(name, facts, cluster)["mds"]:
         text = f"filesystem {name} has no active MDS, which could tell whether it has subvolumes"
@@ -114,6 +120,7 @@ def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
         created = owners.created_pools(planning.KIND, name, facts.cluster)
         if planning.was_created_by_others(name, facts.cluster):
             continue
+        # The spec is only used to plan a removal, so the replica and MDS counts are placeholders.
         copies = Replicated(size=1)
         pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in created)
         spec = FilesystemSpec(
@@ -178,7 +185,7 @@ def _pools(filesystem: Filesystem | None) -> tuple[str, ...]:
 
 def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
     """Return the MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
-    prefix = DaemonType.MDS.about.entity("")
+    prefix = DaemonType.MDS.about.entity("")  # "mds."
     ids = [
         {"id": daemon.id}
         for _, daemon in facts.daemons(DaemonType.MDS)

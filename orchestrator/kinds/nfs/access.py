@@ -12,6 +12,11 @@ from orchestrator.shared.ips import bracket_ipv6
 
 
 def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
+    """Return the address and port of a running NFS server, with an example of a mount command.
+
+    An annotation of the CephNFS may ask for a virtual IP address. If the host of a running server
+    holds that address now, it is returned. Otherwise the first running server's host is used.
+    """
     serving = [
         (host, daemon)
         for host, daemon in servers.existing(child.key.name, facts).values()
@@ -19,10 +24,12 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
     ]
     if not serving:
         return Access(problem="none of its servers runs; `orchestrator run` starts them")
-    virtual = addon_requests.address(child.annotations)
-    with_virtual = [placed for placed in serving if addon_requests.holds(placed[0], virtual)]
-    host, daemon = (with_virtual or serving)[0]
-    server = virtual if with_virtual else addresses.of_host(host)
+    virtual_ip = addon_requests.address(child.annotations)
+    on_virtual_ip_host = [
+        placed for placed in serving if addon_requests.holds(placed[0], virtual_ip)
+    ]
+    host, daemon = (on_virtual_ip_host or serving)[0]
+    server = virtual_ip if on_virtual_ip_host else addresses.of_host(host)
     port = ports.served_port(host, daemon, child.spec.server.port)
     source = bracket_ipv6(server)
     example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"

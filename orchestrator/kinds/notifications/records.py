@@ -68,6 +68,7 @@ class NotificationRecord:
 
 
 def are_unknown(facts: Facts) -> bool:
+    """Return whether our config-key entries (`made`) or the list of pools could not be read."""
     return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
 
 
@@ -91,6 +92,11 @@ def _by_resource(kind: str, facts: Facts) -> Mapping[tuple[str, str], Sequence[N
 
 
 def read(kind: str, facts: Facts) -> Iterator[NotificationRecord]:
+    """Yield the entries of one kind, `TOPIC` or `NOTIFICATION`.
+
+    An entry's name is `STORE/NAMESPACE/NAME`, followed by `/TOPIC/BUCKET` for a notification. Its
+    text is the hash of the settings, optionally followed by `:ZONEGROUP`.
+    """
     for name, text, taken in sites.records_in_stores(kind, facts.cluster):
         settings, _, zonegroup = text.partition(":")
         parts = dict(zip(_NAME_PARTS, name.split("/"), strict=False))

@@ -113,6 +113,10 @@ def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, 
 
 
 def _schema(kind: Kind) -> dict[str, Any]:
+    """Return the OpenAPI schema of a kind, without the descriptions of fields and CEL rules.
+
+    `kind.opened` and `kind.opened_status` list the paths at which unknown fields are preserved.
+    """
     properties: dict[str, Any] = {
         "apiVersion": {"type": "string"},
         "kind": {"type": "string"},

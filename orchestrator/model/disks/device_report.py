@@ -15,15 +15,18 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 
 MOST = 500
+"""The status lists at most this many devices in total, and `MOST_OF_A_HOST` for each host."""
 MOST_OF_A_HOST = 32
 VOLUMES = frozenset({"lvm", "crypt"})
 DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
+"""The values of `Decision.code` for a device that is used for the databases of OSDs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
     """Everything that `orchestrator devices` shows.
 
+    - `devices`: for each device, whether it has an OSD, is selected or is skipped, and why
     - `aside`: a message for each host whose facts are missing
     - `unmatched`: a message for each name in the manifest that matches no host or device
     """
@@ -61,11 +64,13 @@ def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...
     For example, the entry for /dev/sdb already shows osd.3. Then the list leaves out the
     LVM volume of osd.3 on that disk.
     """
-    known = {(decision.host, decision.disk.name): decision for decision in decisions}
+    decision_by_device = {(decision.host, decision.disk.name): decision for decision in decisions}
     return tuple(
         decision
         for decision in decisions
-        if not _is_shown_by_parent(decision, known.get((decision.host, decision.disk.parent)))
+        if not _is_shown_by_parent(
+            decision, decision_by_device.get((decision.host, decision.disk.parent))
+        )
     )
 
 
@@ -73,6 +78,7 @@ def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
     """Return whether the parent device's entry already says everything about this volume."""
     if parent is None or volume.disk.type not in VOLUMES:
         return False
+    # `asked_by` is the field of the manifest that asks for the device, if any.
     if volume.asked_by and not parent.asked_by:  # the manifest names the volume itself
         return False
     if volume.osds:
@@ -88,7 +94,7 @@ def device_entry(decision: Decision) -> dict[str, Any]:
         "path": decision.disk.path,
         "size": decision.disk.size,
         "model": decision.disk.model,
-        "state": decision.standing,
+        "state": decision.standing,  # such as "osd.3", "selected" or "skipped"
         "code": decision.code,
         "reason": decision.reason,
     }
@@ -131,6 +137,7 @@ def _rank(decision: Decision) -> int:
     """
     if decision.state is State.SELECTED:
         return 0
+    # The manifest seems to select the device (`missed`), or asks for the impossible (`mistaken`).
     if decision.missed or decision.mistaken:
         return 1
     return 2 if decision.state is State.OSD else 3

@@ -13,7 +13,10 @@ _FIRST_EPOCH_WITH_OSDS = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScannedStore:
-    """A mon's store. `version` is its last Paxos version, and `epoch` its newest OSD map epoch."""
+    """A mon's store, as the scan of one host reports it. `name` is the mon's name.
+
+    `version` is its last Paxos version, and `epoch` its newest OSD map epoch.
+    """
 
     name: str
     version: int = 0
@@ -25,8 +28,10 @@ class ScannedStore:
 class MonStore:
     """The store of one mon, on a host or a node.
 
-    - `epoch`, `members`: the epoch and the mons of its monmap; in Kubernetes with address and port
+    - `epoch`: the epoch of its monmap
+    - `members`: the mons in its monmap; in Kubernetes, each has its address and port
     - `commits`: the last version of Paxos that it has
+    - `osd_epoch`: the epoch of its newest OSD map
     - `answers`: whether its mon runs, and the mons of its monmap have a quorum
     - `has_moved`: its host has another address now
     """
@@ -55,6 +60,7 @@ class ScannedOsd:
     """An OSD that was found on a host. `epoch` is that of its newest OSD map.
 
     `locked` means that it is encrypted, and that none of the available passphrases opens it.
+    `on_claim` means that it is on a PersistentVolumeClaim.
     """
 
     id: int
@@ -90,8 +96,9 @@ class RecoveryInputs:
 
     - `lost`: names of mons, OSDs and hosts that will not come back
     - `backup_made`: the time of the backup, if there is one
-    - `backup_epochs`: those of its monmap and its OSD map
-    - `caps`, `several_ranks`: the manifest's users, and its filesystems with several active MDS
+    - `backup_epochs`: the epochs of the backup's monmap and OSD map
+    - `caps`: the caps of each Ceph user in the manifest
+    - `several_ranks`: the manifest's filesystems that have several active MDS
     """
 
     lost: Collection[str] = ()
@@ -104,16 +111,16 @@ class RecoveryInputs:
 class StepKind(StrEnum):
     """The scan of the hosts, and the steps of the module `ceph_recovery`."""
 
-    LOOK = "look"
-    ASIDE = "aside"
-    STOP = "stop"
-    EXPORT = "export"
-    REDUCE = "reduce"
-    REBUILD = "rebuild"
-    NETWORKS = "networks"
-    START = "start"
-    SERVE = "serve"
-    END = "end"
+    LOOK = "look"  # scan the hosts
+    ASIDE = "aside"  # stop mons, and rename their folders
+    STOP = "stop"  # stop the other daemons, and write the mon's addresses into ceph.conf
+    EXPORT = "export"  # write the maps that an OSD has to a file
+    REDUCE = "reduce"  # make one mon the only member of its monmap, and start it
+    REBUILD = "rebuild"  # build a mon's store from the exported maps, and start the mon
+    NETWORKS = "networks"  # correct the network options in the mons' store
+    START = "start"  # start the enabled daemons
+    SERVE = "serve"  # wait for active placement groups
+    END = "end"  # mark the recovery as finished
 
 
 @dataclass(frozen=True, slots=True)

@@ -60,9 +60,12 @@ from orchestrator.planning.users import caps, csi_users
 from orchestrator.shared import redact
 
 Key = tuple[str, str]
+"""An option's section and name, such as `("global", "mon_allow_pool_delete")`."""
 Current = Mapping[Key, str]
+"""The values that are in the config database now."""
 
 NOWHERE: mgr_ports.Places = MappingProxyType({})
+"""An empty mapping of mgr ids to their hosts."""
 
 NEW_CLUSTER: Mapping[str, str] = {
     "mon_allow_pool_delete": "true",
@@ -85,18 +88,20 @@ def settings_from_spec(
     spec: CephClusterSpec,
     mons: Sequence[PlacedMon] = (),
     mgrs: mgr_ports.Places = NOWHERE,
-    lacked: Collection[str] = (),
+    unsupported_options: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
     """Return the Ceph options that the manifest asks for, sorted by section and name.
 
     Some options are written in `cephConfig`. Others are derived from fields such as
     `spec.network`. In a conflict, `cephConfig` wins.
 
-    `lacked` lists the options that need a newer Ceph version on the mons. These options are
+    `unsupported_options` lists the options that need a newer Ceph version on the mons. They are
     not derived from `spec.network`. The user can still set them in `cephConfig`.
     """
     derived = network_options.settings(spec, mons).items()
-    values: dict[Key, str] = {key: value for key, value in derived if key[1] not in lacked}
+    values: dict[Key, str] = {
+        key: value for key, value in derived if key[1] not in unsupported_options
+    }
     values |= host_services.crash_retention_options(spec)
     values |= module_options.options_from_spec(spec) | mgr_ports.port_options(spec, mgrs)
     for section, options in spec.ceph_config.items():
@@ -155,7 +160,9 @@ def _key(setting: ConfigSetting | ConfigOption) -> Key:
 def steps(context: Context) -> Iterator[ConfigStep]:
     """Yield one step that corrects all settings in the mons.
 
-    There is no step if nothing differs.
+    Besides options, the step corrects health mutes, full ratios, `require-osd-release`, the flag
+    `noautoscale`, the device classes and weights of OSDs, and the caps of Ceph users. There is no
+    step if nothing differs, or if Ceph did not answer the query for its options.
     """
     cluster = context.view.cluster
     if cluster and "config" in cluster.unanswered:
@@ -164,23 +171,26 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     current = _current_values(cluster)
     differing = tuple(_differing_settings(context, current, owned))
     conf_overrides = overruled.find_overrides(context, differing)
+    # "Released" options and ratios are those that we stop managing.
     dropped, released = _dropped_options(context, current, owned)
     restored = tuple(_settings_to_restore(dropped, owned))
     removed = tuple(
         option for option in dropped if _key(option) not in {_key(setting) for setting in restored}
     )
     # For a new cluster, the step that creates the mons also mutes the health warnings.
-    expected = csi_users.warnings_to_mute(context.spec, context.view)
-    muting = mutes.plan_mutes(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
+    expected_warnings = csi_users.warnings_to_mute(context.spec, context.view)
+    muting = (
+        mutes.plan_mutes(context.spec, cluster, expected_warnings) if cluster else mutes.NO_MUTES
+    )
     collects_crashes = not context.spec.crash_collector.disable
-    repaired = tuple(caps.plan_repairs(context.view, crashes=collects_crashes))
+    caps_repairs = tuple(caps.plan_repairs(context.view, crashes=collects_crashes))
     changed = {setting.name for setting in differing} | {option.name for option in dropped}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
     dropped_ratios = full_ratios.dropped(context.spec, cluster)
     required_release = "" if context.view.upgrade else osd_release.release_to_require(cluster)
     autoscaler_resumption = tuple(autoscaler.release_changes(context.view))
-    updates = osd_updates.Updates(context=context)
+    class_and_weight_updates = osd_updates.Updates(context=context)
     changes = (
         *(_set(setting, current, conf_overrides) for setting in differing),
         *(_restore_change(setting, current) for setting in restored),
@@ -191,8 +201,8 @@ def steps(context: Context) -> Iterator[ConfigStep]:
         *full_ratios.changes(ratios, cluster, dropped_ratios),
         *osd_release.changes(required_release, cluster),
         *autoscaler_resumption,
-        *updates.changes,
-        *(change for change, _ in repaired),
+        *class_and_weight_updates.changes,
+        *(change for change, _ in caps_repairs),
     )
     if changes:
         yield ConfigStep(
@@ -211,9 +221,9 @@ def steps(context: Context) -> Iterator[ConfigStep]:
             released_ratios=full_ratios.released(dropped_ratios, ratios),
             osd_release=required_release,
             autoscaler="released" if autoscaler_resumption else "",
-            device_classes=updates.classes,
-            weights=updates.weights,
-            users=tuple(user for _, user in repaired),
+            device_classes=class_and_weight_updates.classes,
+            weights=class_and_weight_updates.weights,
+            users=tuple(user for _, user in caps_repairs),
         )
 
 
@@ -225,6 +235,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     - The full ratios are in the wrong order.
     """
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
+    # These report running daemons that take another value from ceph.conf (the source "file").
     yield from moved_options.unapplied_reasons(context, "file")
     yield from secrets.resolve_options(context).reasons(context.view)
     yield from full_ratios.blocking_reasons(context.spec, context.view.cluster)
@@ -252,7 +263,8 @@ def _differing_settings(
     """Yield the required options whose value in the config database is missing or wrong.
 
     Options that mClock would remove again are skipped. So are, in an adopted cluster, options that
-    only repeat Ceph's defaults or would needlessly change the clients.
+    only repeat Ceph's defaults or would needlessly change the clients. `as_found` knows how the
+    cluster was when we adopted it.
     """
     required = _required_settings(context)
     removed_by_mclock = mclock.settings_removed_by_osds(required, context.view, current)
@@ -329,6 +341,7 @@ def _current_values(cluster: Cluster | None) -> Current:
     """
     if cluster is None:
         return {}
+    # The options that the throttle has overridden: `SECTION/NAME` and the value to restore.
     throttle_options = pace.record(cluster).options
     values = {(entry.who, entry.name): entry.value for entry in cluster.config}
     for who, options in cluster.owned.settings.items():
@@ -419,6 +432,7 @@ def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
 
 
 def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Change:
+    """Return the plan entry that sets an option. `files` has the overrides found in ceph.conf."""
     before = current.get(_key(setting))
     was = "nothing" if before is None else option_values.display_value(setting.name, before)
     if setting.secret and before is not None:

@@ -35,7 +35,11 @@ def crush_name(text: str) -> str:
 
 @dataclass(frozen=True, kw_only=True)
 class Buckets:
-    """Finds the bucket in the CRUSH map for each host of the inventory."""
+    """Finds the bucket in the CRUSH map for each host of the inventory.
+
+    `host.platform.has_inventory` is false in Kubernetes. There, a bucket is always named after its
+    node, so hosts are matched only by name.
+    """
 
     facts: Facts
 
@@ -84,16 +88,19 @@ class Buckets:
         started yet. Such an OSD is still in the bucket of its old host.
         """
         own_names = {name.lower() for name in _possible_bucket_names(host)}
-        stopped_osd_buckets = self._disk_bucket_counts[host.name] - self._running[host.name]
+        stopped_osd_buckets = (
+            self._disk_bucket_counts[host.name] - self._running_bucket_counts[host.name]
+        )
         settled = {
             name
             for name in stopped_osd_buckets
             if self._owners.get(name, host.name) == host.name or name.lower() in own_names
         }
-        return frozenset(settled | self._running[host.name].keys())
+        return frozenset(settled | self._running_bucket_counts[host.name].keys())
 
     def osds(self, host: Host) -> Mapping[OsdId, str]:
         """Return the OSDs whose disks are in this host, each with its bucket."""
+        # An OSD is found by the BlueStore label on a disk, or by the tags of a logical volume.
         labels: list[OsdLabel | LvmOsd] = [disk.osd for disk in host.devices if disk.osd]
         uuids = {label.id: label.uuid for label in (*labels, *host.osds_lvm)}
         return {
@@ -125,35 +132,39 @@ class Buckets:
         and last by name.
         """
         owners: dict[str, HostName] = {}
-        free = {host.name: host for host in self.facts.hosts.values()}
+        unmatched_hosts = {host.name: host for host in self.facts.hosts.values()}
         for match in (self._match_by_osds, self._match_by_disks, self._match_by_name):
-            for name, bucket in match(free):
-                if name in free and bucket not in owners:
+            for name, bucket in match(unmatched_hosts):
+                if name in unmatched_hosts and bucket not in owners:
                     owners[bucket] = name
-                    del free[name]
+                    del unmatched_hosts[name]
         return {name: bucket for bucket, name in owners.items()}
 
-    def _match_by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Return a (host, bucket) pair for each bucket that has a running OSD of a host in `free`.
+    def _match_by_osds(
+        self, unmatched_hosts: Mapping[HostName, Host]
+    ) -> list[tuple[HostName, str]]:
+        """Return a (host, bucket) pair for each bucket with a running OSD of one of these hosts.
 
         Buckets that are named after their host come first, and then those with more of its OSDs.
         """
         matches = [
             (bucket not in _possible_bucket_names(host), -count, name, bucket)
-            for name, host in free.items()
-            for bucket, count in self._running[name].items()
+            for name, host in unmatched_hosts.items()
+            for bucket, count in self._running_bucket_counts[name].items()
             if bucket != NO_HOST and host.platform.has_inventory
         ]
         return [(name, bucket) for *_, name, bucket in sorted(matches, key=lambda match: match[:2])]
 
-    def _match_by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Find possible CRUSH buckets for the hosts in `free`, which have no bucket yet.
+    def _match_by_disks(
+        self, unmatched_hosts: Mapping[HostName, Host]
+    ) -> list[tuple[HostName, str]]:
+        """Find possible CRUSH buckets for the hosts that have no bucket yet.
 
         Return a (host, bucket) pair if the bucket contains an OSD from that host's disks. Skip
         a bucket that is named after another host, because the disk may have come from there.
         """
         matches = []
-        for name, host in free.items():
+        for name, host in unmatched_hosts.items():
             if not host.platform.has_inventory:
                 continue
             named_and_largest_first = sorted(
@@ -165,9 +176,13 @@ class Buckets:
                     matches.append((name, bucket))
         return matches
 
-    def _match_by_name(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+    def _match_by_name(
+        self, unmatched_hosts: Mapping[HostName, Host]
+    ) -> list[tuple[HostName, str]]:
         return [
-            (name, bucket) for bucket, name in self._host_by_bucket_name.items() if name in free
+            (name, bucket)
+            for bucket, name in self._host_by_bucket_name.items()
+            if name in unmatched_hosts
         ]
 
     @cached_property
@@ -200,13 +215,15 @@ class Buckets:
         cluster = self.facts.cluster
         if cluster is None or "osds" in cluster.unanswered:
             return {}
+        # `osd.host` is the OSD's host bucket. An OSD without one counts only if it is up, and
+        # only if the CRUSH map lists any hosts. Its bucket is then NO_HOST.
         has_crush_map = bool(cluster.crush_hosts)
         return {
             osd.uuid: osd.host for osd in cluster.osds if osd.host or (has_crush_map and osd.up)
         }
 
     @cached_property
-    def _running(self) -> Mapping[HostName, Counter[str]]:
+    def _running_bucket_counts(self) -> Mapping[HostName, Counter[str]]:
         """For each host, how many of its running OSDs are in each bucket."""
         return {
             host.name: Counter(self._buckets(set(_running_osd_uuids(host))))

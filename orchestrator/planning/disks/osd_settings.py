@@ -13,6 +13,7 @@ from orchestrator.model.spec import sizes
 from orchestrator.model.spec.storage import FILTERS, filter_key
 
 WHOLE = frozenset({"disk", "mpath", "ssd"})
+"""The device types that count as a whole disk for the filter `wholeDisks`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,8 +53,11 @@ class OsdSettings:
         return Mode.LVM if needs_lvm or disk.type == "lvm" else Mode.RAW
 
     def wanted(self, disk: Disk, metadata_path: str, wal_path: str = "") -> WantedDevice:
+        """Return the request to create OSDs with these settings on `disk`."""
         return WantedDevice(
             path=disk.stable_path,
+            # Without a /dev/disk/by-id path, the name may later belong to another disk. The
+            # size lets the module detect that; 0 turns the check off.
             size=0 if disk.by_id else disk.size,
             device_class=self.device_class,
             mode=self.mode(disk),
@@ -145,7 +149,10 @@ class DeviceFilters:
 
 
 def parse_device_filters(config: Mapping[str, str], use: str = "") -> DeviceFilters:
-    """Return the filters for data devices, or those for `use`: "metadata" or "wal" devices."""
+    """Return the filters for data devices.
+
+    If `use` is "metadata" or "wal", return the filters for those devices instead.
+    """
     given = {name: config.get(filter_key(use, name), "") for name in FILTERS}
     return DeviceFilters(
         size=given["size"],

@@ -12,9 +12,11 @@ from orchestrator.planning.upgrades.releases import Version, format_release, for
 
 
 def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
-    texts = [text for version in sorted(_versions(view)) for text in _of_version(spec, version)]
+    texts = [
+        text for version in sorted(_versions(view)) for text in _version_warnings(spec, version)
+    ]
     if view.upgrade:
-        texts += (*_of_jump(view.upgrade), *_of_gateways(view.upgrade))
+        texts += (*_jump_warnings(view.upgrade), *_gateway_warnings(view.upgrade))
     return (Reason(code="VersionNotAdvised", message=text) for text in texts)
 
 
@@ -27,12 +29,12 @@ def _versions(view: View) -> set[Version]:
 
 
 def faults(version: Version) -> Iterator[tuple[str, str]]:
-    """Yield the text of each fault that is known, and the first version without it."""
+    """Yield the description of each known bug in this version, and the version with the fix."""
     for fault in (fault for fault in known_versions.BAD_VERSIONS if version in fault):
         yield f"Ceph {format_version(version)} {fault.effect}", format_version(fault.fixed)
 
 
-def _of_version(spec: CephClusterSpec, version: Version) -> Iterator[str]:
+def _version_warnings(spec: CephClusterSpec, version: Version) -> Iterator[str]:
     name = f"Ceph {format_version(version)}"
     yield from (f"{text}; use {fixed} or later" for text, fixed in faults(version))
     if version[0] > known_versions.NEWEST and not spec.ceph_version.allow_unsupported:
@@ -42,7 +44,11 @@ def _of_version(spec: CephClusterSpec, version: Version) -> Iterator[str]:
         )
 
 
-def _of_gateways(upgrade: Upgrade) -> Iterator[str]:
+def _gateway_warnings(upgrade: Upgrade) -> Iterator[str]:
+    """Warn of known RGW bugs in the target version, while gateways are still to be upgraded.
+
+    `upgrade.parts` has the progress of each daemon type. `left` counts its old daemons.
+    """
     if any(part.type is DaemonType.RGW and part.left for part in upgrade.parts):
         for fault in known_versions.BAD_FOR_GATEWAYS:
             if releases.parse_version(upgrade.target) in fault:
@@ -50,7 +56,7 @@ def _of_gateways(upgrade: Upgrade) -> Iterator[str]:
                 yield f"Ceph {upgrade.target} {fault.effect}; use {fixed} or later"
 
 
-def _of_jump(upgrade: Upgrade) -> Iterator[str]:
+def _jump_warnings(upgrade: Upgrade) -> Iterator[str]:
     """Warn of a discouraged release jump, but only before any daemon has been upgraded."""
     source = min(host_target.versions(upgrade.sources), default=None)
     target = releases.parse_version(upgrade.target)

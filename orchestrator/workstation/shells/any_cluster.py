@@ -20,22 +20,24 @@ _SSH_FAILED = 255
 _SHOWN_LINES = 3
 
 
-def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords = NONE) -> str:
+def from_host(
+    login: dict[str, Any], ssh_arguments: Sequence[str], passwords: Passwords = NONE
+) -> str:
     """Query Ceph through a host, and return the output.
 
-    `login` has Ansible's connection variables, and `more` has further arguments for ssh.
+    `login` has Ansible's connection variables, and `ssh_arguments` has further arguments for ssh.
     """
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
     # find_ceph.sh looks for a working `ceph` command, and runs ask_ceph.sh (its $1) with it.
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
-    options = list(more)
+    options = list(ssh_arguments)
     if user:
         options += ["-l", user]
     if port:
         options += ["-p", str(port)]
     is_local = host == "localhost" and not (user or port)
-    if passwords != NONE:
-        variables = {**login, "ansible_ssh_common_args": shlex.join(more)}
+    if passwords != NONE:  # the user gave a password for SSH or for becoming root
+        variables = {**login, "ansible_ssh_common_args": shlex.join(ssh_arguments)}
         variables["ansible_connection"] = "local" if is_local else "ssh"
         process = _with_passwords(host, variables, passwords, script)
     elif is_local:
@@ -43,6 +45,7 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
     else:
         process = _over_ssh(host, options, script)
     if process.returncode == _SSH_FAILED:
+        # The user's argument may name a file or a host, so the message rules out both.
         unreachable = f"{host} is no file, and SSH does not reach it: {_stderr_tail(process)}"
         raise UnreachableError(str(failures.explained(process.stderr) or unreachable))
     if process.returncode:
@@ -59,6 +62,7 @@ def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.Comp
     if logins.host_key_checking(config) is False:
         options = [*options, "-oStrictHostKeyChecking=no"]
     with private.directory() as folder:
+        # Write our wrapper of ssh into the temporary folder. Ansible runs use it too.
         ssh = logins.install(folder, config, os.environ.get("PATH", os.defpath))
         command = [ssh.command, "-T", "-oConnectTimeout=10", *options, "--", host, "sh", "-s"]
         return _run(command, script, {**os.environ, **ssh.environment})
@@ -67,28 +71,31 @@ def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.Comp
 def _with_passwords(
     host: str, variables: Mapping[str, Any], passwords: Passwords, script: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run a script on a host, using Ansible for the password login. The host needs no Python."""
+    """Run a script on a host, using Ansible for the password login. The host needs no Python.
+
+    A playbook logs in and leaves the connection open. The script then runs over that connection.
+    """
     from orchestrator.ansible import launch, run  # noqa: PLC0415 - Ansible loads slowly
 
-    with connections.opened() as opened:
-        inventory = opened.folder / "inventory.json"
-        filled = {name: value for name, value in variables.items() if value}
-        inventory.write_text(json.dumps({"all": {"hosts": {"host": filled}}}))
+    with connections.opened() as ssh_connections:
+        inventory = ssh_connections.folder / "inventory.json"
+        non_empty_variables = {name: value for name, value in variables.items() if value}
+        inventory.write_text(json.dumps({"all": {"hosts": {"host": non_empty_variables}}}))
         runner = run.Runner(
             inventories=(inventory,),
-            artifacts=opened.folder / "runs",
+            artifacts=ssh_connections.folder / "runs",
             on_progress=lambda _progress: None,
             canceled=lambda: False,
             passwords=passwords,
         )
-        extra = {**opened.variables, "ceph_targets": "all", "connect_name": "host"}
+        extra = {**ssh_connections.variables, "ceph_targets": "all", "connect_name": "host"}
         outcome = runner.run(
             launch.PlaybookRequest(playbook=connections.PLAYBOOK, extra=extra, forks=1)
         )
         if outcome.failures:
             raise UnreachableError(f"{host}: {outcome.failures[0].message}")
         as_root = bool(passwords.become or passwords.become_file)
-        return _run(opened.command("host", ("sh", "-s"), as_root=as_root), script)
+        return _run(ssh_connections.command("host", ("sh", "-s"), as_root=as_root), script)
 
 
 def _why_no_answer(done: subprocess.CompletedProcess[str]) -> str:

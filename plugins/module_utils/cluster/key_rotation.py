@@ -7,7 +7,7 @@ Terms:
 - generation: the number of a rotation
 - group: a set of users, such as all OSDs
 
-Entries in the config-key store:
+Entries in the config-key store, which the module `intents` reads and writes:
 - `keys/osd/osd.3`: the progress of one user. During the rotation, its field `oldKey` has a
   digest of the old key. This digest shows later whether the key has changed.
 - `keys/osd`: written when all users of the group have new keys. The entries of the single
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 _TELL_SECONDS = 60.0
 _FIRST_RELEASE = 18
+"""The first Ceph release in which a running daemon can accept a new key."""
 
 
 def begin(client: CephClient, group: str, users: Sequence[str], generation: int) -> dict[str, str]:
@@ -45,6 +46,7 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
         if record.get("keyGeneration") != generation:
             record = {"keyGeneration": generation, "oldKey": owned.digest(key)}
             intents.put(client, name, record)
+        # If the active key has changed, an earlier run has committed the new key already.
         is_old = record.get("oldKey") == owned.digest(key)
         keys[user] = _pending_key(client, user) if is_old else key
     return keys
@@ -120,6 +122,7 @@ def rotate_client(client: CephClient, user: str, key_type: str) -> None:
 
     If `key_type` is "", the new key has the same type as the old key.
     """
+    # Releases with several key types use `auth rotate`. On the others, commit a pending key.
     if cephx_keys.accepted_types(_monmap(client)):
         wanted = key_type or cephx_keys.type_of(active_key(client, user))
         cephx_keys.with_retries(lambda: client.command("auth rotate", entity=user, key_type=wanted))
@@ -159,7 +162,8 @@ def active_key(client: CephClient, user: str) -> str:
 
 def _pending_key(client: CephClient, user: str) -> str:
     cephx_keys.with_retries(lambda: client.command("auth get-or-create-pending", entity=user))
-    key = client.command("auth get", entity=user)[0].get("pending_key")  # that answer can be empty
+    # Read the key separately, because the answer to the command above can be empty.
+    key = client.command("auth get", entity=user)[0].get("pending_key")
     if not key:
         raise CephError(errno.EAGAIN, f"{user} was changed at the same time; run again")
     return str(key)
@@ -167,7 +171,8 @@ def _pending_key(client: CephClient, user: str) -> str:
 
 def _send_key_to_daemon(daemon: str, key: str) -> None:
     if daemon.startswith("osd."):
-        _tell(daemon, "rotate-stored-key", key)  # the label, from which the OSD is activated
+        # Also update the key in the BlueStore label, from which the OSD is activated.
+        _tell(daemon, "rotate-stored-key", key)
     _tell(daemon, "rotate-key", key)
 
 

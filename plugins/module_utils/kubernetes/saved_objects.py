@@ -20,22 +20,25 @@ _CONFIG_MAP_PREFIXES = (MON_ENDPOINTS, CONFIG_OVERRIDE, "rook-ceph-osd-env-overr
 
 
 def read(api: Api) -> tuple[list[Object], list[str]]:
-    """Return the objects, and the uuids of the OSDs on PVCs whose key Secrets are included."""
+    """Return the objects, and the uuids of the OSDs on PVCs whose key Secrets are included.
+
+    The PVCs of OSDs are found by `volume_claims.SET`, Rook's label for their device set.
+    """
     secrets = [secret for secret in api.list("Secret") if _is_of_ceph(secret)]
-    maps = api.list("ConfigMap", "app notin (ceph-orchestrator-devices,rook-discover)")
-    claims = api.list(volume_claims.KIND, volume_claims.SET)
+    config_maps = api.list("ConfigMap", "app notin (ceph-orchestrator-devices,rook-discover)")
+    osd_claims = api.list(volume_claims.KIND, volume_claims.SET)
     by_kind = {
         "Secret": secrets,
-        "ConfigMap": [body for body in maps if _name(body).startswith(_CONFIG_MAP_PREFIXES)],
+        "ConfigMap": [body for body in config_maps if _name(body).startswith(_CONFIG_MAP_PREFIXES)],
         "Service": api.list("Service", _MON_SELECTOR),
-        volume_claims.KIND: [*api.list(volume_claims.KIND, _MON_SELECTOR), *claims],
+        volume_claims.KIND: [*api.list(volume_claims.KIND, _MON_SELECTOR), *osd_claims],
     }
     non_empty_secrets = {_name(secret) for secret in secrets if secret.get("data")}
     return (
         [_portable(kind, body) for kind, bodies in by_kind.items() for body in bodies],
         [
             _uuid(claim)
-            for claim in claims
+            for claim in osd_claims
             if osd_encryption.secret_name(_name(claim)) in non_empty_secrets
         ],
     )
@@ -51,12 +54,16 @@ def _is_of_ceph(secret: Object) -> bool:
 
 
 def _uuid(claim: Object) -> str:
-    described = (claim["metadata"].get("annotations") or {}).get(volume_claims.OSD) or "{}"
-    return str(json.loads(described).get("uuid") or claim["metadata"]["uid"])
+    """Return the OSD's uuid from our annotation on its PVC, or else the PVC's own uid."""
+    osd_json = (claim["metadata"].get("annotations") or {}).get(volume_claims.OSD) or "{}"
+    return str(json.loads(osd_json).get("uuid") or claim["metadata"]["uid"])
 
 
 def _portable(kind: str, body: Object) -> Object:
-    """Return the object without fields specific to this Kubernetes, such as a PVC's binding."""
+    """Return the object without fields specific to this Kubernetes, such as a PVC's binding.
+
+    Our own `last-applied` annotation (`cluster.APPLIED`) is dropped too.
+    """
     live = body["metadata"]
     metadata = {key: live[key] for key in ("name", "namespace", "labels") if key in live}
     metadata["annotations"] = {

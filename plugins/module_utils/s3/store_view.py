@@ -39,7 +39,12 @@ _NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names
 
 @dataclass
 class _ManagedNames:
-    """The names of the users, buckets etc. that we manage in one store."""
+    """The names of the users, buckets etc. that we manage in one store.
+
+    - `awaits_sync`: a user was recently changed in the master zone, and may not have arrived here
+    - `names`: the names by kind: `users`, `accounts`, `buckets` and `topics`
+    - `claims`: each ObjectBucketClaim's "binding", the JSON entry with its store, user and bucket
+    """
 
     zone: str = ""
     awaits_sync: bool = False
@@ -59,6 +64,7 @@ def query(
 
     `answers` has the results of earlier Ceph queries, and `made` the config-key entries of the
     resources that we manage. `claimed` has the store, bucket and user of further bucket claims.
+    With `thorough`, all entries are read instead of a sample.
     """
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
@@ -66,7 +72,7 @@ def query(
         unavailable = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
     except (AttributeError, KeyError, TypeError):
         return {"error": "the mons did not answer"}
-    if zone_reader.ROOT[0] not in pools:
+    if zone_reader.ROOT[0] not in pools:  # without the pool .rgw.root, there is no object store
         return {"names": []}
     # A read from an inactive placement group hangs, and must not delay the repair of its OSDs.
     if thorough:
@@ -108,7 +114,15 @@ def _by_store(
 def _add_record(stores: Mapping[str, _ManagedNames], key: str, text: str) -> None:
     """Add the user, account, topic or bucket that one config-key entry names to its store.
 
-    The key is `KIND/STORE/...`. Most values are words joined by slashes, and then `-POOL_ID`.
+    The key is `KIND/STORE/PATH`. Most values are words joined by slashes, and then `-POOL_ID`.
+
+    - ZoneStore: the words are `REALM/ZONEGROUP/ZONE`
+    - SentToMaster: the value is the time of our last change to a user, in seconds since the epoch
+    - CephObjectStoreUser: the path is the user's name
+    - CephObjectStoreAccount: the words are `HASH/ACCOUNT_ID/ROOT_USER`
+    - CephBucketTopic: the path is `NAMESPACE/TOPIC`
+    - CephBucketNotification: the path is `NAMESPACE/NAME/TOPIC/BUCKET`
+    - ObjectBucketClaim: the key has no store, but is `KIND/NAMESPACE/NAME`; the value is JSON
     """
     kind, store, *path = key.split("/")
     words = text.rpartition("-")[0].split("/")
@@ -134,6 +148,10 @@ def _add_record(stores: Mapping[str, _ManagedNames], key: str, text: str) -> Non
 
 
 def _read(stores: Mapping[str, _ManagedNames], connection: object, *, thorough: bool) -> Raw:
+    """Read the names of realms, zone groups and zones, each zone's layout, and each store.
+
+    The names come from the objects in the pool .rgw.root, such as `zone_names.ZONE`.
+    """
     pools = zone_reader.Pools(connection)
     in_root = [name.partition(".") for name in pools.names(zone_reader.ROOT)]
     layouts = {}
@@ -207,6 +225,9 @@ def _without_keys(user: Raw) -> Raw:
 
 
 def _is_revoked(binding: Raw, user: Raw) -> bool:
-    """Return whether the S3 keys that were given to the claim's applications no longer work."""
+    """Return whether the S3 keys that were given to the claim's applications no longer work.
+
+    `binding["file"]` is the digest of the claim's environment file, which contains these keys.
+    """
     valid = {bucket_files.digest(binding, *pair) for pair in user["keys"].items()}
     return binding.get("file") not in valid

@@ -1,7 +1,8 @@
-"""Asks for the daemons that a plan stops whether their next pods will start.
+"""Checks whether the daemons that a plan would stop could start again in new pods.
 
-The plan does not have the new pod template, so the present one stands in for it, as far as the
-edited settings allow. The modules ask again with the real template, right before they act.
+At planning time the new pod template does not exist yet, so the check uses the current template.
+It skips what an edited setting could change. The Ansible modules repeat the check with the real
+template, right before they act.
 """
 
 from __future__ import annotations
@@ -18,12 +19,13 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _IMAGE = "image.0"
+"""The name under which a change of the Ceph image appears among a daemon's edited settings."""
 _SCHEDULING_WORDS = ("placement", "priority", "requests", "limits", "network", "port", "shared")
 """Parts of the names of the settings that decide where a pod may run."""
 
 
 def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the obstacle of each daemon that has one, under the key `obstacles`.
+    """Return why each daemon's next pod could not start, if so, under the key `obstacles`.
 
     `parameters["daemons"]` maps names such as `mon.a` to the names of their edited settings.
     """
@@ -32,12 +34,13 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
     next_pods, obstacles = NextPods(api), {}
     for daemon, edited in parameters["daemons"].items():
         if _may_change_scheduling(edited):
-            continue  # the edit may be the remedy
+            continue  # the edit may fix what keeps the current template from being scheduled
         kind, __, daemon_id = daemon.partition(".")
         live = api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id))
         if live is None:
             continue
         template = _with_image(live, cluster.image) if _IMAGE in edited else None
+        # Other edits may change what the pod refers to, so then check only its scheduling.
         has_other_edits = bool({*edited} - {_IMAGE})
         if obstacle := next_pods.obstacle(live, template, only_scheduling=has_other_edits):
             obstacles[daemon] = obstacle._asdict()

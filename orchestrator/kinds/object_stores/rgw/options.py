@@ -51,9 +51,10 @@ def given_options(spec: ObjectStoreSpec) -> dict[str, str]:
 
 
 def _plain_config(spec: ObjectStoreSpec) -> dict[str, str]:
-    secret = set(map(with_underscores, spec.gateway.rgw_config_from_secret))
+    """Return the options in `rgwConfig`, except those that `rgwConfigFromSecret` also sets."""
+    names_from_secrets = set(map(with_underscores, spec.gateway.rgw_config_from_secret))
     given = _normalize_names(spec.gateway.rgw_config)
-    return {name: value for name, value in given.items() if name not in secret}
+    return {name: value for name, value in given.items() if name not in names_from_secrets}
 
 
 def secret_options(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
@@ -69,9 +70,9 @@ def secret_options(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
 
 def keystone_options(spec: ObjectStoreSpec) -> dict[str, str]:
     keystone, s3 = spec.auth.keystone, spec.protocols.s3
-    given: dict[str, object] = {"rgw_s3_auth_use_keystone": s3 and s3.auth_use_keystone}
+    options: dict[str, object] = {"rgw_s3_auth_use_keystone": s3 and s3.auth_use_keystone}
     if keystone:
-        given |= {
+        options |= {
             "rgw_keystone_url": keystone.url,
             "rgw_keystone_accepted_roles": ",".join(keystone.accepted_roles),
             "rgw_keystone_implicit_tenants": keystone.implicit_tenants.lower() or None,
@@ -79,7 +80,7 @@ def keystone_options(spec: ObjectStoreSpec) -> dict[str, str]:
         }
     return {
         name: str(value).lower() if isinstance(value, bool) else str(value)
-        for name, value in given.items()
+        for name, value in options.items()
         if value is not None and name not in secret_options(spec)
     }
 
@@ -87,20 +88,22 @@ def keystone_options(spec: ObjectStoreSpec) -> dict[str, str]:
 def tls_settings(spec: ObjectStoreSpec) -> str:
     """Return what `security` adds to `rgw_frontends`."""
     security = spec.security or Security()
-    given = security.ssl_options
+    ssl_options = security.ssl_options
     ssl_flags = {
-        "default_workarounds": given.default_workarounds,
-        "no_compression": given.no_compression,
-        "single_dh_use": given.single_diffie_hellman_use,
-        "no_sslv2": not given.sslv2,
-        "no_sslv3": not given.sslv3,
-        "no_tlsv1": not given.tlsv1_0,
-        "no_tlsv1_1": not given.tlsv1_1,
-        "no_tlsv1_2": given.tlsv1_2 is False,
+        "default_workarounds": ssl_options.default_workarounds,
+        "no_compression": ssl_options.no_compression,
+        "single_dh_use": ssl_options.single_diffie_hellman_use,
+        "no_sslv2": not ssl_options.sslv2,
+        "no_sslv3": not ssl_options.sslv3,
+        "no_tlsv1": not ssl_options.tlsv1_0,
+        "no_tlsv1_1": not ssl_options.tlsv1_1,
+        "no_tlsv1_2": ssl_options.tlsv1_2 is False,
     }
     lists = {
         # Without any field in `sslOptions`, Ceph's own defaults apply.
-        "ssl_options": [name for name, on in ssl_flags.items() if on and given.model_fields_set],
+        "ssl_options": [
+            name for name, on in ssl_flags.items() if on and ssl_options.model_fields_set
+        ],
         "ssl_ciphers": security.ciphers,
         "ssl_ciphersuites": security.cipher_suites,
         "tls_groups": security.tls_groups,
@@ -124,9 +127,9 @@ def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[t
 
     `files` is the path prefix of the files from Secrets, and `log` is the path of the ops log.
     """
-    for use in vault.of_store(spec):
-        yield from use.options.items()
-        yield from ((option, f"{files}{option}") for option in use.files)
+    for vault_config in vault.of_store(spec):
+        yield from vault_config.options.items()
+        yield from ((option, f"{files}{option}") for option in vault_config.files)
     if spec.auth.keystone:  # set at start, because Ceph 20's mons refuse this option
         yield "rgw_keystone_api_version", "3"
     if spec.gateway.ops_log_sidecar:
@@ -148,7 +151,10 @@ def http_port(spec: ObjectStoreSpec) -> int:
 def ceph_conf_options(
     store: str, spec: ObjectStoreSpec, site: Site | None = None
 ) -> dict[str, str]:
-    """Return the ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
+    """Return the ceph.conf options for gateways on hosts. The manifest overrides our defaults.
+
+    `site` names the realm, zone group and zone. By default, all three are named after the store.
+    """
     return {
         FRONTENDS: _frontends_on_hosts(spec),
         **dict(_zone_and_api_options(site or Site(store, store, store), spec, _dns_names(spec))),
@@ -182,8 +188,8 @@ def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     # Always set this option: Rook stores it too, and its `false` would otherwise remain in effect.
     sync = {"rgw_run_sync_thread": "true", **_sync_options(spec)}
     defaults = {**_LOGGING, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
-    secret = secret_options(spec)
-    public = {name: value for name, value in defaults.items() if name not in secret}
+    from_secrets = secret_options(spec)
+    public = {name: value for name, value in defaults.items() if name not in from_secrets}
     return public | _plain_config(spec)
 
 
@@ -218,12 +224,13 @@ def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:
 
 
 def _zone_and_api_options(
-    site: Site, spec: ObjectStoreSpec, names: Iterator[str] | list[str]
+    site: Site, spec: ObjectStoreSpec, dns_names: Iterator[str] | list[str]
 ) -> Iterator[tuple[str, str]]:
+    """Yield `rgw_realm`, `rgw_zonegroup` and `rgw_zone`, and any enabled APIs and DNS names."""
     yield from ((f"rgw_{part}", name) for part, name in site.as_input.items())
     if apis := _apis(spec):
         yield "rgw_enable_apis", ",".join(apis)
-    if listed := ",".join(names):
+    if listed := ",".join(dns_names):
         yield "rgw_dns_name", listed
 
 

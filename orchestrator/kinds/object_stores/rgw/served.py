@@ -33,10 +33,10 @@ class Listener(NamedTuple):
 def store_for_clients(store: Store, facts: Facts) -> Store:
     """Return the store with the ports, certificate and advertised name that are in effect.
 
-    In Kubernetes, the manifest's are returned if the Service does not answer. They are never
-    published then, because users and OBCs wait for such a store.
+    In Kubernetes, if the Service does not answer, the store is returned as the manifest has it.
+    Those values never reach a client, because users and OBCs wait until the store answers.
     """
-    if facts.platform.has_services:
+    if facts.platform.has_services:  # in Kubernetes
         return store_in_pods(store, facts) or store
     return store if advertised_on_hosts(store, facts) else _without_advertised_endpoint(store)
 
@@ -47,7 +47,7 @@ def store_in_pods(store: Store, facts: Facts) -> Store | None:
         return store  # others run these gateways, so only the manifest knows their addresses
     gateway = _deployment(store, facts)
     if gateway is None or not gateway.served_ports:
-        # With its own frontends, a store may be reached through a Service of the user.
+        # If the manifest sets `rgw_frontends`, clients may use a Service that the user created.
         has_own_frontends = options.custom_frontends(store.spec)
         return store if gateway and gateway.serves and has_own_frontends else None
     served_fields: dict[str, object] = {
@@ -68,8 +68,9 @@ def ready_pods(store: Store, facts: Facts) -> int:
 
 
 def _deployment(store: Store, facts: Facts) -> Daemon | None:
+    """Return the facts about the store's RGW Deployment, or None if it does not exist."""
     placed = pod_daemons.existing_daemons(DaemonType.RGW, facts).get(pod_gateway_id(store.key.name))
-    return placed[1] if placed else None
+    return placed[1] if placed else None  # `placed` is a (host, daemon) pair
 
 
 def answers(gateway: Daemon) -> bool:
@@ -78,7 +79,10 @@ def answers(gateway: Daemon) -> bool:
 
 
 def listens(host: Host, gateway: Daemon) -> bool:
-    """Return whether a gateway on a host has opened a port, and has not failed to start."""
+    """Return whether a gateway on a host has opened a port, and has not failed to start.
+
+    `host.held_ports` has the ports on which programs listen, or which daemons take at their start.
+    """
     has_port = any(port.daemon == gateway.name and port.listens for port in host.held_ports)
     return has_port and not gateway.stuck
 
@@ -100,12 +104,16 @@ def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
     section = host.conf.sections.get(DaemonType.RGW.about.entity(gateway.id), {})
     endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
+    # `described` has the settings of the gateway's last successful start.
     last_started = ports.stored_port(gateway.described, "securePort")
     return {last_started, *(endpoint.port for endpoint in endpoints if endpoint.tls)} - {0}
 
 
 def advertised_on_hosts(store: Store, facts: Facts) -> str:
-    """Return the URL in `advertiseEndpoint`, or "" if it needs an edit that no gateway has yet."""
+    """Return the URL in `advertiseEndpoint`, or "" if the gateways cannot serve it yet.
+
+    That is the case if gateways exist, but none has the port and DNS name that the URL relies on.
+    """
     placed = list(gateways.existing_gateways(store.key.name, facts))
     checks = [
         _is_advertised_endpoint_served(store.spec, _ports_on_host(host, gateway, store), gateway)
@@ -132,7 +140,7 @@ def _is_advertised_endpoint_served(
     scheme = "https" if endpoint.use_tls else "http"
     wanted_port = spec.gateway.secure_port if endpoint.use_tls else options.http_port(spec)
     lacks_port = endpoint.port == wanted_port and served_ports.get(scheme) != wanted_port
-    # If a gateway has DNS names, it takes any other name for that of a bucket.
+    # If `rgw_dns_name` is set, a gateway treats any other host name as the name of a bucket.
     dns_names = str(gateway.described.get("rgw_dns_name", endpoint.dns_name)).split(",")
     return not lacks_port and endpoint.dns_name in dns_names
 

@@ -20,10 +20,18 @@ _SYSTEM_BUNDLES = (
 )
 _COPY = f"""install -o ceph -g ceph -m 0400 -t {_FILES} /given/* || exit
 cat {" ".join(_SYSTEM_BUNDLES)} /given/cabundle > {_FILES}/authorities 2>/dev/null || true"""
-"""Ceph refuses a token that others can read, and the files of a Secret belong to root."""
+"""Copies the files of Secrets from /given, and joins the system's CA bundle with the user's.
+
+The copy is needed because Ceph refuses a token that others can read, and the files of a mounted
+Secret belong to root.
+"""
 _MAKE_PIPE = f"rm -f {_LOG}/ops-log; mkfifo -m 0666 {_LOG}/ops-log"
 _PRINT = f"trap 'sleep 5; exit' TERM; cat <> {_LOG}/ops-log & wait"
-"""A file would fill the node's disk. The pause lets a gateway that stops write its last lines."""
+"""The sidecar's script, which prints the ops log from a named pipe.
+
+A regular file would fill the node's disk. On SIGTERM the script waits five seconds, so that the
+stopping gateway can write its last lines.
+"""
 _SOURCES = {
     "secret": ("Secret", "secretName"),
     "configMap": ("ConfigMap", "name"),
@@ -41,10 +49,10 @@ def add(cluster: Cluster, pod: Object, gateway: Mapping[str, Any]) -> None:
         _mount(pod, f"additional-{number}", path, source)
     if files := gateway.get("given_files"):
         _add_files(cluster, pod, files)
-    if log := gateway.get("ops_log"):
+    if sidecar_fields := gateway.get("ops_log"):
         pipe = _mount(pod, "ops-log", _LOG, {"emptyDir": {}})
         pod["initContainers"].append(_shell(cluster, "make-ops-log", _MAKE_PIPE, pipe))
-        pod["containers"].append({**_shell(cluster, "ops-log", _PRINT, pipe), **log})
+        pod["containers"].append({**_shell(cluster, "ops-log", _PRINT, pipe), **sidecar_fields})
 
 
 def _mount(pod: Object, name: str, path: str, source: Mapping[str, Any]) -> Object:
@@ -86,7 +94,10 @@ def _add_files(cluster: Cluster, pod: Object, files: Mapping[str, Any]) -> None:
 
 
 def needed_objects(daemon: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield kind and name of each object that the extra volumes need before the pod can start."""
+    """Yield kind and name of each object that the extra volumes need before the pod can start.
+
+    `daemon["object"]["gateway"]` has the same settings as the parameter `gateway` of `add`.
+    """
     for volume in (daemon.get("object") or {}).get("gateway", {}).get("mounts", {}).values():
         for source in (volume, *(volume.get("projected") or {}).get("sources", ())):
             for field, (kind, name_field) in _SOURCES.items():
