@@ -141,8 +141,9 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
 class Batch:
     """The OSDs that restart now.
 
-    - `consented`: whether the count of copies and `ceph osd ok-to-stop` allow them to stop
-    - `asks`: whether that check must still run
+    - `consented`: whether these OSDs passed the check: their placement groups have enough other
+      copies, and `ceph osd ok-to-stop` agrees. False if it was skipped, or a restart is forced.
+    - `asks`: whether that check must still run before any OSD is chosen
     - `refused`: the reason for each OSD that failed the check
     - `unanswered`: the error that ended the check early, such as a timeout
     """

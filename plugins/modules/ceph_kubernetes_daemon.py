@@ -1,4 +1,9 @@
-"""Runs a node's Ceph daemons as Deployments with Rook's names, or removes them."""
+"""Runs a node's Ceph daemons as Deployments with Rook's names, or removes them.
+
+`kubernetes_cluster.OF_OBJECTS` lists the daemon types that belong to a resource other than the
+CephCluster, such as MDS and RGW. `daemon["object"]` describes that resource. A budget is a
+PodDisruptionBudget.
+"""
 
 from __future__ import annotations
 
@@ -171,14 +176,15 @@ class DaemonReconciler:
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._wait = check, float(parameters["wait"])
+        # `descriptions` maps each config hash (`daemon["record"]`) to the settings behind it.
         self._node, self._descriptions = str(parameters["node"]), parameters.get("descriptions", {})
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
         daemons = parameters["daemons"]
-        section = parameters["conf"].get("global") or {}
+        global_conf = parameters["conf"].get("global") or {}
         self._builder = kubernetes_desired.Daemons(
             cluster=self._cluster,
-            fsid=str(parameters["fsid"] or section.get("fsid") or ""),
+            fsid=str(parameters["fsid"] or global_conf.get("fsid") or ""),
             node=self._node,
             mons={
                 str(daemon["id"]): mon_address(daemon)
@@ -202,15 +208,18 @@ class DaemonReconciler:
         existing_names = [name] if self._api.get("ConfigMap", name) else []
         return kubernetes_pod.conf_map_name(self._node, existing_names)
 
-    def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
-        self._check_volumes(descriptions)
-        daemons = [self._with_store(self._with_certificate_type(daemon)) for daemon in descriptions]
+    def present(self, requested_daemons: Sequence[Mapping[str, Any]]) -> None:
+        """Create or update these daemons and the objects that they need, and wait for the pods."""
+        self._check_volumes(requested_daemons)
+        daemons = [
+            self._with_mon_pvc(self._with_certificate_type(daemon)) for daemon in requested_daemons
+        ]
         kinds = {str(daemon["type"]) for daemon in daemons}
-        version = self._api.newest(kubernetes_cluster.BUDGET)
-        drains = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
-        mons_in_maintenance = kubernetes_budgets.mons_away(drains)
+        budget_api_version = self._api.newest(kubernetes_cluster.BUDGET)
+        drain_state = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
+        mons_in_maintenance = kubernetes_budgets.mons_away(drain_state)
         for body in kubernetes_desired.shared_objects(
-            self._cluster, kinds, version, mons_in_maintenance
+            self._cluster, kinds, budget_api_version, mons_in_maintenance
         ):
             self._ensure_object(body)
         for name in kubernetes_desired.unwanted_services(self._cluster, kinds):
@@ -270,7 +279,7 @@ class DaemonReconciler:
         live = self._api.get("Deployment", name)
         return live is None or any(pod["spec"].get("nodeName") for pod in self._pods(live))
 
-    def _with_store(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
+    def _with_mon_pvc(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description, with the field `claim` added for a mon on a PVC.
 
         Create the PVC if the mon needs a new one.
@@ -295,9 +304,9 @@ class DaemonReconciler:
     def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
         """Return whether the daemon may be updated now.
 
-        Only one MDS or RGW daemon may stop at a time, because the others must take over its
-        work. So for MDS and RGW, this method first waits for earlier rollouts to finish. It
-        returns False if the wait times out.
+        Of the daemons in `OF_OBJECTS`, such as MDS and RGW, only one may stop at a time, because
+        the others must take over its work. So for these, this method first waits for earlier
+        rollouts to finish. It returns False if the wait times out.
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True
@@ -309,15 +318,18 @@ class DaemonReconciler:
         Delete a budget that is no longer wanted.
         """
         # Each NFS server has its own objects. The other daemons of a resource share theirs.
+        # `beside` builds the objects that a daemon needs besides its Deployment.
         servers = [daemon for daemon in daemons if daemon["type"] == "nfs"]
         for server in servers:
             for body in self._builder.beside(server):
                 self._ensure_object(body)
         sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
-        objects = {(daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing}
-        for (kind, name), daemon in objects.items():
-            version = self._api.newest(kubernetes_cluster.BUDGET)
-            wanted = self._builder.beside(daemon, version)
+        daemon_by_resource = {
+            (daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing
+        }
+        for (kind, name), daemon in daemon_by_resource.items():
+            budget_api_version = self._api.newest(kubernetes_cluster.BUDGET)
+            wanted = self._builder.beside(daemon, budget_api_version)
             for body in wanted:
                 # Never update an existing ConfigMap, because users may edit it.
                 if body["kind"] != "ConfigMap" or not self._object_exists(body):
@@ -377,6 +389,7 @@ class DaemonReconciler:
         wanted = privileges.with_privileges_if_needed(self._cluster, live, wanted)
         description = self._descriptions.get(daemon.get("record"))
         pod = kubernetes_pod.pod_settings(self._cluster, str(daemon["type"]))
+        # Store the settings in an annotation, so that a later plan can show what has changed.
         kubernetes_cluster.describe(wanted, live, own=description, pod=pod)
         unchanged_fields: tuple[str, ...] = ("selector",)
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):

@@ -172,10 +172,12 @@ if TYPE_CHECKING:
 
     from ..module_utils.ceph.ceph_client import CephClient
 
+# The store's options that list gateway options, each with the kind under which we save that list.
 _OPTION_LIST_KINDS = {
     "gateway_options": gateway_options.KIND,
     "hidden_options": gateway_options.SECRETS,
 }
+# The suboptions of the entries in `removed` (_REMOVED), in `stores` (_STORE), and in both.
 _SHARED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
@@ -192,28 +194,30 @@ _STORE = {
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = [store for store in module.params["stores"] if not store["zone"]]
+    stores_with_own_zone = [store for store in module.params["stores"] if not store["zone"]]
     if module.check_mode and cluster.lacks_connection_files():
-        return commands.result([line for store in wanted for line in _creation_commands(store)])
-    done: list[str] = []
+        return commands.result(
+            [line for store in stores_with_own_zone for line in _creation_commands(store)]
+        )
+    command_log: list[str] = []
     with external.connect(module.params) as client:
         pool_ids = {
             pool["pool_name"]: pool.get("pool") for pool in client.command("osd dump")["pools"]
         }
         failures: list[Failure] = []
-        for store in wanted:
-            failures += _ensure_store(client, store, pool_ids, done, check=module.check_mode)
+        for store in stores_with_own_zone:
+            failures += _ensure_store(client, store, pool_ids, command_log, check=module.check_mode)
         for store in module.params["removed"]:
             if not store["zone"]:
-                failures += _remove_store(client, store, done, check=module.check_mode)
-        failures += _update_external_stores(module, client, done)
+                failures += _remove_store(client, store, command_log, check=module.check_mode)
+        failures += _update_external_stores(module, client, command_log)
         failures += zone_stores.record_and_check_stores(
             client, module.params, check=module.check_mode
         )
         for store in module.params["stores"]:
             with collect_failure(f"object store {store['name']}", failures):
-                done += _update_gateway_options(client, store, check=module.check_mode)
-    return commands.result_or_fail(module, done, failures)
+                command_log += _update_gateway_options(client, store, check=module.check_mode)
+    return commands.result_or_fail(module, command_log, failures)
 
 
 def _update_gateway_options(
@@ -228,7 +232,7 @@ def _update_gateway_options(
 
 
 def _update_external_stores(
-    module: AnsibleModule, client: CephClient, done: list[str]
+    module: AnsibleModule, client: CephClient, command_log: list[str]
 ) -> list[Failure]:
     failures: list[Failure] = []
     if not module.check_mode:
@@ -240,7 +244,7 @@ def _update_external_stores(
             external.save_connection(
                 client, store, module.params["secrets"], check=module.check_mode
             )
-            done.append(_format_command(store, ("use", *store["urls"])))
+            command_log.append(_format_command(store, ("use", *store["urls"])))
     return failures
 
 
@@ -271,13 +275,17 @@ def _ensure_store(
         yield Failure(f"object store {name}", f"the pools {', '.join(missing)} are not there")
         return
     try:
+        # The realm, the zone group and the zone all have the store's name.
         admin = Admin(name, name, name, check=check, log=command_log)
-        if store["layout"]:
+        if store["layout"]:  # the store names the pools and RADOS namespaces for its data
+            # Our config-key entries about the store. They are valid only for this id of .rgw.root.
             records = SiteEntries(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
             store_layouts.ensure(admin, records, store, existing_pools)
             return
         existing = object_stores.observe(name)
         for words in object_stores.commands(store, existing):
+            # `zonegroup set` restores the zone group as the realm's current period has it
+            # (`committed`). It is the only command that needs a document as its input.
             restores = words == object_stores.RESTORE_GROUP
             admin.change(*words, document=existing.committed if restores else None)
     except ANY_ERROR as error:
@@ -299,10 +307,10 @@ def _remove_store(
             pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})
         }
         existing = object_store_removal.observe(name, existing_pools)
-        if left := object_store_removal.describe_buckets(
+        if remaining_buckets := object_store_removal.describe_buckets(
             name, existing_pools, existing, store["shared_pool"]
         ):
-            yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{left}]"))
+            yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{remaining_buckets}]"))
             return
         for words in object_store_removal.realm_commands(name, existing):
             if not check:
@@ -329,7 +337,12 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "stores": {"type": "list", "elements": "dict", "default": [], "options": _STORE},
-            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+            "removed": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _REMOVED,
+            },
             "external": {"type": "list", "elements": "dict", "default": []},
             "secrets": {"type": "dict", "default": {}, "no_log": True},
             "forgotten": {"type": "list", "elements": "str", "default": []},

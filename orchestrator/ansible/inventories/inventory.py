@@ -108,6 +108,7 @@ def _groups_of(
 
     ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. We
     then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
+    `GROUPS` has ceph-ansible's default group name for each kind of daemon.
     """
     host_groups = sorted(group for group, hosts in groups.items() if name in hosts)
     group_names = {kind: str(variables.get(f"{kind}_group_name", GROUPS[kind])) for kind in GROUPS}
@@ -153,9 +154,9 @@ def _reject_ciphertext(host: str, variables: Mapping[str, Any]) -> None:
         is_used = name.startswith(("ansible_", "ceph_")) and name != "ceph_secrets"
         text = _resolve_template(value, variables) if is_used else ""
         is_literal = "{{" not in text and "__ansible_vault" not in text
-        if is_literal and (encrypted := ciphertext.problem(text)):
+        if is_literal and (encryption_problem := ciphertext.problem(text)):
             remedy = "let Ansible decrypt it, as docs/configuration.md shows"
-            raise InventoryError(f"{host}: {name} {encrypted}; remedy: {remedy}")
+            raise InventoryError(f"{host}: {name} {encryption_problem}; remedy: {remedy}")
 
 
 def _reject_case_duplicates(names: Iterable[str]) -> None:

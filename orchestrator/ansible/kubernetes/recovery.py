@@ -4,9 +4,13 @@ It restores the Kubernetes objects that point to the mon stores. The operator th
 daemons as usual. No playbook is used, because this code handles secret keys.
 
 A recovery is needed when the mons have lost their quorum or their data. The work is done by the
-program `kubernetes_recovery` of the collection: either on the namespace's objects (`_step`), or in
-a pod that has access to a node's disks (`_on_node`). `recovery.kept` lists the mon stores that the
-cluster continues with.
+program `kubernetes_recovery` of the collection: either on the namespace's objects
+(`_step`), or in a pod that has access to a node's disks (`_on_node`). Both get the
+name of one of the program's steps or tasks, and its arguments.
+
+`recovery.kept` lists the mon stores that the cluster continues with, newest first. If
+`recovery.forced` is set, the mons in `recovery.others` are removed from the monmap. `node.member`
+has a node's name and address, and `node.trouble` says why the node is not ready, or is empty.
 """
 
 import base64
@@ -49,8 +53,11 @@ The operator recreates all other objects from Ceph's state, which is newer than 
 class NodeRecoveryRunner:
     """Scans the nodes, and runs the steps of one recovery.
 
-    `cluster` is the CephCluster. It has no uid if it has not been applied yet. `saved` has the
-    Kubernetes objects in the backup.
+    - `cluster`: the CephCluster. It has no uid if it has not been applied yet.
+    - `saved`: the Kubernetes objects in the backup
+    - `passphrases`: the passphrases of encrypted OSDs, by the OSD's uuid
+    - `stores`, `damaged`: the mon stores that the scan has read, and (mon, node) of damaged ones
+    - `unreachable`: why a node could not be scanned, by the node's name
     """
 
     api: Api
@@ -68,7 +75,11 @@ class NodeRecoveryRunner:
 
     @cached_property
     def known(self) -> Raw:
-        """The fsid, mons and OSDs stored in the namespace. The mons may come from the backup."""
+        """The fsid, mons and OSDs stored in the namespace. The mons may come from the backup.
+
+        `fsid` is empty if the mon Secret is gone. An OSD's `node` is empty if it is not pinned to
+        one, and `on_claim` is true if it is on a PVC. `used` lists all names that mons have had.
+        """
         return self._step("read", self._object_in_backup(MON_ENDPOINTS))
 
     @property
@@ -85,15 +96,17 @@ class NodeRecoveryRunner:
         daemon_nodes = {daemon["node"] for daemon in (*self.listed.values(), *self.known["osds"])}
         if not self.listed or "" in daemon_nodes:
             daemon_nodes = set(self._nodes)
-        wanted = [node for name, node in self._nodes.items() if name in daemon_nodes]
-        anywhere = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
-        cluster = {**self.cluster, "spec": {**self.cluster["spec"], **anywhere}}
+        nodes_to_scan = [node for name, node in self._nodes.items() if name in daemon_nodes]
+        tolerate_all_taints = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
+        cluster = {**self.cluster, "spec": {**self.cluster["spec"], **tolerate_all_taints}}
+        # `reached` starts a pod on each node, and gives the pod names by node. The third argument
+        # of `Disks` says that the scan is never cancelled.
         disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
-        with disks.reached(node.member.name for node in wanted if not node.trouble) as pods:
+        with disks.reached(node.member.name for node in nodes_to_scan if not node.trouble) as pods:
             self._pod_names = {str(name): pod for name, pod in pods.items()}
             self.unreachable = {
                 node.member.name: node.trouble or "no pod has started there"
-                for node in wanted
+                for node in nodes_to_scan
                 if node.member.name not in pods
             }
             with ThreadPoolExecutor(max_workers=8) as pool:
@@ -147,7 +160,9 @@ class NodeRecoveryRunner:
     ) -> tuple[MonStore, list[str]]:
         """Rebuild the mon store from the OSDs. Return the new store, and notes for the user.
 
-        All daemons stay stopped until `carry_out`.
+        All daemons stay stopped until `carry_out`, except the encrypted OSDs in `plan.kept`, which
+        must keep running. `plan.source` is the OSD whose maps are used. If the mon still has an
+        older store (`plan.outdated`), that store is renamed to `copy`.
         """
         lost_node_addresses = [node.member.address for node in self._nodes.values() if node.trouble]
         self._step("stop", {"kept": [plan.mon]})
@@ -159,7 +174,9 @@ class NodeRecoveryRunner:
             "passphrase": self.passphrases.get(plan.source.uuid, ""),
         }
         maps = self._on_node(plan.source_node, task="export", fsid=fsid, **source)
-        if plan.source_node != plan.node:  # copy the exported OSD maps, piece by piece
+        # Copy the file with the exported OSD maps to the mon's node. `starts` has the offsets of
+        # its pieces; the task "give" reads one piece, and "take" writes it.
+        if plan.source_node != plan.node:
             for start in maps["starts"]:
                 piece = self._on_node(plan.source_node, task="give", start=start)
                 self._on_node(plan.node, task="take", **piece)
@@ -203,9 +220,11 @@ class NodeRecoveryRunner:
         mons = [mon for mon in self._mons(recovery) if mon["address"] != mon["node_address"]]
         if not (network.get("provider") == "host" or network.get("hostNetwork")):
             return {mon["name"]: mon["address"] for mon in mons}
-        for mon in mons:  # the address may be in a second network of the node
-            before = mapping_at(self.known, "mons", mon["name"]).get("node_address")
-            if before != mon["node_address"]:
+        # On the host network, a mon's address may differ from its node's because it is in a second
+        # network of the node. So refuse only if the node's own address has changed.
+        for mon in mons:
+            previous_node_address = mapping_at(self.known, "mons", mon["name"]).get("node_address")
+            if previous_node_address != mon["node_address"]:
                 raise RefusedError(
                     f"mon.{mon['name']} has the address {mon['address']}, and its node has "
                     f"{mon['node_address']} now. In Kubernetes this command cannot move mons"
@@ -252,7 +271,7 @@ class NodeRecoveryRunner:
             *(store.mon for store in self.stores),
             *(mon for mon, _ in self.damaged),
         )
-        to_restore = {
+        restore_arguments = {
             "objects": self.to_restore,
             "mons": self._mons(recovery),
             "used": [
@@ -264,11 +283,11 @@ class NodeRecoveryRunner:
             "fsid": recovery.kept[0].fsid,
             "keys": keys,
         }
-        self._step("restore", to_restore)
+        self._step("restore", restore_arguments)
 
     def _mons(self, recovery: Recovery) -> list[dict[str, Any]]:
         """Return the name, address and node of each mon that the cluster continues with."""
-        members = recovery.kept[0].members
+        members = recovery.kept[0].members  # the newest monmap: (address, port) by mon name
         return [
             {
                 **self.known["mons"].get(store.mon, {}),
@@ -289,6 +308,7 @@ class NodeRecoveryRunner:
         return next((body for body in self.saved if body["metadata"]["name"] == name), {})
 
     def _on_node(self, node: str, **given: object) -> Raw:
+        """Run a task of the program in the node's scan pod, and return its result."""
         container = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
         try:
             return self._call(pod={**container, "pod": self._pod_names[node]}, given=given)
@@ -296,6 +316,7 @@ class NodeRecoveryRunner:
             raise FactsError(f"{node}, in the step `{given['task']}`: {error}") from error
 
     def _step(self, name: str, given: Raw) -> Raw:
+        """Run a step of the program on the namespace's objects, and return its result."""
         return self._call(cluster=self.cluster, step=name, given=given)
 
     def _call(self, **parameters: object) -> Raw:

@@ -5,6 +5,9 @@ the request in the mons and reconciles the cluster.
 
 `propose` builds the request from the facts, as a `RequestChange`. That object describes the
 request, gives the step that stores it, and tells when it is carried out.
+
+`call` has the command's options, and `call.say` prints a line. `ending.stop`, `ending.refuse` and
+`ending.finish` exit the process; `ending.PENDING`, `BLOCKED` and so on are exit codes.
 """
 
 import math
@@ -68,7 +71,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     if session.step or other_steps:
         confirm(yes=call.yes)
     session.store()
-    ending.if_interrupted(_STORED)
+    ending.if_interrupted(_STORED)  # the advice to print after Ctrl-C from now on
     session.finish(session.reconcile())
 
 
@@ -76,6 +79,8 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     """Store the maintenance of a host, wait until its protections are in force, and exit.
 
     The request is harmless, so this neither asks for confirmation nor reconciles the cluster.
+    The protections are `noout` on the host's CRUSH bucket and, in Kubernetes, the
+    PodDisruptionBudgets that guard the other nodes.
     """
     session = _Session(call, propose)
     session.store()
@@ -87,13 +92,17 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)
-    if call.target.inventories:  # in Kubernetes the operator writes the status
+    if call.target.inventories:  # bare hosts: write the status. In Kubernetes the operator does.
         with suppress(StoreError):  # the request is stored, even if the local disk is full
             session.workstation.refresh(wait_seconds=0)
-    if missing := maintenance.await_guards(session.workstation, host, time.sleep):
-        waits = Reason(code="HostInMaintenance", message=f"keep {host} on for now: {missing}")
-        session.print_result(Result(plan=replace(warnings, blocked=(waits,))))
-        ending.stop(ending.BLOCKED, f"{waits.message}. `orchestrator status` says when it may stop")
+    if missing_protection := maintenance.await_guards(session.workstation, host, time.sleep):
+        blocker = Reason(
+            code="HostInMaintenance", message=f"keep {host} on for now: {missing_protection}"
+        )
+        session.print_result(Result(plan=replace(warnings, blocked=(blocker,))))
+        ending.stop(
+            ending.BLOCKED, f"{blocker.message}. `orchestrator status` says when it may stop"
+        )
     session.print_result(Result(plan=warnings))
     ending.stop(ending.CONVERGED, final_message)
 
@@ -101,7 +110,8 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
 class _Session:
     """One call of `orchestrator osd` or `orchestrator host`.
 
-    The constructor gathers facts and prints what the request will do.
+    The constructor gathers facts and prints what the request will do. `plan` is the plan as it will
+    be once the request is stored. `step` stores the request, or is None if nothing must be stored.
     """
 
     def __init__(self, call: Invocation, propose: Propose) -> None:
@@ -118,7 +128,7 @@ class _Session:
         self.plan = one_round.plan_for_predicted_facts(
             self.workstation.cluster, self.workstation.world, self._proposal.predict_facts(facts)
         )
-        if self.plan.admin_host is None:
+        if self.plan.admin_host is None:  # there is no host on which `ceph` commands can run
             ending.refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
         if why := self._proposal.blocker(self.plan):
             ending.refuse(why)
@@ -159,7 +169,7 @@ class _Session:
 
     def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)
-        self.workstation.world.cache.facts.clear()
+        self.workstation.world.cache.facts.clear()  # so that the next attempt gathers new facts
 
     def _say_waiting(self, plan: Plan) -> None:
         for reason in [blocker for blocker in plan.blocked if blocker.transient] or plan.blocked:
@@ -175,9 +185,11 @@ class _Session:
         The cluster is busy while the operator or another run works on it. Our request, such as an
         OSD drain, is already stored in the mons. So that other process will carry it out.
         """
-        if sys.stdin.isatty():  # the user confirmed the request, but not a reduction to one replica
+        # The user has confirmed only the request. So block the steps that need a confirmation of
+        # their own, such as the reduction of a pool to one replica.
+        if sys.stdin.isatty():
             self.workstation.world.review = confirmation.block_unconfirmed_steps
-        # Without librados, only the operator can reconcile.
+        # In Kubernetes, a run from here needs librados. Without it, only the operator reconciles.
         if not self._call.target.kubeconfig or find_spec("rados"):
             with suppress(BusyError), self._view.showing():
                 return self.workstation.run(

@@ -27,12 +27,13 @@ UNRELATED_KINDS = frozenset(
 )
 """The kinds whose changes do not affect an OBC that is ready."""
 
-_OF_ONE_CLAIM = frozenset({names.KIND, claims.OBJECT_BUCKET.name, *claims.DELIVERED})
+# The OBC itself, its ObjectBucket, and the Secret and ConfigMap that have the OBC's name.
+_KINDS_AFFECTING_ONE_CLAIM = frozenset({names.KIND, claims.OBJECT_BUCKET.name, *claims.DELIVERED})
 
 
 def claims_concerned(kind: str, raw: Raw) -> Claims:
     """Return the OBCs that must be reconciled after this object has changed. None means all."""
-    if kind in _OF_ONE_CLAIM:
+    if kind in _KINDS_AFFECTING_ONE_CLAIM:
         return frozenset({str(key_of(raw))})
     return frozenset() if kind in UNRELATED_KINDS else None
 

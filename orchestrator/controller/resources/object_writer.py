@@ -2,6 +2,10 @@
 
 An error that concerns one resource is written to the status of that resource, and the pass
 continues with the others.
+
+A child resource belongs to a CephCluster, as a CephBlockPool does. `resource.raw` is the object
+from the API server, and `resource.child` is its parsed form. A ClientProfile is the object through
+which the CSI drivers find a resource; `resource.kind.profile` builds it, if the kind needs one.
 """
 
 import random
@@ -38,6 +42,9 @@ BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 class ObjectWriter:
     """The writes of one pass to the API server.
 
+    - `objects`: the client that makes the writes. Its `hold` adds the finalizer, `release` removes
+      it, and `put` writes the status and returns whether that has changed.
+    - `tell`: writes an Event
     - `unwritten`: collects the resources that need another pass soon, as after a failed write
     - `oversized`: collects the resources that are too large, for `report_oversized`
     """
@@ -50,7 +57,9 @@ class ObjectWriter:
     def validate(self, resource: ChildResource) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
         if resource.lacks_context:
-            self.unwritten.add(resource.child.key)  # no watch reports a readable Secret: poll
+            # A Secret or ConfigMap that it needs could not be read. No watch tells us when that
+            # becomes readable, so try again soon.
+            self.unwritten.add(resource.child.key)
         if resource.is_oversized:
             self.oversized.append(resource)
         elif resource.problems:
@@ -76,6 +85,7 @@ class ObjectWriter:
         Returns False if the resource was deleted or edited in the meantime. That change triggers
         another pass.
         """
+        # `kind.remove` is set only for kinds whose deletion removes something from Ceph.
         needed = resource.kind.remove and resource.kind.has_finalizer
         has_finalizer = self.try_write(resource, self.objects.hold) if needed else True
         if has_finalizer and resource.has_outdated_status:
@@ -96,7 +106,7 @@ class ObjectWriter:
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:
             self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
-        elif state.leaving:
+        elif state.leaving:  # its removal from Ceph begins
             self.tell(resource.raw, NORMAL, "Deleting", f"deleting {name}")
             self.tell(resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
         elif state.phase is Phase.PROGRESSING:
@@ -138,6 +148,8 @@ class ObjectWriter:
         if profiles and client_profiles.is_up_to_date(profiles, namespace, wanted):
             return state
         try:
+            # `keep` creates or updates the profile, and returns "" or a message. UNSERVED says that
+            # the CRD is not installed, and LEAVING that an old profile is still being deleted.
             unserved = profiles is None
             problem = UNSERVED if unserved else self.objects.profiles.keep(namespace, wanted)
         except StoreError as error:

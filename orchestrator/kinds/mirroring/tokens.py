@@ -1,7 +1,7 @@
 """Provides the peer tokens that other clusters need to mirror with this cluster.
 
 Users get the tokens from the same Secrets as in Rook, or from `orchestrator credentials`. A
-`Target` is the mirrored pool or filesystem.
+`Target` is the mirrored pool or filesystem, and `child` is the resource that owns the Secret.
 """
 
 from typing import Any
@@ -30,6 +30,7 @@ def has_secret(child: Child[Any], facts: Facts) -> bool:
 
 
 def cluster_as_owner(wanted: Objects) -> Child[None]:
+    """Return the CephCluster in the form of a `Child`, so that it can own a token's Secret."""
     key = ObjectKey("CephCluster", wanted.cluster.key.namespace, wanted.cluster.key.name)
     return Child(key=key, spec=None, uid=wanted.cluster.uid)
 
@@ -41,12 +42,14 @@ def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: boo
     """
     if not facts.platform.has_secrets:
         return ObjectPlan()
-    source = f"{target.key}/token"
+    # The plan never holds the token. It has only this name for it, such as `pool/images/token`,
+    # and the token's digest. The Ansible role replaces the name with the real token.
+    token_name = f"{target.key}/token"
     wanted = user_secrets.Wanted(
         name=secret_name(child),
         texts={_SHORT_KIND_NAMES[child.key.kind]: child.key.name},
-        keys={"token": source},
-        digests={source: target.state(facts).token},
+        keys={"token": token_name},
+        digests={token_name: target.state(facts).token},
         purpose="a peer needs its token",
         keeps_other_secrets=True,
     )
@@ -68,7 +71,8 @@ def plan_secret_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 
 def access(child: Child[Any], target: Target, facts: Facts) -> Access:
-    if not target.record(facts):
+    """Return which token `orchestrator credentials` must read, or why there is none yet."""
+    if not target.record(facts):  # we have stored no mirroring settings for it
         text = "it is not mirrored yet; set spec.mirroring.enabled, and run `orchestrator run`"
         return Access(problem=text)
     return Access(

@@ -13,7 +13,8 @@ from orchestrator.shared.stored import RGW_ROOT_POOL
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Plan to create the pool `.rgw.root`.
 
-    The plan is empty if the pool already exists, or if a CephBlockPool defines it.
+    The plan is empty if the pool already exists, or if a CephBlockPool defines it. Otherwise the
+    first realm is recorded as the pool's owner. `wanted.of(kind)` lists the resources of a kind.
     """
     if zone_pools.has_root(facts) or RGW_ROOT_POOL in map(pools.pool_name, wanted.of(pools.KIND)):
         return ObjectPlan()

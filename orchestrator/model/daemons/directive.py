@@ -19,10 +19,11 @@ class Suspension(StrEnum):
 class Directive:
     """What an upgrade, a runtime conversion or a maintenance requires of one daemon.
 
-    - `upgrade_to`: the Ceph version that it must get now
-    - `held`: it is pinned to its version, because a restart would upgrade it too early
-    - `renewal`: why it must be redeployed to follow its host's runtime or image
-    - `rest`: why it is suspended
+    - `upgrade_to`: the Ceph version that the daemon must get now; empty if there is none
+    - `held`: the daemon is pinned to its version, because a restart would upgrade it too early
+    - `renewal`: why the daemon must be redeployed, after its host has changed between packages and
+      containers or got another image; empty if it need not be
+    - `rest`: why the daemon is suspended; None if it is not
     """
 
     upgrade_to: str = ""
@@ -32,3 +33,4 @@ class Directive:
 
 
 USUAL = Directive()
+"""The directive of a daemon that no operation concerns."""

@@ -52,6 +52,7 @@ class Take:
     copies: int
 
     def reaches(self, osd: Leaf) -> bool:
+        """Return whether these steps can choose the OSD: it has their root and device class."""
         return self._location(osd) is not None
 
     def places(self, osds: Sequence[Leaf]) -> int:
@@ -68,26 +69,30 @@ class Take:
 
 def takes(rule: CrushRule, size: int) -> Iterator[Take]:
     """Split a rule into its `take` blocks, for a pool of this `size`. A hybrid rule has two."""
-    left = size
-    for root, device_class, chosen in _parts(rule):
+    unplaced_copies = size
+    for root, device_class, choose_steps in _parts(rule):
         # In CRUSH, a count of 0 or less is relative to the pool's size.
-        levels = tuple((count if count > 0 else size + count, kind) for count, kind in chosen)
-        copies = min(left, prod(count for count, _ in levels)) if levels else 0
+        levels = tuple((count if count > 0 else size + count, kind) for count, kind in choose_steps)
+        copies = min(unplaced_copies, prod(count for count, _ in levels)) if levels else 0
         if copies > 0:
-            left -= copies
+            unplaced_copies -= copies
             yield Take(root=root, device_class=device_class, levels=levels, copies=copies)
 
 
 def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
-    """Yield the root, the device class and the `choose` steps of each `take` block."""
+    """Yield the root, the device class and the `choose` steps of each `take` block.
+
+    The steps are text, such as `take default class ssd`, `chooseleaf firstn 0 type host` and
+    `emit`. A rule that has only a failure domain and no steps counts as one block.
+    """
     if not rule.steps and rule.failure_domain:
         yield rule.root, rule.device_class, ((0, rule.failure_domain),)
     root, device_class = "", ""
     levels: Levels = ()
     for step in rule.steps:
         match step.split():
-            case ["take", name, *of_class]:
-                root, device_class, levels = name, "".join(of_class[1:]), ()
+            case ["take", name, *class_words]:
+                root, device_class, levels = name, "".join(class_words[1:]), ()
             case [*_, count, "type", kind]:
                 levels += ((int(count), kind),)
             case ["emit"]:
@@ -100,5 +105,5 @@ def _places(osds: Sequence[Mapping[str, str]], levels: Levels) -> int:
         return 1
     count, kind = levels[0]
     buckets = grouped((osd for osd in osds if kind in osd), lambda osd: osd[kind])
-    inside = (_places(bucket, levels[1:]) for bucket in buckets.values())
-    return sum(sorted(inside, reverse=True)[:count])
+    replicas_per_bucket = (_places(bucket, levels[1:]) for bucket in buckets.values())
+    return sum(sorted(replicas_per_bucket, reverse=True)[:count])

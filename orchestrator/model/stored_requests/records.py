@@ -12,7 +12,9 @@ FIRST_GENERATION = 1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KeyRecord:
-    """The rotation state of one cephx key, or of a group. It is false if nothing is stored.
+    """The rotation state of one cephx key, or of a group of keys.
+
+    `bool(record)` is False if nothing is stored.
 
     - `is_unfinished`: whether the rotation of the key has begun and not ended
     - `hosts`: the hosts that already have the new key of an unfinished rotation
@@ -176,6 +178,7 @@ class Loss:
     """Something that we created earlier and that Ceph has lost. See `applications.losses`.
 
     - `owner`: the resource that it belongs to, as `Kind.label` names it
+    - `subject`: what was lost, such as a pool
     - `cost`: what cannot be restored by recreating it
     - `written`: when a run recorded the loss; empty before that run
     """
@@ -192,10 +195,13 @@ class Loss:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CertificateNote:
-    """The `digest` of an object store's first certificate, and the `names` that its pods serve.
+    """What we know about the TLS certificate of an object store's pods, whose files we cannot read.
 
-    The served certificate is from the Secret `secret`, and ends at `expires`. `document` has all
-    stored fields.
+    - `digest`: the digest of the certificate that the pods had when we first saw them. They
+      restart only when the certificate differs from that one.
+    - `names`: the host names that the served certificate covers
+    - `secret`, `expires`: the Secret that the served certificate is from, and when it expires
+    - `document`: all stored fields
     """
 
     digest: str = ""
@@ -237,7 +243,7 @@ class MirrorPeer:
 class MirroringRecord:
     """The mirroring that we set up for a pool, RADOS namespace or filesystem.
 
-    It is false if nothing is stored.
+    `bool(record)` is False if nothing is stored.
 
     - `parent_id`: the id of the pool or filesystem
     - `is_taken`: whether we took over mirroring that somebody else had enabled

@@ -15,22 +15,22 @@ def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
     intact ceph.conf and the admin key, because `ceph` commands need both.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
-    best = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])
+    quorum_hosts = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])
     addresses = {mon.address for mon in mons}
     return min(
-        best or reachable_hosts(facts, mons),
+        quorum_hosts or reachable_hosts(facts, mons),
         key=lambda name: _conf_and_key_faults(facts.hosts[name], facts, addresses),
     )
 
 
-def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
+def _conf_and_key_faults(host: Host, facts: Facts, mon_addresses: set[str]) -> tuple[bool, bool]:
     """Return two booleans for the host: (ceph.conf is damaged, admin key is missing).
 
-    An intact ceph.conf contains this cluster's fsid and at least one address from `mons`.
+    An intact ceph.conf contains this cluster's fsid and at least one of `mon_addresses`.
     """
-    ours = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
+    has_our_fsid = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
     listed = {address for _, address, _ in parse_mon_host(host.conf.mon_host)}
-    return not (ours and listed & mons), not host.admin_keyring
+    return not (has_our_fsid and listed & mon_addresses), not host.admin_keyring
 
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:

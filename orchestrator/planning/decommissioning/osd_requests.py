@@ -4,7 +4,8 @@ A request is an entry in the mons' config-key store, such as "remove osd.3". Lat
 out. A `RequestChange` has the requests to store, and a description for the user.
 
 A `LeavingOsd` is a request with the OSD's present state: `old` is the OSD while it still exists,
-and `successor` is a new OSD that has got its id.
+`successor` is a new OSD that has got its id, and `unit` is the old OSD's unit or Deployment.
+The goal `KEEP` cancels an earlier request: the OSD returns to the state that it had before.
 """
 
 from collections.abc import Iterator, Sequence
@@ -30,6 +31,7 @@ from orchestrator.shared import wording
 from orchestrator.shared.well_known import REPLACE_OSD
 
 SHOWN = 20
+"""The maximum number of OSD ids that a message lists."""
 
 
 def decommission(
@@ -41,15 +43,15 @@ def decommission(
     that request is updated.
     """
     cluster = require_cluster(facts)
-    osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
-    requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in osds]
+    leaving_osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
+    requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in leaving_osds]
     if zap or goal is OsdGoal.REPLACE:
-        for osd in osds:
+        for osd in leaving_osds:
             _refuse_if_on_pvc(facts, osd.request)
-    leaving = [osd.old for osd in osds if osd.old]
+    existing_osds = [osd.old for osd in leaving_osds if osd.old]
     if not force:
-        _check_domains(cluster, leaving, goal)
-    described = (_lines(new, osd) for new, osd in zip(requests, osds, strict=True))
+        _require_enough_failure_domains(cluster, existing_osds, goal)
+    described = (_lines(new, osd) for new, osd in zip(requests, leaving_osds, strict=True))
     return RequestChange(
         lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
     )
@@ -74,19 +76,23 @@ def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> Leavi
     or else the request of a finished removal. Raise NotFoundError if there is none of these, and
     RefusedError if the command is impossible.
     """
-    stored = [retiring for retiring in leaving_osd.find_all(facts) if retiring.request.id == osd_id]
-    entry = next((osd for osd in cluster.osds if osd.id == osd_id), None)
-    for retiring in stored:
-        replaces_again = goal is OsdGoal.REPLACE and retiring.request.goal is OsdGoal.REPLACE
-        is_open = not retiring.request.done and (replaces_again or not retiring.successor)
-        if retiring.old or is_open:
-            return _require_possible(retiring, goal)
-    if entry:
-        request = new_request(facts, cluster, entry)
+    stored_for_id = [
+        leaving for leaving in leaving_osd.find_all(facts) if leaving.request.id == osd_id
+    ]
+    osd_map_entry = next((osd for osd in cluster.osds if osd.id == osd_id), None)
+    for leaving in stored_for_id:
+        # A replacement stays open for a repeated `osd replace` even if its new OSD exists already.
+        # For any other command, an id that has a new OSD refers to that new OSD.
+        replaces_again = goal is OsdGoal.REPLACE and leaving.request.goal is OsdGoal.REPLACE
+        is_open = not leaving.request.done and (replaces_again or not leaving.successor)
+        if leaving.old or is_open:
+            return _require_possible(leaving, goal)
+    if osd_map_entry:
+        request = new_request(facts, cluster, osd_map_entry)
         return _require_possible(LeavingOsd(request=request, facts=facts, cluster=cluster), goal)
-    removed = [retiring for retiring in stored if retiring.request.goal is OsdGoal.REMOVE]
+    removed = [leaving for leaving in stored_for_id if leaving.request.goal is OsdGoal.REMOVE]
     if goal is OsdGoal.REMOVE and removed:
-        return min(removed, key=lambda retiring: retiring.request.zap)  # prefer an unwiped one
+        return min(removed, key=lambda leaving: leaving.request.zap)  # prefer an unwiped one
     known = wording.join_limited([str(osd.id) for osd in cluster.osds], SHOWN) or "none"
     raise NotFoundError(f"the cluster has no osd.{osd_id}; its OSDs are: {known}")
 
@@ -123,13 +129,16 @@ def _updated_request(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bo
     `goal` is the new operation: drain, remove or replace. The flags `--zap` and `--force` come
     from the new command only. The result is a copy of `request`.
     """
+    # `source` is what triggered the request, such as a host drain. A new goal is this command's.
     source = request.source if request.goal is goal else Source.COMMAND
     is_zap_new = zap and not request.zap
     wiped = request.wiped and not is_zap_new
     return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
 
 
-def _check_domains(cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal) -> None:
+def _require_enough_failure_domains(
+    cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal
+) -> None:
     if why := room.too_few_domains_message(cluster, {osd.id for osd in leaving}):
         names = ", ".join(f"osd.{osd.id}" for osd in leaving)
         raise RefusedError(
@@ -154,7 +163,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     The caller must set its `goal` to the operation: drain, remove or replace.
     """
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
-    tree = Tree(host=host)
+    tree = Tree(host=host)  # the host's block devices, with their volumes as children
     data_disks = retired_disks.data_devices(host, osd.uuid)
     volumes = next((volume for volume in host.osds_lvm if volume.uuid == osd.uuid), None)
     if volumes:
@@ -180,6 +189,8 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
 
 def _database_bytes(osd: Osd, tree: Tree) -> int:
     """Return the size of the logical volume with the OSD's database, or 0 if there is none."""
+    # ceph-volume names such a volume `osd-db-...`, and the device mapper doubles the hyphens.
+    # `labels` gives the OSDs on a volume, and `served` those whose database or WAL it holds.
     for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
         labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
         if labelled or any(served.uuid == osd.uuid for served in tree.served(volume)):
@@ -197,11 +208,12 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
     for host in hosts:
         if any(daemon.osd_uuid == osd.uuid for daemon in host.daemons):
             return host
-    buckets = Buckets(facts=facts).known
-    return next((host for host in hosts if buckets.get(host.name) == osd.host), None)
+    bucket_by_host = Buckets(facts=facts).known
+    return next((host for host in hosts if bucket_by_host.get(host.name) == osd.host), None)
 
 
 def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
+    """Yield the lines that describe a request to the user: a heading, and numbered stages."""
     pvc = pvc_of(osd.facts, request.uuid)
     disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
@@ -250,18 +262,20 @@ def cancel(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
     """
     cluster = require_cluster(facts)
     unfinished = {
-        retiring.request.id: retiring
-        for retiring in leaving_osd.find_all(facts)
-        if not retiring.request.done
+        leaving.request.id: leaving
+        for leaving in leaving_osd.find_all(facts)
+        if not leaving.request.done
     }
     if unknown := set(ids) - set(unfinished) - {osd.id for osd in cluster.osds}:
         raise NotFoundError(f"the cluster has no osd.{unknown.pop()}, and no open request for it")
     requests = [
         _require_possible(unfinished[osd], OsdGoal.KEEP).request for osd in ids if osd in unfinished
     ]
-    idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in unfinished)
+    no_request_lines = tuple(
+        f"osd.{osd} has no open request" for osd in ids if osd not in unfinished
+    )
     canceled = cancellation(requests)
-    return replace(canceled, lines=(*idle, *canceled.lines))
+    return replace(canceled, lines=(*no_request_lines, *canceled.lines))
 
 
 def cancellation(requests: Sequence[OsdRequest]) -> RequestChange:

@@ -6,6 +6,10 @@
 - If a host lacks the device, no OSD is created on that host.
 
 The same rules apply to a WAL device.
+
+`tree` has the host's block devices, with partitions and volumes as children of their disk. A
+`Finding` is a pair of a code and a message. `settings.other_devices` has the devices that the
+manifest names for one data disk, such as `{"metadataDevice": "nvme0n1"}`.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -26,6 +30,7 @@ The orchestrator can own a volume only if its path has this prefix.
 """
 
 PARTS = frozenset({"part", "lvm"})
+"""The device types that are only a part of a disk. Several data disks cannot share one."""
 KEYS = ("metadataDevice", "walDevice")
 
 
@@ -92,6 +97,7 @@ def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[st
 
 
 def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
+    """Skip a disk that the manifest selects (`missed`) with impossible settings (`mistaken`)."""
     code, reason = finding
     return replace(
         decision, state=State.SKIPPED, code=code, reason=reason, missed=True, mistaken=True
@@ -138,6 +144,7 @@ def device_problems(
 ) -> Iterator[Finding]:
     """Yield why `disk` cannot be the `metadataDevice` or `walDevice` (`key`) of a new OSD."""
     named = f"{key} {settings.other_devices[key]}"
+    # A device is shared if the manifest sets it for all disks, and not in one `devices` entry.
     is_shared = settings.shared_wal if key == "walDevice" else settings.shared_metadata
     if disk.type in PARTS and is_shared:
         kind = "a partition" if disk.type == "part" else "a logical volume"
@@ -148,7 +155,7 @@ def device_problems(
 
 
 def unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
-    if disk.osd and disk.osd.id >= 0:
+    if disk.osd and disk.osd.id >= 0:  # the id is -1 if its BlueStore label names no finished OSD
         yield f"holds osd.{disk.osd.id}"
     if disk.error:
         yield f"cannot be read: {disk.error}"
@@ -156,9 +163,9 @@ def unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]
         yield "is read-only, removable or without a medium"
     if any(disk.mountpoints):
         yield f"is mounted on {', '.join(disk.mountpoints)}"
-    foreign = {osd.fsid for osd in tree.host.osds_lvm if _holds_db_of(disk, osd)} - {fsid}
-    if foreign:
-        yield f"holds databases of cluster {', '.join(sorted(foreign)) or 'unknown'}"
+    foreign_fsids = {osd.fsid for osd in tree.host.osds_lvm if _holds_db_of(disk, osd)} - {fsid}
+    if foreign_fsids:
+        yield f"holds databases of cluster {', '.join(sorted(foreign_fsids)) or 'unknown'}"
     has_our_volumes = _holds_our_volumes(disk, tree)
     contents = [name for name in (disk.filesystem, *disk.signatures) if name]
     if any(name != "LVM2_member" or not has_our_volumes for name in contents):

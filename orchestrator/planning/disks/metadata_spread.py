@@ -1,7 +1,8 @@
 """Spreads the DB and WAL volumes of new OSDs over the disks that the manifest's filters select.
 
 As in cephadm, the data disks are chosen first, then the WAL disks, then the DB disks. In this file,
-`use` is "metadata" for the DB (database) or "wal" for the WAL (log).
+`use` is "metadata" for the DB (database) or "wal" for the WAL (log). `tree` has the host's block
+devices; `tree.served(disk)` lists the OSDs that have their DB or WAL on a disk.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,12 +20,16 @@ from orchestrator.shared.wording import join_limited
 
 _MIB = 1 << 20
 _NOUNS = {"metadata": "database", "wal": "log"}
+# The codes of skipped disks that are not free: DB or WAL disks, and data disks that wait for one.
 _RESERVED_CODES = ("MetadataDevice", "MetadataDeviceFull", "MetadataDeviceMissing")
 
 
 @dataclass(kw_only=True)
 class _SharedDisk:
-    """A DB or WAL disk, with its existing volumes and the data disks (`users`) that will use it."""
+    """A DB or WAL disk, with its existing volumes and the data disks (`users`) that will use it.
+
+    `planned` is the number of new volumes that these data disks need.
+    """
 
     disk: Disk
     volumes: Sequence[Disk]
@@ -44,6 +49,7 @@ class _SharedDisk:
         free = self.disk.size - sum(volume.size for volume in self.volumes)
         equal_share = self.disk.size / (len(self.volumes) + new)
         volume_size = megabytes * _MIB if megabytes else equal_share
+        # LVM reserves a part of the disk, so the last volume may be slightly smaller.
         return free >= volume_size * (new - 1 + lvm_layout.MIN_SIZE_FRACTION)
 
 
@@ -58,26 +64,27 @@ def spread(
     decision_by_disk = {decision.disk.name: decision for decision in decisions}
     settings_by_disk = dict(settings)
     for use, disk_filters in filters.items():
-        shares = _shared_disks(use, disk_filters, tree, fsid, list(decision_by_disk.values()))
+        shared_disks = _shared_disks(use, disk_filters, tree, fsid, list(decision_by_disk.values()))
         by_path = sorted(settings_by_disk, key=lambda name: decision_by_disk[name].disk.stable_path)
         for name in by_path:
-            if f"{use}Device" not in settings_by_disk[name].other_devices:  # none is named
+            # A metadataDevice or walDevice that the manifest names has priority over the filters.
+            if f"{use}Device" not in settings_by_disk[name].other_devices:
                 decision_by_disk[name], settings_by_disk[name] = _assign_shared_disk(
-                    use, decision_by_disk[name], settings_by_disk[name], shares
+                    use, decision_by_disk[name], settings_by_disk[name], shared_disks
                 )
         settings_by_disk = {  # drop the data disks for which no DB or WAL disk was found
             name: osd_settings
             for name, osd_settings in settings_by_disk.items()
             if decision_by_disk[name].state is State.SELECTED
         }
-        for share in shares:
-            users = f" of {join_limited(share.users)}" if share.users else ""
+        for shared_disk in shared_disks:
+            users = f" of {join_limited(shared_disk.users)}" if shared_disk.users else ""
             reason = f"is chosen for the {_NOUNS[use]}s{users}"
-            decision_by_disk[share.disk.name] = replace(
-                decision_by_disk[share.disk.name],
+            decision_by_disk[shared_disk.disk.name] = replace(
+                decision_by_disk[shared_disk.disk.name],
                 code="MetadataDevice",
                 reason=reason,
-                missed=False,
+                missed=False,  # it gets no OSD, but is not reported as an unused disk
             )
     return list(decision_by_disk.values()), settings_by_disk
 
@@ -112,6 +119,7 @@ def _shared_disks(
 
 
 def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
+    # WHOLE has the types of whole disks. A disk is `unfinished` after an interrupted preparation.
     fits = disk.type in WHOLE and disk.size >= MINIMUM_BYTES and not disk.unfinished
     return fits and not any(unusable_findings(disk, tree, fsid))
 
@@ -128,6 +136,7 @@ def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
 
 
 def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Iterator[Disk]:
+    """Drop each device that is only another path to an earlier or taken disk (multipath)."""
     seen = {(disk.wwn, disk.size) for disk in taken}
     for disk in disks:
         if not disk.wwn or (disk.wwn, disk.size) not in seen:
@@ -136,22 +145,24 @@ def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Itera
 
 
 def _assign_shared_disk(
-    use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_SharedDisk]
+    use: str, decision: Decision, settings: OsdSettings, shared_disks: Sequence[_SharedDisk]
 ) -> tuple[Decision, OsdSettings]:
     """Give a data disk the least loaded DB or WAL disk with room, or else skip the data disk."""
-    count = settings.osds_per_device - len(decision.osds)
+    new_osd_count = settings.osds_per_device - len(decision.osds)
     noun = _NOUNS[use]
     size = settings.database_size_mb
     if use == "wal":
         size = settings.wal_size_mb or lvm_layout.WAL_MEGABYTES
-    with_space = [share for share in shares if share.has_room(count, size)]
+    with_space = [
+        shared_disk for shared_disk in shared_disks if shared_disk.has_room(new_osd_count, size)
+    ]
     if not with_space:
-        code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"
-        why = "has capacity for it" if shares else "is blank and not selected for data"
+        code = "MetadataDeviceFull" if shared_disks else "MetadataDeviceMissing"
+        why = "has capacity for it" if shared_disks else "is blank and not selected for data"
         text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
         return replace(decision, state=State.SKIPPED, code=code, reason=text, missed=True), settings
-    share = min(with_space, key=lambda share: share.load(count))
-    share.planned += count
+    share = min(with_space, key=lambda candidate: candidate.load(new_osd_count))
+    share.planned += new_osd_count
     share.users.append(decision.disk.name)
     path = share.disk.stable_path
     decision = replace(decision, reason=f"{decision.reason}; its {noun} is on {path}")

@@ -15,6 +15,7 @@ from orchestrator.model.subjects import Noun, Subject
 
 FIELD = "spec.healthCheck.muteHealthWarning"
 EXPECTED = "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
+"""The reason that the plan shows for a warning that is muted by default."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,19 +43,22 @@ def plan_mutes(
     policies = spec.health_check.mute_health_warning
     wanted = {code for code, mute in policies.items() if mute.policy == "mute"}
     wanted |= set(expected) - set(policies)
-    present = {mute.code for mute in cluster.mutes} if cluster else set()
+    muted_now = {mute.code for mute in cluster.mutes} if cluster else set()
     sticky = {mute.code for mute in cluster.mutes if mute.sticky} if cluster else set()
-    if cluster and (not cluster.status or "mutes" in cluster.unanswered):
+    if cluster and (not cluster.status or "mutes" in cluster.unanswered):  # its mutes are unknown
         return NO_MUTES
     on = wanted - sticky
-    unmuted_in_manifest = {code for code in policies if code not in wanted} & present
-    dropped = (set(cluster.owned.mutes) if cluster else set()) - wanted
+    unmuted_in_manifest = {code for code in policies if code not in wanted} & muted_now
+    # `owned.mutes` has the warnings that we muted in earlier runs.
+    no_longer_wanted = (set(cluster.owned.mutes) if cluster else set()) - wanted
     return Mutes(
         on=tuple(sorted(on)),
-        off=tuple(sorted(unmuted_in_manifest | dropped)),
+        off=tuple(sorted(unmuted_in_manifest | no_longer_wanted)),
         changes=(
             *_mute_changes(on, set(policies)),
-            *_unmute_changes(unmuted_in_manifest | dropped, unmuted_in_manifest, present),
+            *_unmute_changes(
+                unmuted_in_manifest | no_longer_wanted, unmuted_in_manifest, muted_now
+            ),
         ),
     )
 
@@ -70,7 +74,7 @@ def _unmute_changes(
 ) -> Iterator[Change]:
     for code in sorted(codes):
         subject = Subject(Noun.HEALTH_CHECK, code)
-        if code not in muted_now:
+        if code not in muted_now:  # RELEASE only removes the code from our list of own mutes
             text = "it was ours, and somebody unmuted it"
             yield Change(action=Action.RELEASE, subject=subject, reason=text)
             continue

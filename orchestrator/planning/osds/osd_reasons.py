@@ -1,7 +1,10 @@
 """Messages about OSDs and disks: problems that block work, and notices.
 
 `context.disk_inventory` has the decisions about all disks. Its `selector(host)` is the part of the
-manifest that selects the host's disks, or None if the host gets no new OSDs.
+manifest that selects the host's disks, or None if the host gets no new OSDs. Its `assignment`
+matches the entries of `storage.nodes` with hosts: `refused` has the messages about ambiguous
+entries, and `unknown` those about entries without a host. Its `moved` lists the OSDs whose disk is
+in another host now, each with the `daemon` that is left on the old host.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -82,6 +85,7 @@ def running_elsewhere_reason(
     buckets = context.disk_inventory.buckets
     if osd_map_entry is None or not osd_map_entry.up:
         return None
+    # `of` gives the host's own CRUSH bucket, and `places` the buckets that contain its OSDs.
     buckets_of_this_host = {buckets.of(host), *buckets.places(host)}
     if not osd_map_entry.host or osd_map_entry.host in buckets_of_this_host:
         return None
@@ -92,7 +96,10 @@ def running_elsewhere_reason(
 
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk."""
+    """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk.
+
+    `known` has the OSDs in Ceph's OSD map, or is None if that map is unknown.
+    """
     inventory = context.disk_inventory
     yield from inventory.assignment.unknown
     yield from _excluded_host_notices(context)
@@ -112,14 +119,16 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
             yield from _ignored_volumes(host, known or {})
 
 
-def _ignored_volumes(host: Host, known: Mapping[OsdId, Osd]) -> Iterator[Reason]:
+def _ignored_volumes(host: Host, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
     """Report the down OSDs whose disks are missing from LVM's devices file.
 
     If such an OSD is up, it runs on another host that shares the disk, and LVM hides the disk on
     this host on purpose.
     """
     for group, uuids in host.system.ignored_groups.items():
-        if names := [f"osd.{osd.id}" for osd in known.values() if osd.uuid in uuids and not osd.up]:
+        if names := [
+            f"osd.{osd.id}" for osd in osd_map.values() if osd.uuid in uuids and not osd.up
+        ]:
             text = (
                 f"LVM does not see {', '.join(names)}, because its devices file lacks the disks of "
                 f"{group}; run `lvm vgimportdevices {group}` and `vgchange -ay {group}` there"
@@ -140,12 +149,12 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
         placing.for_osd_preparation(context.spec),
     )
     hosts = tuple(context.view.hosts.values())
-    lacking = [
+    missing_label_reasons = [
         reason
         for placement in placements
         for reason in host_rules.missing_label_reasons(placement, hosts)
     ]
-    yield from lacking[:1]
+    yield from missing_label_reasons[:1]
     hosts_by_reason: dict[str, list[str]] = {}
     for host in inventory.hosts:
         if host.name in inventory.excluded and host.name in inventory.assignment.selectors:
@@ -158,7 +167,7 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     if decommissioning.out_of_service_reason(context.view, host.name):
         return
     if host.platform.examines_disks_late and not host.devices and context.view.cluster is None:
-        return  # a node's disks are scanned only once the mons answer
+        return  # the disks of a Kubernetes node are scanned only once the mons answer
     selector = context.disk_inventory.selector(host)
     decisions = context.disk_inventory.decisions[host.name]
     if selector and supervisor.can_run(host, *PROGRAMS):
@@ -175,9 +184,10 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
 
 def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
     """Report the disks that have an OSD of this cluster that is missing from the OSD map."""
-    removed = {request.uuid for request in context.disk_inventory.requests}
+    # An OSD with a stored request, such as `osd remove`, is expected to leave the OSD map.
+    uuids_with_request = {request.uuid for request in context.disk_inventory.requests}
     for disk in host.devices:
-        if disk.osd and disk.osd.uuid in removed:
+        if disk.osd and disk.osd.uuid in uuids_with_request:
             continue
         if disk.osd and osd_map is not None and disk.osd.fsid == context.fsid:
             yield from _orphan(host, disk, osd_map)

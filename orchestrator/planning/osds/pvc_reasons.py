@@ -5,7 +5,8 @@ manifest that we do not correct.
 
 A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
 removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
-its set has enough OSDs without it.
+its set has enough OSDs without it. `group.foreign` is the fsid of another cluster whose data is on
+the PVCs, `group.job` is the Job that prepares the OSD, and `job.seconds` is the age of that Job.
 """
 
 from collections.abc import Iterator, Sequence
@@ -86,7 +87,7 @@ def _job_reason(group: Group, job: PrepareJob) -> Reason:
 
 
 def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Reason]:
-    if not osd.plain:
+    if not osd.plain:  # Rook created it with encryption or LVM
         text = (
             f"Rook made osd.{osd.id} on {group.names} with encryption or LVM. It keeps running, "
             "but its Deployment is not changed; remove the OSD, or let Rook keep the cluster"
@@ -112,6 +113,7 @@ def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
 
 
 def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    """Yield a message for each leftover PVC or group of PVCs, with the command to delete it."""
     delete = f"kubectl -n {context.view.namespace} delete pvc"
     for group in groups:
         command = f"`{delete} {group.names}`"
@@ -134,7 +136,7 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
             )
     mons = {mon.name for mon in context.mons}
     for claim in context.view.claims or ():
-        if claim.mon and claim.mon not in mons:
+        if claim.mon and claim.mon not in mons:  # `claim.mon` is the mon whose store is on the PVC
             yield f"mon.{claim.mon} is gone; `{delete} {claim.name}` removes its store"
 
 
@@ -147,6 +149,7 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
         wanted_roles = set(claim_templates.by_role(wanted))  # data, metadata, wal
         if osd.portable != wanted.portable or set(osd.volumes) != wanted_roles:
             yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other PVCs"
+        # `key_store` says where the encryption key is. It is set only if we encrypted the OSD.
         if osd.plain and bool(osd.key_store) != wanted.encrypted:
             state = "encrypted" if osd.key_store else "without encryption"
             yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
@@ -164,6 +167,7 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
 
 
 def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    """Yield a message for each device set that has more OSDs than the manifest asks for."""
     used = [group for group in groups if group.osd and not pvc_groups.is_purged(context, group.osd)]
     for name in dict.fromkeys(group.device_set for group in used):
         of_set = [group for group in used if group.device_set == name]

@@ -48,10 +48,12 @@ def gather(
         f"host {host.name}": host.error for host in facts.hosts.values() if not host.reachable
     }
     orchestrator_files = _orchestrator_files(workstation, shell, facts)
-    rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}
-    shell.connect({row.host for row in rows.values() if row.host})
-    texts, failed = shells.outputs(
-        rows, lambda name: shell.log(rows[name], since=since, tail=tail, follow=False)
+    daemon_by_log_file = {f"logs/{daemon.name}.log": daemon for daemon in roster.rows(facts)}
+    shell.connect({daemon.host for daemon in daemon_by_log_file.values() if daemon.host})
+    # `outputs` runs one command for each key, and returns the outputs and the errors by key.
+    texts, log_errors = shells.outputs(
+        daemon_by_log_file,
+        lambda name: shell.log(daemon_by_log_file[name], since=since, tail=tail, follow=False),
     )
     if facts.cluster:
         commands = {
@@ -60,17 +62,17 @@ def gather(
             )
             for words in _CEPH_COMMANDS
         }
-        answers, unanswered = shells.outputs(commands, commands.__getitem__)
+        command_outputs, command_errors = shells.outputs(commands, commands.__getitem__)
         options = (
             f"{option.who} {option.name} {display_value(option.name, option.value)}"
             for option in facts.cluster.config
         )
-        texts |= answers | {"ceph/config.txt": "\n".join(options)}
-        missing |= unanswered
+        texts |= command_outputs | {"ceph/config.txt": "\n".join(options)}
+        missing |= command_errors
     else:
         missing["ceph/"] = "the mons do not answer"
     redacted = {name: without_secrets(text) for name, text in texts.items()}
-    return orchestrator_files | redacted, missing | failed
+    return orchestrator_files | redacted, missing | log_errors
 
 
 def _orchestrator_files(
@@ -83,6 +85,7 @@ def _orchestrator_files(
     parts = {
         "plan": documents.plan_document(plan),
         "status": workstation.world.statuses.get(key),
+        # `roster.rows` lists the daemons, and `completed` adds details such as a pod's memory use.
         "daemons": daemon_lists.document(
             [*shell.completed(roster.rows(facts)), *roster.auxiliary_processes(facts)], facts
         ),

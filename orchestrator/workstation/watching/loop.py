@@ -49,9 +49,12 @@ class Conclusion:
 class Callbacks:
     """The callbacks that the watch loop gets from the command-line code.
 
-    `files` lists the current files of the manifest, which can change if it is a folder. `tell`
-    prints a line. `back_up` is called after each run, and returns a warning or "". `chance` returns
-    a random number for the jitter.
+    - `files`: lists the current files of the manifest, which can change if it is a folder
+    - `read`: reads the CephCluster from the manifest
+    - `workstation`: builds the `Workstation`, the object that runs Ansible for this cluster
+    - `tell`: prints a line
+    - `back_up`: is called after each run, and returns a warning or ""
+    - `chance`: returns a random number for the jitter
     """
 
     files: Callable[[], tuple[Path, ...]]
@@ -80,8 +83,12 @@ class Watch:
 
     The loop runs until a signal ends it.
 
-    `ways` has the callbacks of the command. `signals.ended` is the number of the signal that ends
-    the loop, and `signals.again` is set by SIGHUP.
+    `ways` has the callbacks of the command. `pace` computes the pause between two runs, and
+    `notifier` reports the loop's state to the service manager. `signals.ended` is the number of the
+    signal that ends the loop, and `signals.again` is set by SIGHUP.
+
+    `_last_fingerprints` has the hashes of the manifest and the inventory at the last poll.
+    `_accepted_fingerprints` has the hashes that the loop has already reacted to.
     """
 
     manifest: str
@@ -140,6 +147,8 @@ class Watch:
             self._handle_result(workstation, result)
             if warning:
                 self._report_status(warning)
+            # `plan.again` is set if the plan asks for another run after that many seconds. The
+            # pause may be shortened further, so that a failed mon is replaced in time.
             return failover_notices.pause_before_next_run(
                 cluster.spec,
                 result.facts,
@@ -167,12 +176,13 @@ class Watch:
         return cluster
 
     def _handle_result(self, workstation: Workstation, result: Result) -> None:
+        # A run catches signals itself, so take over the number of a signal that has ended it.
         self.signals.ended = self.signals.ended or workstation.interruption.number
         if result.outcome and result.outcome.canceled and not self.signals.ended:
             return  # `_cancel_outdated_run` has already said so
-        end = self.ways.conclude(workstation, result)
-        self._failures = 0 if end.converged else self._failures + 1
-        self._report_status(end.text)
+        conclusion = self.ways.conclude(workstation, result)
+        self._failures = 0 if conclusion.converged else self._failures + 1
+        self._report_status(conclusion.text)
 
     def _wait_for_next_run(self, pause: float) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""

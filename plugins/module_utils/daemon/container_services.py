@@ -21,13 +21,14 @@ if TYPE_CHECKING:
 
 def collector() -> layout.Place:
     """Return the crash collector's container, or where it would be created."""
-    new = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
-    return next((place for place in layout.containers() if place.type == "crash"), new)
+    default_place = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
+    return next((place for place in layout.containers() if place.type == "crash"), default_place)
 
 
 def facts(errors: list[str]) -> list[dict[str, Any]]:
     """Return the facts about the host's services, including the crash collector's container."""
     place = collector()
+    # The host is configured for containers, and has a Ceph image.
     if layout.accepts_containers() and host_image.name():
         services = found_services.collect(errors, place.unit)
         drift = container_facts.drift(place) if place.image else []
@@ -39,6 +40,8 @@ def facts(errors: list[str]) -> list[dict[str, Any]]:
     for service in services:
         if service["name"] != "crash":
             continue
+        # `record` is the hash of the settings that we applied, `drifted` lists what has changed
+        # since then, and `keyring` says whether the collector has a keyring.
         is_set_up_by_us = bool(service["record"])
         if is_set_up_by_us:
             service["drifted"] += drift
@@ -52,7 +55,9 @@ def for_containers(service: Service) -> Service:
     if not container_setup.uses_containers():
         return service
     if service.name == "crash":
+        # With `as_found`, a removal would leave the unit on if it was on before our setup.
         return replace(service, unit=collector().unit, folders=(), as_found=False)
+    # Adapt the logrotate configuration: containers log to a folder named after the fsid.
     logs = f"/var/log/ceph/{layout.conf_fsid()}/"
     files = (
         replace(

@@ -4,7 +4,10 @@ The files are stored in the daemon's data folder, so they are removed with the d
 needs another path is mounted there only for this daemon. So the gateways of two stores on one host
 can each have their own `/var/rgw/ldap`.
 
-`entry` is the daemon's description in the Ansible module's arguments.
+`entry` is the daemon's description in the Ansible module's arguments. `entry["given_files"]` says
+which key of which secret each file gets, as in `{"certificate": {"name": "tls", "key": "cert"}}`.
+A file name with a slash is the path at which the daemon must see the file. `entry["mounts"]` maps
+further paths of the daemon to paths of the host.
 """
 
 from __future__ import annotations
@@ -24,8 +27,8 @@ _PREFIX = "given-"
 
 
 def _path(entry: Mapping[str, Any], name: str) -> str:
-    flat = hashlib.sha256(name.encode()).hexdigest()[:16] if "/" in name else name
-    return f"{entry['data_dir']}/{_PREFIX}{flat}"
+    file_name = hashlib.sha256(name.encode()).hexdigest()[:16] if "/" in name else name
+    return f"{entry['data_dir']}/{_PREFIX}{file_name}"
 
 
 def certificate_path(data_dir: Path) -> Path:

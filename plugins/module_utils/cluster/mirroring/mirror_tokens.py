@@ -64,7 +64,8 @@ def read_own(client: CephClient, filesystem: str = "", namespace: str = "") -> s
 def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
     """Decode a peer's bootstrap token and return its fields.
 
-    Raise HostError if the token is invalid. The error message does not contain the token.
+    Raise HostError if the token is invalid. The error message names the Secret (`secret`) that the
+    token came from, and does not contain the token.
     """
     with suppress(ValueError, TypeError, KeyError):
         decoded = json.loads(base64.b64decode(token))
@@ -75,18 +76,21 @@ def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
 
 
 def is_reachable(mon_host: str, seconds: float) -> bool:
-    """Return whether a mon of the peer accepts a connection. Ceph would wait for five minutes."""
-    places = [(six or four, int(port)) for six, four, port in _ADDRESS.findall(mon_host)]
-    if not places:
+    """Return whether a mon of the peer accepts a TCP connection within `seconds`.
+
+    This lets us fail early: Ceph's own commands wait five minutes for an unreachable peer.
+    """
+    endpoints = [(ipv6 or ipv4, int(port)) for ipv6, ipv4, port in _ADDRESS.findall(mon_host)]
+    if not endpoints:
         return True  # only host names are given; let Ceph resolve them
-    threads = ThreadPoolExecutor(len(places))
-    attempts = [threads.submit(_accepts, place, seconds) for place in places]
+    threads = ThreadPoolExecutor(len(endpoints))
+    attempts = [threads.submit(_accepts, endpoint, seconds) for endpoint in endpoints]
     threads.shutdown(wait=False)
     return any(attempt.result() for attempt in as_completed(attempts))
 
 
-def _accepts(place: tuple[str, int], seconds: float) -> bool:
-    with suppress(OSError, OverflowError), socket.create_connection(place, seconds):
+def _accepts(endpoint: tuple[str, int], seconds: float) -> bool:
+    with suppress(OSError, OverflowError), socket.create_connection(endpoint, seconds):
         return True
     return False
 
@@ -96,10 +100,15 @@ def lacks_pool_user(client: CephClient) -> bool:
 
 
 def create_pool_user(client: CephClient, key_type: str) -> None:
-    has_types = key_type and cephx_keys.accepted_types(client.command("quorum_status")["monmap"])
-    typed: dict[str, Any] = {"key_type": key_type} if has_types else {}
+    """Create the Ceph user of pool peers. Ignore `key_type` if Ceph has only one type of key."""
+    can_choose_type = key_type and cephx_keys.accepted_types(
+        client.command("quorum_status")["monmap"]
+    )
+    key_type_argument: dict[str, Any] = {"key_type": key_type} if can_choose_type else {}
     cephx_keys.with_retries(
-        lambda: client.command("auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **typed)
+        lambda: client.command(
+            "auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **key_type_argument
+        )
     )
 
 

@@ -1,6 +1,9 @@
 """Manages the snapshot schedules and retention rules of CephFS directories.
 
 The mgr takes the snapshots according to these schedules.
+
+Our schedules have `path`, `interval` and `start`; in Ceph's listing the interval is `schedule`.
+Our retention rules look like `{"path": "/", "period": "d", "count": 7}`.
 """
 
 from __future__ import annotations
@@ -99,6 +102,8 @@ class Schedules:
     def keep(self, wanted: Entry, record: Entry) -> None:
         """Make the snapshot schedules and retention rules match `wanted`.
 
+        `record` has the schedules and rules that we applied earlier. Only those may be removed.
+
         New schedules are added before old schedules are removed. Otherwise a directory could
         have no schedule for a moment, and Ceph would then delete its retention rules.
         """
@@ -125,6 +130,7 @@ class Schedules:
             self._send_command("activate", schedule, repeat=interval, start=matches[0]["start"])
 
     def _remove(self, schedule: Entry, wanted_schedules: Sequence[Entry]) -> None:
+        """Remove Ceph's schedules that match `schedule`, unless a wanted one matches them too."""
         for existing in matching(schedule, self._listed(schedule)):
             if not any(matching(other, [existing]) for other in wanted_schedules):
                 self._send_command(

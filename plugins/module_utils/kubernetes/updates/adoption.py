@@ -7,6 +7,12 @@ without a restart.
 At adoption, we compare Rook's pod settings with the manifest once. After that, we detect
 manifest changes and manual edits in the same way as for our own Deployments.
 
+We use these annotations, which `kubernetes_cluster` names:
+
+- `RECORD`: a hash of the daemon's settings. Every Deployment that we manage has it.
+- `SETTINGS`: a hash of the manifest's pod settings, such as image and placement
+- `ADOPTED_AS`: a hash of the pod template that we would have written at adoption
+
 The functions in this file do no I/O.
 """
 
@@ -115,11 +121,14 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
     Settings that Rook adds by itself, such as tolerations, do not count.
     """
     live_pod, wanted_pod = (deployment["spec"]["template"]["spec"] for deployment in (live, wanted))
-    daemons = [_container(pod, daemon_type) for pod in (live_pod, wanted_pod)]
+    main_containers = [_container(pod, daemon_type) for pod in (live_pod, wanted_pod)]
     affinity = [(pod.get("affinity") or {}).get("nodeAffinity") for pod in (live_pod, wanted_pod)]
     pairs = {
         **{name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD_FIELDS},
-        **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER_FIELDS},
+        **{
+            name: (main_containers[0].get(name), main_containers[1].get(name))
+            for name in _CONTAINER_FIELDS
+        },
         "nodeAffinity": (affinity[0], affinity[1]),
     }
     if mounted := kubernetes_pod.mounted_conf_map_name(live_pod):
@@ -145,4 +154,5 @@ def _tolerations(spec: Mapping[str, Any]) -> list[Any]:
 def _differ(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     if not live or not wanted:
         return bool(live) != bool(wanted)
+    # `differences` compares mappings, so each value is wrapped in one.
     return bool(kubernetes_drift.differences({"": live}, {"": wanted}))
