@@ -1,6 +1,8 @@
 """Builds the Kubernetes objects that give a cluster alerts, for the Prometheus operator.
 
 These are the rules, the probe exporter, and the ServiceMonitors of that exporter and our operator.
+The probe exporter is our own program (the module `probe`). Its targets are the MDS daemons, NFS
+servers and RGWs that should be serving clients.
 """
 
 import json
@@ -25,9 +27,10 @@ DAEMON_LABELS = "app in (rook-ceph-mds,rook-ceph-mgr,rook-ceph-nfs,rook-ceph-rgw
 
 _PROMETHEUS_API = "monitoring.coreos.com/v1"
 _RESOURCE_LABELS = {"mds": "rook_file_system", "nfs": "ceph_nfs", "rgw": "rook_object_store"}
+"""For each daemon type, the pod label that names its resource, such as its CephFilesystem."""
 _RULE_LABELS = {"prometheus": "rook-prometheus", "role": "alert-rules"}
 """The Prometheus of Rook's examples selects its rules by these labels."""
-_FOLDER, _NOBODY = "/etc/probe", 65534
+_PROBE_MOUNT_PATH, _NOBODY_UID = "/etc/probe", 65534
 
 
 def probe_targets(deployments: Sequence[Raw], services: Sequence[Raw]) -> Iterator[Target]:
@@ -110,15 +113,15 @@ def probe_objects(
 
 def _probe_pod(cluster: CephCluster, image: str) -> Object:
     """Return the spec of the exporter's pod. It needs only the Python of Ceph's image."""
-    arguments = [str(probe.PORT), f"{_FOLDER}/{probe.TARGETS}", _FOLDER]
+    arguments = [str(probe.PORT), f"{_PROBE_MOUNT_PATH}/{probe.TARGETS}", _PROBE_MOUNT_PATH]
     container = {
         "name": "probe",
         "image": image,
-        "command": ["python3", "-B", f"{_FOLDER}/{probe.PROGRAM}", *arguments],
+        "command": ["python3", "-B", f"{_PROBE_MOUNT_PATH}/{probe.PROGRAM}", *arguments],
         "ports": [{"name": "metrics", "containerPort": probe.PORT}],
         "readinessProbe": {"tcpSocket": {"port": probe.PORT}},
         "resources": {"requests": {"cpu": "10m", "memory": "32Mi"}, "limits": {"memory": "128Mi"}},
-        "volumeMounts": [{"name": "files", "mountPath": _FOLDER}],
+        "volumeMounts": [{"name": "files", "mountPath": _PROBE_MOUNT_PATH}],
         "securityContext": {
             "allowPrivilegeEscalation": False,
             "capabilities": {"drop": ["ALL"]},
@@ -136,7 +139,7 @@ def _probe_pod(cluster: CephCluster, image: str) -> Object:
         "terminationGracePeriodSeconds": 1,
         "securityContext": {
             "runAsNonRoot": True,
-            "runAsUser": _NOBODY,
+            "runAsUser": _NOBODY_UID,
             "seccompProfile": {"type": "RuntimeDefault"},
         },
         **({"tolerations": tolerations} if tolerations else {}),

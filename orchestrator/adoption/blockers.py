@@ -20,6 +20,10 @@ MESSAGES_BY_TOOL = {
     ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
     "Rook": "Rook has made the cluster {}; deploy the operator in its Kubernetes to take it over",
 }
+"""The message for a foreign cluster, by its `keeper`: the tool that has set it up.
+
+`ANOTHER_NAME` is no tool. It stands for a cluster from packages whose name is not `ceph`.
+"""
 
 
 def reason(text: str, host: HostName | None = None) -> Reason:
@@ -54,6 +58,7 @@ def find_blockers(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
         yield from map(reason, _cluster_problems(facts.cluster))
         for host in facts.hosts.values():
             yield from (reason(text, host.name) for text in _host_problems(host))
+        # Hosts get such a copy only in a cluster that another tool built (`is_adopted`).
         if take_options and not as_found.is_adopted(facts):
             yield reason("the hosts have no copy of ceph.conf to go back to; omit --take-options")
 
@@ -67,8 +72,8 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
     """
     for other in host.other_clusters:
         if cluster is None or other.running or other.fsid == cluster.fsid:
-            what = f"{other.fsid} ({other.path}: {', '.join(other.daemons)})".strip()
-            yield reason(MESSAGES_BY_TOOL[other.keeper].format(what), host.name)
+            cluster_description = f"{other.fsid} ({other.path}: {', '.join(other.daemons)})".strip()
+            yield reason(MESSAGES_BY_TOOL[other.keeper].format(cluster_description), host.name)
     ports = sorted(
         {str(listener.port) for listener in host.mon_ports if listener.program == "ceph-mon"}
     )
@@ -78,13 +83,13 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 
 
 def _cluster_problems(cluster: Cluster) -> Iterator[str]:
-    running = sorted(cluster_spec.running_versions(cluster))
+    running_versions = sorted(cluster_spec.running_versions(cluster))
     has_lists = cluster.pools is not None and cluster.filesystems is not None
-    has_all_answers = not cluster.unanswered and has_lists and cluster.auth and running
+    has_all_answers = not cluster.unanswered and has_lists and cluster.auth and running_versions
     if not has_all_answers:
         yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
-    if len(running) > 1:
-        yield f"daemons run Ceph {' and '.join(running)}; finish the upgrade first"
+    if len(running_versions) > 1:
+        yield f"daemons run Ceph {' and '.join(running_versions)}; finish the upgrade first"
     for mon in cluster.mons:
         if mon.name not in cluster.quorum_names:
             yield f"mon.{mon.name} is out of quorum; bring it back, or remove it from the monmap"
@@ -99,6 +104,7 @@ def _host_problems(host: Host) -> Iterator[str]:
         and "none" in file_options.values_by_section(host, "auth_cluster_required").values()
     ):
         yield "cephx is off in ceph.conf; turn it on first"
+    # `start_commands` has the paths of foreign drop-ins that set ExecStartPre for OSDs.
     for path in host.adoption.start_commands:
         yield (
             f"{path} has an ExecStartPre, which the drop-in orchestrator.conf would reset; give "

@@ -4,6 +4,9 @@ Each kind of resource has its own planner, which returns an `ObjectPlan`. This m
 merges their plans into one step. In a plan, `changes` are made by the next step, `later` has those
 that must wait, and `blocked` says what cannot be done. A change's `loss` describes data that is
 lost, such as the contents of a pool that has to be created again.
+
+`wanted` has the resources of the manifests, and `CHILDREN` is the table of their kinds. The field
+`object` of a change or reason is the key of its resource; None means all resources of the kind.
 """
 
 from collections.abc import Sequence
@@ -38,44 +41,49 @@ def propose(inputs: Inputs) -> Proposal:
     There is no step if no host can run `ceph` commands. The planner that locates the cluster
     reports that.
     """
+    # `layout` has the fsid, the mons, and the admin host, which runs `ceph` commands. `outlook` has
+    # the effects of the steps that other planners have proposed, such as new daemons.
     wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
-    view = inputs.views.with_clients
+    view = inputs.views.with_clients  # the facts, including hosts that are only clients
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # we don't know what exists, so any advice would be misleading
     waits_for_stretch_mode = stretch.blocks_resources(inputs.spec, view)
     if waits_for_stretch_mode and view.cluster:
         return NOTHING  # the planner of stretch mode reports that the resources wait
+    # Reserve the ports of daemons that are only planned, so that no resource is given one of them.
     planned_daemons = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
     view = new_daemons.with_ports(view, planned_daemons)
-    rule = crush_roots.plan_default_rule(crush_roots.of_cluster(wanted), view.cluster)
-    planned = [rule, *plan_each_kind(wanted, view)]
+    default_rule_plan = crush_roots.plan_default_rule(crush_roots.of_cluster(wanted), view.cluster)
+    kind_plans = [default_rule_plan, *plan_each_kind(wanted, view)]
     if waits_for_stretch_mode:
-        planned = [
-            replace(part, changes=(), later=(*part.changes, *part.later)) for part in planned
+        kind_plans = [
+            replace(kind_plan, changes=(), later=(*kind_plan.changes, *kind_plan.later))
+            for kind_plan in kind_plans
         ]
     elif view.cluster is None and not view.platform.examines_disks_late:
-        planned = _without_impossible_pools(planned, wanted, view, outlook.devices)
+        # The cluster is new and its disks are known, so we can tell which OSDs it will have.
+        kind_plans = _without_impossible_pools(kind_plans, wanted, view, outlook.devices)
     phase = Phase.RESOURCES_BEFORE_RESTARTS if outlook.restarts_osds else Phase.RESOURCES
-    return _proposal(planned, wanted, view, merge_into_step(planned, layout, phase))
+    return _proposal(kind_plans, wanted, view, merge_into_step(kind_plans, layout, phase))
 
 
 def _without_impossible_pools(
-    planned: Sequence[ObjectPlan], wanted: Objects, facts: Facts, devices: Sequence[Decision]
+    kind_plans: Sequence[ObjectPlan], wanted: Objects, facts: Facts, devices: Sequence[Decision]
 ) -> list[ObjectPlan]:
     """Block the resources of a new cluster whose pools need more OSDs than it will have."""
     crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
-    checked = first_pools.check(first_pools.described(wanted), crush_map)
-    refused_resources = {reason.object for reason in checked.blocked}
+    pool_check = first_pools.check(first_pools.described(wanted), crush_map)
+    refused_resources = {reason.object for reason in pool_check.blocked}
     return [
-        checked,
+        pool_check,
         *(
             replace(
-                part,
+                kind_plan,
                 changes=tuple(
-                    change for change in part.changes if change.object not in refused_resources
+                    change for change in kind_plan.changes if change.object not in refused_resources
                 ),
             )
-            for part in planned
+            for kind_plan in kind_plans
         ),
     ]
 
@@ -86,13 +94,13 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
     The proposal also has a separate plan for each resource, from which its status is written.
     """
     wanted, view = inputs.objects, inputs.views.with_clients
-    planned, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
+    kind_plans, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
         remove(child, view) for child in deleted if (remove := kinds[child.key.kind].remove)
     )
-    parts = [*planned, *removals]
+    parts = [*kind_plans, *removals]
     proposal = _proposal(parts, wanted, view, merge_into_step(parts, inputs.layout))
-    return replace(proposal, resources=by_object(planned, wanted))
+    return replace(proposal, resources=by_object(kind_plans, wanted))
 
 
 def _proposal(
@@ -108,7 +116,7 @@ def _proposal(
             *dict.fromkeys(notice for part in parts for notice in part.notices),
             *placement_group_excess(parts, facts),
             *replicated.notices(wanted, facts),
-            *rollout.other_outages(facts, blocked),
+            *rollout.other_outages(facts, blocked),  # daemons that don't serve, unless in `blocked`
         ),
     )
 
@@ -118,6 +126,7 @@ def _loss_notices(step: ObjectStep | None, wanted: Objects, facts: Facts) -> tup
     recorded_by_owner = losses.recorded(facts.cluster)
     earlier_losses = []
     if recorded_by_owner:
+        # A loss is recorded under its resource's label, such as `CephBlockPool/images`.
         owners = dict.fromkeys(
             kind.label(child) for kind in CHILDREN for child in wanted.of(kind.name)
         )
@@ -150,17 +159,17 @@ def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
 
     A change that names no resource counts for the first resource of the kind.
     """
-    planned, children = kind.plan(wanted, view), wanted.of(kind.name)
-    if not losses.planned(planned.changes):
-        return planned
-    first, owners = children[0].key, {child.key: kind.label(child) for child in children}
+    kind_plan, children = kind.plan(wanted, view), wanted.of(kind.name)
+    if not losses.planned(kind_plan.changes):
+        return kind_plan
+    first_key, owners = children[0].key, {child.key: kind.label(child) for child in children}
     changes = (
-        replace(change, loss=replace(change.loss, owner=owners[change.object or first]))
+        replace(change, loss=replace(change.loss, owner=owners[change.object or first_key]))
         if change.loss
         else change
-        for change in planned.changes
+        for change in kind_plan.changes
     )
-    return replace(planned, changes=tuple(changes))
+    return replace(kind_plan, changes=tuple(changes))
 
 
 def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectKey, ObjectPlan]:
@@ -171,12 +180,15 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
     """
     plans = {}
     kinds = (kind for kind in CHILDREN if wanted.of(kind.name))
-    for kind, planned in zip(kinds, kind_plans, strict=True):
+    for kind, kind_plan in zip(kinds, kind_plans, strict=True):
         names = {child.key: kind.called(child) for child in wanted.of(kind.name)}
-        changes = grouped(planned.changes, lambda change: change.object and names[change.object])  # noqa: B023 - used at once
-        later = grouped(planned.later, lambda change: change.object)
-        blocked = grouped(planned.blocked, lambda reason: reason.object)
-        notices = grouped(planned.notices, lambda reason: reason.object)
+        changes = grouped(
+            kind_plan.changes,
+            lambda change: change.object and names[change.object],  # noqa: B023 - used at once
+        )
+        later = grouped(kind_plan.later, lambda change: change.object)
+        blocked = grouped(kind_plan.blocked, lambda reason: reason.object)
+        notices = grouped(kind_plan.notices, lambda reason: reason.object)
         for key, name in names.items():
             plans[key] = ObjectPlan(
                 changes=(*changes.get(None, ()), *changes.get(name, ())),

@@ -2,6 +2,11 @@
 
 Each function collects steps and messages from the subpackages, which contain the actual rules.
 The admin host is the host that runs `ceph` commands; there is none if the mons lack a quorum.
+
+A view is the facts together with what is already decided, such as an upgrade. `views.in_service`
+leaves out decommissioned hosts and OSDs. `@needs_admin_host` calls a planner only if there is an
+admin host, and passes it the `Context`: the spec, the view, the fsid and the places of the daemons.
+`autoscaler.with_pause` sets `noautoscale` before each step that upgrades a mon, mgr or OSD.
 """
 
 from collections.abc import Iterator
@@ -50,7 +55,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
     """Propose the steps that create, repair and remove mons. They need no quorum."""
     context, mon_locations = inputs.location.context, inputs.location.mons
     if context is None or mon_locations is None:
-        return NOTHING
+        return NOTHING  # it is not known where the mons are, or will be
     spec, view, fsid = context.spec, context.view, context.fsid
     view_with_damaged_mons = inputs.views.in_service
     steps = (
@@ -81,10 +86,11 @@ def propose_mons(inputs: Inputs) -> Proposal:
 
 
 def _initial_settings(context: Context) -> mons.InitialSettings:
-    spec, unknown = context.spec, mon_release.unknown_options(context)
+    """Return the options, health mutes and full ratios with which a new cluster begins."""
+    spec, unknown_options = context.spec, mon_release.unknown_options(context)
     return mons.InitialSettings(
         settings=(
-            *config.for_new_cluster(spec, context.mons, context.mgrs, unknown),
+            *config.for_new_cluster(spec, context.mons, context.mgrs, unknown_options),
             *osd_faults.workaround_settings(context),
         ),
         muting=mutes.plan_mutes(spec, None, csi_users.warnings_to_mute(spec, context.view)),
@@ -134,7 +140,7 @@ def report_notices(inputs: Inputs, context: Context) -> Proposal:
             *mgrs.notices(context),
             *leftover_keys.notices(view),
             *passphrases.notices(view),
-            *lockboxes.lost_reasons(view),
+            *lockboxes.lost_reasons(view),  # OSDs whose dm-crypt passphrase the mons have lost
             *config.notices(context),
             *resources.notices(spec),
             *host_services.notices(spec, tuple(view.hosts.values())),
@@ -181,7 +187,7 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     osd_steps = early_starts.with_starts_first(osd_plan.steps, context, present_mons)
     return Proposal(
         steps=(
-            *osd_plan.claims,
+            *osd_plan.claims,  # the steps for PVCs
             *autoscaler.with_pause(osd_steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),
@@ -192,7 +198,7 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
         notices=(*osd_plan.notices, *osd_memory.notices(context.spec, context.view, devices)),
         devices=devices,
         restarts=osd_plan.restarts,
-        asks=osd_plan.asks,
+        asks=osd_plan.asks,  # whether the restarts still need an answer from `ceph osd ok-to-stop`
     )
 
 
@@ -214,7 +220,7 @@ def _no_quorum(facts: Facts) -> Reason:
         for host, mon in facts.daemons(DaemonType.MON)
     )
     text = f"the mons have no quorum ({states}); nothing else is done until they have one"
-    running = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
-    if 2 * running <= len(census.mon_states(facts)):
+    running_mon_count = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
+    if 2 * running_mon_count <= len(census.mon_states(facts)):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"
     return Reason(code="NoQuorum", message=text, transient=True)

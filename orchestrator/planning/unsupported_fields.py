@@ -20,7 +20,7 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
     On bare hosts, these fields only cause a warning.
     """
-    if not facts.platform.places_daemons:
+    if not facts.platform.places_daemons:  # only Kubernetes places daemons itself
         return
     for path, why in _unsupported_fields(spec):
         text = f"{path} has no effect yet, so nothing is done: {why}"

@@ -14,6 +14,7 @@ from orchestrator.shared import ciphertext
 from orchestrator.shared.well_known import DASHBOARD_SECRET
 
 Values = dict[str, dict[str, str]]
+"""The decoded values, by the name of the Secret and then by key."""
 
 
 def names(spec: Raw) -> tuple[str, ...]:
@@ -33,16 +34,17 @@ def names(spec: Raw) -> tuple[str, ...]:
 def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:
     """Read the Secrets that the spec refers to, and also the Secrets listed in `more`.
 
-    Missing Secrets and values that aren't text are left out.
+    `secret` returns the Secret with a given name, or None. Missing Secrets and values that aren't
+    text are left out.
     """
-    stored = {
+    encoded_data_by_secret = {
         name: (secret(name) or {}).get("data") or {} for name in (*names(spec), *sorted(more))
     }
     return {
         name: {
             str(key): text for key, raw in data.items() if (text := _decode_text(raw)) is not None
         }
-        for name, data in stored.items()
+        for name, data in encoded_data_by_secret.items()
         if data
     }
 
@@ -56,5 +58,6 @@ def _decode_text(raw: object) -> str | None:
         return None
     except UnicodeDecodeError:
         text = data.decode(errors="replace")
-        # Keep encrypted data, so that a later error can name it.
+        # `ciphertext.problem` recognizes values that a tool such as SOPS has left encrypted.
+        # Keep those, so that a later error can tell the user to decrypt them.
         return text if ciphertext.problem(text) else None

@@ -9,14 +9,19 @@ from orchestrator.kinds.object_stores import contents
 from orchestrator.model.applications.store_contents import Notification
 
 _DEFAULT_EVENTS = ("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
-_GARBLED = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
+_MISREPORTED_EVENT = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
 """Two spellings of one event. It is not compared, because Ceph reports its name incorrectly."""
 
 
 def of_topic(
     settings: Mapping[str, Any], login: Mapping[str, str], present: Mapping[str, str]
 ) -> list[str]:
-    """Return the names of the settings that differ. `login` has the digests of Secret values."""
+    """Return the names of the topic's settings that differ between the manifest and Ceph.
+
+    - `settings`: the wanted settings, as plain values
+    - `login`: digests of the user name and password from Secrets; they override those in the URI
+    - `present`: the digest of each setting that the topic has in Ceph
+    """
     uri = urlsplit(settings["uri"])
     texts = {
         "uri": uri._replace(netloc=uri.netloc.rpartition("@")[2]).geturl(),
@@ -55,4 +60,6 @@ def of_notification(
 
 def _events(names: Sequence[str]) -> set[str]:
     """Return the event names in lower case, since releases write `NonCurrent` or `Noncurrent`."""
-    return {name.lower() for name in names or _DEFAULT_EVENTS if not name.startswith(_GARBLED)}
+    return {
+        name.lower() for name in names or _DEFAULT_EVENTS if not name.startswith(_MISREPORTED_EVENT)
+    }

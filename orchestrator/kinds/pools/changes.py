@@ -1,6 +1,7 @@
 """Lists the differences between a pool and its manifest.
 
-For each change, the plan says why it is needed and how much data moves.
+For each change, the plan says why it is needed and how much data moves. A `Delta` has the name of a
+setting, its wanted value, and its current value (`was`).
 """
 
 from collections.abc import Iterator, Mapping
@@ -49,13 +50,17 @@ def pool_changes(
 
 
 def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iterator[Change]:
-    """Yield the change that sets the owner tag of an existing pool, if one is needed."""
-    subject, present = Subject(Noun.POOL, existing.name), owners.current_tag(existing, cluster)
+    """Yield the change that sets the owner tag of an existing pool, if one is needed.
+
+    The tag names the resource that owns the pool, such as `CephBlockPool=data`. It also notes what
+    stays when that resource is deleted. A pool without a tag is taken over.
+    """
+    subject, current_tag = Subject(Noun.POOL, existing.name), owners.current_tag(existing, cluster)
     if owners.interrupted_creation_tag(existing, cluster):
         yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
-    elif wanted_tag and not present:
+    elif wanted_tag and not current_tag:
         yield takeover.announcement(subject)
-    elif wanted_tag != present:
+    elif wanted_tag != current_tag:
         reason = "the manifest says something else about what stays after a deletion"
         yield Change(action=Action.SET, subject=subject.part("our note", "about"), reason=reason)
 
@@ -86,7 +91,7 @@ def _describe_redundancy(spec: PoolSpec) -> str:
 
 
 def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
-    """Yield the change of the replica count, with the amount of data that it copies or frees."""
+    """Yield the change of the replica count, with its text for the plan."""
     wanted = spec.replicated.size
     if spec.is_erasure_coded or existing.erasure_coded or wanted == existing.size:
         return
@@ -145,6 +150,7 @@ def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
     if rule is None or "crush_rule" in spec.parameters:
         return True
     steps = () if spec.is_erasure_coded else crush_steps.rule_steps(spec)
+    # Only custom rules, as for `hybridStorage`, have steps here. Simple ones are compared by field.
     if steps or (rule.steps and not spec.is_erasure_coded):
         return steps == rule.steps
     wanted = (spec.crush_root, spec.device_class, spec.failure_domain)

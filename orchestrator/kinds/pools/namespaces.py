@@ -2,6 +2,10 @@
 
 We store an owner marker in the mons' config-key store (`cluster.made`) for each RADOS namespace
 that we create. Whether the namespace still exists is read from its pool.
+
+A marker's key is `CephBlockPoolRadosNamespace/<pool>/<namespace>`, and its value is the pool's id.
+The value has the prefix `new-` until the creation is finished, and `taken-` if we took over an
+existing namespace. `cluster.made` and `cluster.pools` are None if Ceph did not answer.
 """
 
 from collections.abc import Iterator
@@ -39,6 +43,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if facts.cluster and None in (facts.cluster.made, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
+    # `about` marks each reason as belonging to this resource.
     blocked = {
         child.key: about(child.key, _blocking_reasons(child, wanted, facts)) for child in children
     }
@@ -76,17 +81,24 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     subject, reason = _subject(pool, name), "one with images stays"
     if blockers := forced_deletion_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
+    # With `emptied`, the role deletes the images instead of refusing.
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(
         changes=(Change(action=Action.REMOVE, subject=subject, reason=reason),),
         roles={
             ROLE: {"rados_namespaces_removed": [{"pool": pool, "name": name, **emptied}]},
+            # Also delete the mirroring settings that we have stored for the namespace.
             **after_deletion(mirroring.namespace_target(child), facts),
         },
     )
 
 
 def _leave_in_ceph(pool: str, name: str, cluster: Cluster) -> ObjectPlan:
+    """Return the plan for a deleted resource whose RADOS namespace we do not manage.
+
+    The namespace stays. The removal runs only in check mode (`checks`), where it fails while the
+    namespace has images. The resource keeps its finalizer until that check succeeds.
+    """
     existing = known.pools(cluster).get(pool)
     if existing is None or existing.erasure_coded:  # it cannot have RBD namespaces
         return ObjectPlan()
@@ -139,12 +151,14 @@ def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
     """
     if cluster is None:
         return frozenset()
-    listed = {
+    names_by_pool = {
         pool: set(names) for pool, names in cluster.rados_namespaces.items() if names is not None
     }
     ours = _managed_namespaces(cluster)
     return frozenset(
-        (pool, name) for pool, name in ours if pool not in listed or name in listed[pool]
+        (pool, name)
+        for pool, name in ours
+        if pool not in names_by_pool or name in names_by_pool[pool]
     )
 
 
@@ -167,7 +181,7 @@ def _managed_namespaces(
     Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
-    # A marker is the id of the pool. It has the prefix `new-` until the creation is finished.
+    # A marker counts only if it has the id that the pool has now.
     prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
     markers = (
         (key.split("/", 2), text)
@@ -213,14 +227,18 @@ def _subject(pool: str, name: str) -> Subject:
 
 
 def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
+    """Return the plan's line for a namespace that is created, taken over, or created again.
+
+    If its marker says that it was finished but Ceph lacks it, the line reports a data loss.
+    """
     pool, name = pool_and_namespace(child)
     reason = "it separates the images of one tenant from others"
     creation = Change(
         action=Action.CREATE, subject=_subject(pool, name), reason=reason, object=child.key
     )
-    record = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
+    marker = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
     exists = cluster and name in (cluster.rados_namespaces.get(pool) or ())
-    if exists and not record:
+    if exists and not marker:
         return replace(takeover.announcement(creation.subject), object=child.key)
-    is_lost = record and not record.startswith(NEW_MARK) and not exists
+    is_lost = marker and not marker.startswith(NEW_MARK) and not exists
     return losses.mark(creation) if is_lost else creation

@@ -47,6 +47,10 @@ def is_name_for_ceph_only(name: str) -> bool:
 
 
 def keeps_ceph_name(metadata: Metadata) -> bool:
+    """Return whether an annotation lets the resource have a name such as `my_pool`.
+
+    Kubernetes would refuse such a name, but something that is adopted may have it in Ceph.
+    """
     allowed = metadata.annotations.get(adoption.KEEP_NAME) == "true"
     return allowed and is_name_for_ceph_only(metadata.name)
 
@@ -60,13 +64,14 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
         findings.append(
             Finding(("metadata", "annotations", name), message, advice, annotations[name])
         )
+    # This annotation lists the fsids of other clusters on the hosts, to allow a new one there.
     path = ("metadata", "annotations", confirmations.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     return (
         *findings,
         *(
-            Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
-            for word in confirmations.invalid_fsids(annotations)
+            Finding(path, "must be the fsid of another Ceph cluster", remedy, invalid_fsid)
+            for invalid_fsid in confirmations.invalid_fsids(annotations)
         ),
     )
 

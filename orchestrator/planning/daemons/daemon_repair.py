@@ -1,7 +1,14 @@
 """Finds out whether an existing daemon needs a repair. Mons, mgrs and OSDs share these rules.
 
 `daemon.record` is the hash of the configuration that we last applied; it is empty if another tool
-set the daemon up. A `Directive` says what an upgrade or a maintenance requires of the daemon.
+set the daemon up. `daemon.drifted` lists our configuration files that are missing or were changed.
+`daemon.data` says whether the daemon has its data, and `daemon.store` why that is unusable, if so.
+
+A `Directive` says what an upgrade or a maintenance requires of the daemon: `held` pins its version,
+`rest` says why it is suspended, and `renewal` says why it must be deployed again to follow its
+host's runtime or image.
+
+A fault is a pair of the action that repairs it and the reason for the plan.
 
 `supervisor` hides whether systemd or Kubernetes runs the daemon.
 """
@@ -83,23 +90,38 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET
     # Adopting a daemon only writes files, so all daemons can be adopted in one step.
     takes_over = action is Action.UPDATE and not daemon.record
-    is_adopted = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
+    # The host is another tool's if it has a copy of ceph.conf from before the adoption
+    # (`recorded`), or if we have written no line of its ceph.conf (`ours`).
+    is_adopted_without_restart = takes_over and (
+        host.adoption.recorded or host.conf.ours == "nothing"
+    )
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
+    # A change lists the settings twice: `differs` has their values, but only for an update, and
+    # `edits` has their names, also for an upgrade.
     differs: tuple[Delta, ...] = ()
     if action is Action.UPDATE and daemon.record:
         _, differs = _differences(daemon, record, directive)
-    changed = (
+    is_outdated = (
         bool(daemon.drifted or directive.upgrade_to or directive.renewal) or daemon.record != record
     )
-    restarts = daemon_fault is not None and not is_adopted and daemon.running and changed
-    stops = daemon.name if restarts else ""
-    is_edited = action is Action.UPDATE or (action is Action.UPGRADE and daemon.record != record)
-    edits = _differences(daemon, record, directive)[1] if is_edited and daemon.record else ()
+    restarts = (
+        daemon_fault is not None
+        and not is_adopted_without_restart
+        and daemon.running
+        and is_outdated
+    )
+    stopped_daemon = daemon.name if restarts else ""
+    gets_new_settings = action is Action.UPDATE or (
+        action is Action.UPGRADE and daemon.record != record
+    )
+    edits = (
+        _differences(daemon, record, directive)[1] if gets_new_settings and daemon.record else ()
+    )
     change = replace(change, edits=tuple(edit.name for edit in edits))
     return Repair(
-        change=replace(change, differs=differs, takes_over=takes_over, stops=stops),
+        change=replace(change, differs=differs, takes_over=takes_over, stops=stopped_daemon),
         restarts=restarts,
         conf_only=daemon_fault is None,
     )
@@ -190,7 +212,9 @@ def _ceph_conf_fault(
         return Action.REPAIR, "it is missing"
     if host.conf.fsid != (fsid or ""):
         return Action.REPAIR, "it does not name the cluster"
-    difference = _difference(parse_mon_host(host.conf.mon_host), _wanted_mon_addresses(mons))
+    difference = _mon_address_difference(
+        parse_mon_host(host.conf.mon_host), _wanted_mon_addresses(mons)
+    )
     return (Action.REPAIR, f"it {difference}") if difference else None
 
 
@@ -214,20 +238,20 @@ def _conf_writer_type(host: Host) -> DaemonType:
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)
 
 
-def _difference(current: set[Listed], wanted: set[Listed]) -> str:
+def _mon_address_difference(current: set[Listed], wanted: set[Listed]) -> str:
     """Return how the mon addresses in ceph.conf differ from the wanted ones, or ""."""
     current_ips = {address for _, address, _ in current}
     wanted_ips = {address for _, address, _ in wanted}
     lacking = ", ".join(sorted(wanted_ips - current_ips))
-    foreign = ", ".join(sorted(current_ips - wanted_ips))
-    if not lacking and not foreign and current != wanted:
+    unwanted = ", ".join(sorted(current_ips - wanted_ips))
+    if not lacking and not unwanted and current != wanted:
         ips_with_other_ports = sorted({address for _, address, _ in current ^ wanted})
         return f"has other ports for the mons {', '.join(ips_with_other_ports)}"
     parts = []
     if lacking:
         parts.append(f"lacks the mons {lacking}")
-    if foreign:
-        parts.append(f"lists {foreign} as mons")
+    if unwanted:
+        parts.append(f"lists {unwanted} as mons")
     return " and ".join(parts)
 
 
@@ -245,12 +269,15 @@ def parse_mon_host(mon_host: str) -> set[Listed]:
     listed: set[Listed] = set()
     for word in re.split(r"[,\s]+", mon_host):
         parsed = endpoints.parse_address_vector(word)
-        bare = word.strip("[]")
-        if parsed and not addresses.family_of(bare):
+        unbracketed = word.strip("[]")
+        # A bare IPv6 address has colons too, and must not be read as an address with a port.
+        if parsed and not addresses.family_of(unbracketed):
             listed |= {(_messenger(kind, port), host, port) for kind, host, port in parsed}
         elif word:
             listed |= set(
-                endpoints.parse_address_vector(endpoints.address_vector(bare, endpoints.BOTH))
+                endpoints.parse_address_vector(
+                    endpoints.address_vector(unbracketed, endpoints.BOTH)
+                )
             )
     return listed
 

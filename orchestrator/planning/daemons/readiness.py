@@ -30,15 +30,20 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
 
 
 def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
+    """Yield one message for each cause, with the daemons that have not reached `state` for it."""
+
     def cause(host: Host, daemon: Daemon) -> str:
+        # `rest` says why the daemon is suspended, as during the maintenance of its host.
         if suspension := view.directive(host, daemon).rest:
             return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
             return "these have no running pod yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"
 
-    for text, same in grouped(daemons, lambda pair: cause(*pair)).items():
-        names = ", ".join(sorted(f"{daemon.name} on {host.name}" for host, daemon in same))
+    for text, daemons_with_cause in grouped(daemons, lambda pair: cause(*pair)).items():
+        names = ", ".join(
+            sorted(f"{daemon.name} on {host.name}" for host, daemon in daemons_with_cause)
+        )
         yield f"{text}: {names}"
 
 

@@ -70,6 +70,7 @@ class DiskInventory:
 
     @cached_property
     def moved(self) -> tuple[osd_places.Moved, ...]:
+        """The OSDs whose disks were moved to another host."""
         return tuple(osd_places.find_moved_osds(self.facts, self.places))
 
     @cached_property
@@ -80,16 +81,18 @@ class DiskInventory:
             for host in self.facts.hosts.values()
             if host.reachable
         }
-        checked = shared_disks.skip_shared_disks(self.facts, per_host)
+        without_shared_disks = shared_disks.skip_shared_disks(self.facts, per_host)
         if decommissioning.are_requests_unknown(self.facts):
+            # A blank disk may be one whose OSD was removed on request, so none is used for now.
             return {
                 name: retired_disks.skip_blank_disks(decisions)
-                for name, decisions in checked.items()
+                for name, decisions in without_shared_disks.items()
             }
+        # Skip the disks of removed OSDs, and give new disks the ids of replaced OSDs.
         cluster, hosts = self.facts.cluster, self.facts.hosts
         return {
             name: retired_disks.apply_requests(cluster, self.requests, hosts[name], decisions)
-            for name, decisions in checked.items()
+            for name, decisions in without_shared_disks.items()
         }
 
     @cached_property
@@ -99,6 +102,7 @@ class DiskInventory:
 
     @property
     def devices(self) -> tuple[Decision, ...]:
+        """The decisions of all hosts in one list."""
         return tuple(decision for decisions in self.decisions.values() for decision in decisions)
 
     def _decide_disks(self, host: Host) -> tuple[Decision, ...]:
@@ -112,9 +116,9 @@ class DiskInventory:
         The reason may be the host's groups, its labels, the placement, or its bucket in the CRUSH
         map.
         """
-        members = {host.name for host in self.hosts}
+        osd_host_names = {host.name for host in self.hosts}
         reasons = {
-            host.name: self._exclusion_reason(host) if host.name in members else OUTSIDE
+            host.name: self._exclusion_reason(host) if host.name in osd_host_names else OUTSIDE
             for host in self.facts.hosts.values()
         }
         return {name: why for name, why in reasons.items() if why}
@@ -124,8 +128,8 @@ class DiskInventory:
             inventory_groups.exclusion_message(host, self.alike)  # outside a group like `ceph_osd`
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or host_rules.osd_exclusion_reason(self.spec, host)
-            or self.conflicts.get(host.name, "")
-            or self.buckets.shared.get(host.name, "")
+            or self.conflicts.get(host.name, "")  # its topology labels contradict others
+            or self.buckets.shared.get(host.name, "")  # another host has its CRUSH bucket's name
             or osd_networks.missing_address(self.spec, self.facts, host)
         )
 
@@ -146,6 +150,7 @@ class DiskInventory:
 
     @cached_property
     def buckets(self) -> Buckets:
+        """The bucket of each host in the CRUSH map."""
         return Buckets(facts=self.facts)
 
     @cached_property

@@ -32,6 +32,8 @@ class MonNetworks:
     - `mons`: the addresses of existing mons
     - `begun`: the addresses of mons that were created but never had a quorum
     - `shared`: addresses that several hosts have
+
+    The property `common` has the chosen network, or several candidates if the user must choose.
     """
 
     hosts: Sequence[Host]
@@ -97,6 +99,7 @@ class MonNetworks:
         best = _highest_rated(networks, lambda network: self._count_mons_in(self.mons, network))
         if best:
             return best[:1]
+        # A network needs a host for each mon, and at least two hosts unless there is only one.
         min_hosts = max(self.needed, min(2, len(self.hosts)))
         best = tuple(network for network in networks if len(self._networks[network]) >= min_hosts)
         if not self._is_ipv6_considered:
@@ -151,16 +154,20 @@ class MonNetworks:
 
         Two networks that contain exactly the same host addresses count as one network.
         """
-        named = {
+        interface_networks = {
             address.network for usable in self._addresses_by_host.values() for address in usable
         }
-        lengths = {(network.version, network.prefixlen) for network in named}
-        hosts_by_network: dict[Network, dict[HostName, Interface]] = {
-            network: {} for network in named
+        versions_and_prefix_lengths = {
+            (network.version, network.prefixlen) for network in interface_networks
         }
+        hosts_by_network: dict[Network, dict[HostName, Interface]] = {
+            network: {} for network in interface_networks
+        }
+        # Hosts may have different netmasks. So try each address with every prefix length, to find
+        # all the networks that contain it.
         for host, usable in self._addresses_by_host.items():
             for address in usable:
-                for version, length in lengths:
+                for version, length in versions_and_prefix_lengths:
                     network = (
                         _enclosing_network(address, length) if version == address.version else None
                     )
@@ -205,6 +212,7 @@ class MonNetworks:
                 tuple(address for address in host_addresses if address.version == IPV4)
                 or host_addresses
             )
+        # `host.address` is from the inventory, and `reached_at` is where Ansible has connected.
         is_reached = any(
             str(address.ip) in {host.address, host.reached_at} for address in host_addresses
         )
@@ -220,15 +228,17 @@ class MonNetworks:
         - The inventory address of a host is an IPv6 address.
         - A mon was already created with an IPv6 address.
         """
-        named = (*self.begun, *(host.address for host in self.hosts))
-        return self.family is not None or "IPv6" in map(addresses.family_of, named)
+        known_addresses = (*self.begun, *(host.address for host in self.hosts))
+        return self.family is not None or "IPv6" in map(addresses.family_of, known_addresses)
 
     def _count_hosts_reached(self, network: Network) -> int:
         """Return the number of hosts that Ansible reaches through this network."""
         return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
 
     def _count_mons_in(self, mons: Collection[str], network: Network) -> int:
-        return sum(1 for text in mons if addresses.is_allowed_ip(text, (str(network),), None))
+        return sum(
+            1 for mon_address in mons if addresses.is_allowed_ip(mon_address, (str(network),), None)
+        )
 
 
 def _is_in_networks(interface: Interface, networks: Collection[Network]) -> bool:

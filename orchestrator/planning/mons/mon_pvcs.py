@@ -23,12 +23,14 @@ def _pvc_of(facts: Facts, mon: str) -> VolumeClaim | None:
 
 def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
     """Return the names of the mons that can only start with a new store."""
+    # `claims` has the PVCs. It is None if they were not listed.
     mons = view.daemons(DaemonType.MON) if view.claims is not None else ()
     return frozenset(mon.id for host, mon in mons if _lacks_store(spec, view, host, mon))
 
 
 def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
+        # A mon that is suspended (`rest`), as during a maintenance, is left alone.
         return not view.directive(host, mon).rest and bool(deleted_pvcs.missing_pvcs(view, mon))
     # The mon's Deployment is gone, so only the manifest shows whether its store is on a PVC.
     claim = _pvc_of(view, mon.id)
@@ -51,17 +53,18 @@ def steps(context: Context) -> Iterator[PvcStep]:
             claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
         )
     )
-    work = map(pvc_tasks.unbound_pvc_deletion, outdated)
-    yield from pvc_tasks.step(Phase.MONS, work, context.fsid, context.admin_host)
+    deletions = map(pvc_tasks.unbound_pvc_deletion, outdated)
+    yield from pvc_tasks.step(Phase.MONS, deletions, context.fsid, context.admin_host)
 
 
 def blocking_reasons(context: Context, *, is_new_cluster: bool) -> Iterator[Reason]:
+    """Report unbound PVCs of mons, and mons that lack a store while there is no quorum."""
     facts = context.view
     claims = (_pvc_of(facts, mon.name) for mon in context.mons)
     if unbound := [claim for claim in claims if claim and claim.unbound]:
         text = pvc_tasks.describe_unbound(unbound, facts.namespace)
         yield Reason(code="ClaimPreparing", message=text)
-    if facts.cluster or is_new_cluster:
+    if facts.cluster or is_new_cluster:  # `facts.cluster` is set only if the mons have a quorum
         return
     for name in sorted(without_store(context.spec, facts)):
         text = (
@@ -73,6 +76,7 @@ def blocking_reasons(context: Context, *, is_new_cluster: bool) -> Iterator[Reas
 
 
 def notices(context: Context) -> Iterator[Reason]:
+    """Report the mons of the monmap that have lost their store and get a new one."""
     members = {mon.name for mon in context.view.cluster.mons} if context.view.cluster else set()
     for name in sorted(members & without_store(context.spec, context.view)):
         text = (

@@ -17,12 +17,18 @@ def notices(facts: Facts) -> Iterator[Reason]:
     has_unreachable = not all(host.reachable for host in facts.hosts.values())
     if cluster is None or has_unreachable or not facts.platform.has_inventory:
         return
-    kinds = (DaemonType.MGR, DaemonType.RGW)
-    in_use = {kind.about.entity(daemon.id) for kind in kinds for _, daemon in facts.daemons(kind)}
+    daemon_types = (DaemonType.MGR, DaemonType.RGW)
+    # `about.entity` gives the name of a daemon's cephx user.
+    in_use = {
+        daemon_type.about.entity(daemon.id)
+        for daemon_type in daemon_types
+        for _, daemon in facts.daemons(daemon_type)
+    }
     prefixes = {entity.rpartition(".")[0] for entity in in_use}  # such as `mgr` for `mgr.a`
     in_use |= {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
     for user in cluster.auth:
         prefix, _, daemon_id = user.entity.rpartition(".")
+        # The ids that we give to daemons are short and have only letters, such as `a`.
         named_by_us = daemon_id.isalpha() and len(daemon_id) <= host_choice.LONGEST_ID
         if prefix in prefixes and named_by_us and user.entity not in in_use:
             text = (

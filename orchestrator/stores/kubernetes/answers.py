@@ -17,10 +17,10 @@ That loses nothing valid: our manifest parser has a lower limit, and refuses suc
 """
 
 _STRING_OR_BRACKET = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]', re.DOTALL)
-_STEPS = {b"{": 1, b"[": 1, b"}": -1, b"]": -1}
+_DEPTH_CHANGE_BY_BRACKET = {b"{": 1, b"[": 1, b"}": -1, b"]": -1}
 _ESCAPE = re.compile(rb"\\.", re.DOTALL)
 _OTHER_BYTES = bytes(set(range(256)) - set(b'"[]{}'))
-_BYTE_STEPS = {bracket[0]: step for bracket, step in _STEPS.items()}
+_DEPTH_CHANGE_BY_BYTE = {bracket[0]: step for bracket, step in _DEPTH_CHANGE_BY_BRACKET.items()}
 
 
 def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
@@ -30,10 +30,11 @@ def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
 def _depth(data: bytes) -> int:
     """Return the nesting depth. Strings are skipped without a regular expression, for speed."""
     quotes_and_brackets = _ESCAPE.sub(b"", data).translate(None, _OTHER_BYTES)
-    # Most strings are empty now. Dropping them first makes the split faster.
+    # Only quotes and brackets are left, so most strings are empty. Dropping those first makes the
+    # split faster.
     parts = quotes_and_brackets.replace(b'""', b"").split(b'"')
     brackets = b"".join(parts[::2])  # every second part is inside a string
-    depths = accumulate(map(_BYTE_STEPS.__getitem__, brackets))
+    depths = accumulate(map(_DEPTH_CHANGE_BY_BYTE.__getitem__, brackets))
     return max(depths, default=0)
 
 
@@ -41,10 +42,10 @@ def _without_deep_values(data: bytes) -> bytes:
     """Return the JSON text with every list and object at the level `DEEPEST` emptied."""
     pieces, start, depth = [], 0, 0
     for token in _STRING_OR_BRACKET.finditer(data):
-        step = _STEPS.get(token[0], 0)
-        depth += step
-        if step > 0 and depth == DEEPEST:  # copy up to the opening bracket
+        depth_change = _DEPTH_CHANGE_BY_BRACKET.get(token[0], 0)
+        depth += depth_change
+        if depth_change > 0 and depth == DEEPEST:  # copy up to the opening bracket
             pieces.append(data[start : token.end()])
-        elif step < 0 and depth == DEEPEST - 1:  # continue at its closing bracket
+        elif depth_change < 0 and depth == DEEPEST - 1:  # continue at its closing bracket
             start = token.start()
     return b"".join((*pieces, data[start:]))

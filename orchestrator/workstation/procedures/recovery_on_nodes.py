@@ -3,7 +3,9 @@
 There are two kinds of plan. A `Recovery` restores the cluster from mon stores that still exist on
 the nodes (`kept`), and drops the other mons (`others`). A `Rebuild` first creates a new mon store
 from the OSDs. `runner.known` has what the namespace still knows of the cluster; its "fsid" is empty
-if the Secret rook-ceph-mon is lost.
+if the Secret rook-ceph-mon is lost. `runner.listed` has the mons in the ConfigMap
+rook-ceph-mon-endpoints, `runner.stores` the mon stores that the scan has found, and `runner.saved`
+the Kubernetes objects in the backup.
 """
 
 import json
@@ -44,7 +46,8 @@ _BY_HAND = "docs/recovery-kubernetes.md says how"
 class Recover:
     """One recovery in Kubernetes.
 
-    `copy` is the name of the folder into which each mon's store is copied before it is changed.
+    - `lost`: the names of mons, OSDs and hosts that will not come back
+    - `copy`: the name of the folder into which each mon's store is copied before it is changed
     """
 
     backup: Backup | None
@@ -67,16 +70,19 @@ class Recover:
 
         The user may take long to confirm. So the nodes are scanned again afterwards, and if the
         plan has changed, the user is asked again.
+
+        `ask` gets the cluster's name and raises unless the user confirms; with None, nobody is
+        asked. With `check`, the plan is only shown.
         """
         confirmed_plan = ""
         while True:
             runner = connect()
             if blocker := next(_blockers(runner, self.backup), None):
                 raise RefusedError(blocker)
-            aim = "for the stores of its mons on the nodes"
+            search_purpose = "for the stores of its mons on the nodes"
             if confirmed_plan:
-                aim = "whether that still holds"
-            self.say(f"{key_of(runner.cluster)}: looking {aim}")
+                search_purpose = "whether that still holds"
+            self.say(f"{key_of(runner.cluster)}: looking {search_purpose}")
             with runner.scanning_nodes():
                 plan_text, carry_out = self._plan(runner)
                 if plan_text != confirmed_plan:
@@ -104,6 +110,8 @@ class Recover:
         """Return the plan's text, and the function that carries it out."""
         fsid = self.backup.fsid if self.backup else _fsid(runner)
         fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
+        # `answers`: the store's mon runs and has a quorum. `is_blank`: no OSD was ever up in it.
+        # Without a usable store, the OSDs are scanned too, since a rebuild may be needed.
         has_usable_store = any(store.answers and not store.is_blank for store in runner.stores)
         if len(fsids) == 1 and not has_usable_store:
             runner.scan_osds(fsids.pop())
@@ -127,14 +135,15 @@ class Recover:
         store, notes = runner.rebuild(plan, fsid, inputs, self.copy)
         for note in notes:
             self.say(f"note: {note}")
+        # The new store needs no copy, so no folder is named.
         self._restore(runner, Recovery(kept=(store,), others=(), forced=False), "")
 
-    def _restore(self, runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> None:
+    def _restore(self, runner: NodeRecoveryRunner, recovery: Recovery, copy_folder: str) -> None:
         """Pause the operator, restore the mons' Kubernetes objects, and resume the operator."""
         keys = runner.keys(recovery.kept[0], self.warn)
         runner.reserve_addresses(recovery)
         _set_pause_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
-        runner.carry_out(recovery, keys, copy)
+        runner.carry_out(recovery, keys, copy_folder)
         _set_pause_label(runner, None)
 
 
@@ -193,6 +202,7 @@ def _objects(runner: NodeRecoveryRunner) -> Objects:
 
 def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
     for store in runner.stores:
+        # `commits` is the store's last Paxos version, and `epoch` is that of its monmap.
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
@@ -207,7 +217,9 @@ def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
         yield f"  {node}: unknown; {why}"
 
 
-def _restore_lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> Iterator[str]:
+def _restore_lines(
+    runner: NodeRecoveryRunner, recovery: Recovery, copy_folder: str
+) -> Iterator[str]:
     newest, folder = recovery.kept[0], jobs.data_dir(runner.cluster["spec"])
     kept = _names([store.mon for store in recovery.kept])
     yield f"cluster {newest.fsid} comes back from {kept}, with the users and options stored there:"
@@ -215,8 +227,8 @@ def _restore_lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) ->
         yield f"  keep     the address {address} for mon.{mon}"
     yield "  stop     all mons, and the operator's work on this cluster"
     for store in recovery.kept:
-        yield f"  copy     the store to {store.node}:{folder}/mon-{store.mon}/{copy}"
-    if recovery.forced:
+        yield f"  copy     the store to {store.node}:{folder}/mon-{store.mon}/{copy_folder}"
+    if recovery.forced:  # the other mons are removed from the monmap
         yield f"  remove   {_names(recovery.others)} for good; what only they knew is lost"
     for body in runner.to_restore:
         yield f"  restore  {body['kind']} {body['metadata']['name']} from the backup"
@@ -231,14 +243,17 @@ def _restore_lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) ->
 
 
 def _rebuild_lines(
-    runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy: str
+    runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy_folder: str
 ) -> Iterator[str]:
-    but = f" except {join_limited([osd.name for osd in plan.kept])}" if plan.kept else ""
+    # In a `Rebuild`, `kept` are the encrypted OSDs that must keep running.
+    except_running_osds = (
+        f" except {join_limited([osd.name for osd in plan.kept])}" if plan.kept else ""
+    )
     folder = f"{plan.node}:{jobs.data_dir(runner.cluster['spec'])}/mon-{plan.mon}"
     yield f"cluster {fsid} comes back from its OSDs:"
-    yield f"  stop     all daemons{but}, and the operator's work on this cluster"
+    yield f"  stop     all daemons{except_running_osds}, and the operator's work on this cluster"
     yield f"  read     the maps of {plan.source.name} on {plan.source_node}"
-    yield f"  make     a new store for mon.{plan.mon}; an old one becomes {folder}/{copy}"
+    yield f"  make     a new store for mon.{plan.mon}; an old one becomes {folder}/{copy_folder}"
     yield "  start    the daemons; the operator replaces the other mons"
     for warning in losses.of_rebuild(runner.scans, inputs, outdated=plan.outdated):
         yield f"warning: {warning}"

@@ -1,4 +1,8 @@
-"""Reads cephadm's state from the config-key store, even while its mgr module is disabled."""
+"""Reads cephadm's state from the config-key store, even while its mgr module is disabled.
+
+`keys` maps each of cephadm's config keys, without the prefix `mgr/cephadm/`, to its text. For
+example, `inventory` has the hosts as JSON, and `spec.mon` has the service `mon`.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,14 @@ _NEED_THE_MODULE = {
     "use_agent": "its agents",
     "secure_monitoring_stack": "the passwords and certificates of its monitoring",
 }
-_PLAIN = ("service_type", "service_id", "service_name", "placement", "unmanaged", "spec")
+_FIELDS_THAT_ARE_NOT_SETTINGS = (
+    "service_type",
+    "service_id",
+    "service_name",
+    "placement",
+    "unmanaged",
+    "spec",
+)
 
 
 def is_on(mgr_dump: Mapping[str, Any] | None) -> bool:
@@ -37,7 +48,8 @@ def stored(client: CephClient) -> dict[str, str]:
 def current(client: CephClient) -> dict[str, str]:
     """Return cephadm's entries like `stored`, but with the current queue of OSD removals.
 
-    The module stores that queue only in its next loop, so we ask the module for it.
+    The mgr module writes that queue to the store only in the next round of its background loop. So
+    the stored queue may be outdated, and we ask the module itself if it is running.
     """
     keys = stored(client)
     with suppress(CephError):
@@ -48,6 +60,7 @@ def current(client: CephClient) -> dict[str, str]:
 
 
 def document(keys: Mapping[str, str], name: str) -> Any:  # noqa: ANN401 - JSON
+    """Return the parsed JSON of the entry `name`, or an empty dict if it is missing or empty."""
     return json.loads(keys.get(name) or "null") or {}
 
 
@@ -77,7 +90,9 @@ def _service(spec: Mapping[str, Any]) -> dict[str, Any]:
     fields = {**spec, **spec.get("spec", {})}
     return {
         "placement": spec.get("placement", {}),
-        "settings": sorted(name for name in fields if fields[name] and name not in _PLAIN),
+        "settings": sorted(
+            name for name in fields if fields[name] and name not in _FIELDS_THAT_ARE_NOT_SETTINGS
+        ),
     }
 
 
@@ -105,6 +120,6 @@ def takeover_blockers(
 
 def _features_needing_module(options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     for option in options:
-        what = _NEED_THE_MODULE.get(option["name"].removeprefix(PREFIX))
-        if what and option["value"].lower() in ("true", "1"):
-            yield f"{what} need the module; run `ceph config set mgr {option['name']} false`"
+        feature = _NEED_THE_MODULE.get(option["name"].removeprefix(PREFIX))
+        if feature and option["value"].lower() in ("true", "1"):
+            yield f"{feature} need the module; run `ceph config set mgr {option['name']} false`"

@@ -45,7 +45,14 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to make on the host. They are applied from the first field to the last."""
+    """The changes to make on the host. They are applied from the first field to the last.
+
+    - `stop`, `disable`, `reset`: units; `reset` means `systemctl reset-failed`
+    - `files`: the unit files to remove
+    - `conf`: the new ceph.conf, if it changes
+    - `unmount`, `aside`, `delete`: data folders; `aside` means that the folder is renamed
+    - `records`: the files to remove that record each daemon's setup
+    """
 
     stop: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)
@@ -144,8 +151,8 @@ def _may_rename_mon_data(daemon: daemon_description.Daemon, fsid: str) -> bool:
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
     mon_key = keyring.key_of(managed_file.read(f"{daemon.data_dir}/keyring"), "mon.")
     host_key = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
-    proofs = {(conf.get("fsid", "").lower(), fsid), (host_key, mon_key)}
-    matches = [actual == wanted for actual, wanted in proofs if actual and wanted]
+    comparisons = {(conf.get("fsid", "").lower(), fsid), (host_key, mon_key)}
+    matches = [actual == wanted for actual, wanted in comparisons if actual and wanted]
     return daemon.data == ASIDE and bool(matches) and all(matches)
 
 
@@ -165,7 +172,7 @@ def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Ch
     changes = Changes(disable=list(state.activators))
     for daemon in daemons:
         unit = state.units[daemon.unit]
-        *unit_files, data, record = _paths(daemon)
+        *unit_files, data_dir, record_path = _paths(daemon)
         if unit.active not in ("inactive", "failed"):
             changes.stop.append(daemon.unit)
         if unit.active == "failed":
@@ -173,11 +180,12 @@ def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Ch
         if unit.enabled:
             changes.disable.append(daemon.unit)
         changes.files += [path for path in unit_files if path in state.paths]
-        if record in state.paths:
-            changes.records.append(record)
-        _add_data_folder_change(changes, state, daemon, data)
+        if record_path in state.paths:
+            changes.records.append(record_path)
+        _add_data_folder_change(changes, state, daemon, data_dir)
     before, after = state.conf
     if after != before:
+        # With `keep`, the file keeps its mode and owner.
         changes.conf.append(ManagedFile(cluster.CONF, after, keep=True))
     return changes
 
@@ -225,8 +233,10 @@ def _verify_stopped(units: Sequence[str]) -> None:
 
 
 def aside_path(path: Path, fsid: str) -> Path:
-    """Return an unused path for the data of a removed daemon. The name contains the fsid."""
+    """Return an unused path for the data of a removed daemon, such as `removed-ceph-a-<fsid>-1`."""
     if layout.is_container_path(path):  # if left in place, cephadm would treat it as a daemon
+        # The path is /var/lib/ceph/<fsid>/mon.a. Move it to the cluster's folder for removed
+        # daemons, under the name that it has inside the container: mon/ceph-a.
         kind, __, daemon_id = path.name.partition(".")
         packaged_path = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
         path = layout.removed_folder(path.parent.name) / packaged_path

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
 PROC = Path("/proc")
-PORTS = (3300, 6789)
-_LISTENS = "0A"
-_WORD = 8
+PORTS = (3300, 6789)  # the ports of a mon
+_TCP_STATE_LISTEN = "0A"
+_HEX_DIGITS_PER_WORD = 8
 _MAX_OSD_DESCRIPTORS = 256
 """How many of an OSD's file descriptors we check. It has thousands, but its sockets come early."""
 _UNKNOWN_OWNER = ("", "")
@@ -54,9 +54,9 @@ def collect() -> list[dict[str, Any]]:
 
 def held_ports() -> list[HeldPort]:
     """List all ports on which something listens."""
-    every = _listening(range(1 << 16))
+    all_listeners = _listening(range(1 << 16))
     return sorted(
-        {replace(listener, address=plain_address(listener.address)) for listener in every}
+        {replace(listener, address=plain_address(listener.address)) for listener in all_listeners}
     )
 
 
@@ -68,11 +68,15 @@ def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
 
 
 def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
-    """Yield address, port and inode of each listener. The kernel lists them before connections."""
+    """Yield the address, port and inode of each listening socket in /proc/net/<name>.
+
+    Column 1 has the local address, 3 the state, and 9 the inode. The kernel lists listeners before
+    connections, so we stop at the first other row.
+    """
     # A kernel without IPv6 has no tcp6.
     with contextlib.suppress(OSError), (PROC / "net" / name).open(encoding="ascii") as table:
         for fields in map(str.split, islice(table, 1, None)):
-            if fields[3] != _LISTENS:
+            if fields[3] != _TCP_STATE_LISTEN:
                 return
             address, _colon, port = fields[1].partition(":")
             yield decode_address(address), int(port, 16), fields[9]
@@ -80,7 +84,10 @@ def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
 
 def decode_address(address: str) -> str:
     """Convert an address from the form in /proc/net/tcp to the usual form, such as 10.1.2.3."""
-    words = [address[at : at + _WORD] for at in range(0, len(address), _WORD)]
+    words = [
+        address[at : at + _HEX_DIGITS_PER_WORD]
+        for at in range(0, len(address), _HEX_DIGITS_PER_WORD)
+    ]
     raw = b"".join(int(word, 16).to_bytes(4, sys.byteorder) for word in words)
     return str(ipaddress.ip_address(raw))
 
@@ -89,6 +96,7 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     """Map each socket to the names of the program and of the Ceph daemon that have it open."""
     wanted = {f"socket:[{inode}]": inode for inode in inodes}
     owners: dict[str, tuple[str, str]] = {}
+    # The processes of these containers are not in the cgroup of their unit.
     units = {pid: unit for unit, pids in unit_states.in_docker().items() for pid in pids}
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended

@@ -32,6 +32,7 @@ _CEPHADM_DAEMON = re.compile(r"[a-z][a-z-]*\..+")
 _CEPHADM_UNIT = re.compile(rf"ceph-({_FSID})@(.+)\.service")
 _ROOK_OSD = re.compile(rf"({_FSID})_.+")
 _OURS = ("ceph", "removed")
+"""How the names of our own mon folders begin. `removed-` marks the data of a removed mon."""
 
 
 @dataclass(frozen=True)
@@ -64,6 +65,7 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
     daemons_by_fsid = _cephadm_daemons()
+    # If we run containers on this host, our own cluster has cephadm's layout too. Leave it out.
     own_fsid = layout.fsid() if layout.accepts_containers() else ""
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
         _add_cephadm_unit(daemons_by_fsid, link.name)
@@ -124,6 +126,8 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     types = [kind for kind in all_types if host_image.ceph_ansible_unit(kind.name)]
     if not types or layout.accepts_containers():  # then we manage these containers ourselves
         return
+    # A daemon counts if its data folder is not empty. `kind.data(ANY)` is the pattern of such a
+    # folder's name, with a wildcard for the id.
     daemons = {
         f"{kind.name}.{daemon_id}"
         for kind in types
@@ -145,6 +149,7 @@ def _find_rook() -> Iterator[OtherCluster]:
     mons = [folder for folder in _list_folder(ROOK) if (folder / "data" / "store.db").is_dir()]
     if not mons:
         return
+    # The folder of a namespace has the file <namespace>.config, and a folder <fsid>_<uuid> per OSD.
     namespaces = [folder for folder in _list_folder(ROOK) if folder not in mons]
     fsids = [_fsid_of(folder / f"{folder.name}.config") for folder in namespaces]
     fsids += [

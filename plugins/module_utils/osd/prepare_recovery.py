@@ -7,6 +7,9 @@ interrupt, because its steps run in this order:
 2. Wipe the backup copies of the BlueStore label.
 3. Wipe the main label.
 4. Delete the file that records the preparation.
+
+An attempt is one such preparation on one device, and `record` is the content of its file.
+`record.by_id` is the device's stable path, and `record.device_now()` is where that points now.
 """
 
 from __future__ import annotations
@@ -50,17 +53,22 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
-    known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()}
+    # OSD ids are reused. `since` ignores a start from before this attempt, by an older OSD.
+    osds_in_map = {
+        uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()
+    }
     if record.mode == "raw":
-        cleanup = prepare_cleanup.decide(uuids, inspect_device(record), known)
+        cleanup = prepare_cleanup.decide(uuids, inspect_device(record), osds_in_map)
     else:
-        cleanup = prepare_volumes.destroy_unfinished(record, known)
+        # The attempt used LVM. Its unfinished volumes are destroyed right here.
+        cleanup = prepare_volumes.destroy_unfinished(record, osds_in_map)
     for osd_id in cleanup.purge:
         osd_map.purge_new(osd_id)
+    # `dead` has the uuids of the OSDs whose folders may be deleted.
     clear_folders(uuids, cleanup.dead, record.device_now())
     if cleanup.wipe:
         wipe(record.device_now(), uuids)
-    if not cleanup.keep:
+    if not cleanup.keep:  # otherwise the record stays for a later run
         prepare_records.delete(record)
     return cleanup.why
 
@@ -70,9 +78,9 @@ def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_cle
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
     """
-    known = osd_map.known()
-    if all(uuid in known for uuid in uuids):
-        return known
+    osds_in_map = osd_map.known()
+    if all(uuid in osds_in_map for uuid in uuids):
+        return osds_in_map
     time.sleep(_SETTLE_SECONDS)
     return osd_map.known()
 
@@ -154,6 +162,7 @@ def clear_folders(uuids: Collection[str], failed_uuids: Collection[str], device:
     - For the OSDs in `failed_uuids`, also delete the folder.
     """
     for folder in _folders():
+        # Several tmpfs may be mounted on top of each other, and each needs its own unmount.
         for _mount in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
             if _belongs_to_attempt(folder, uuids, device):
                 with contextlib.suppress(HostError):

@@ -6,6 +6,7 @@
     zonegroups: "{{ zones_groups }}"
     zones: "{{ zones_wanted }}"
     removed: "{{ zones_removed }}"
+    # The values of the existing Secrets that realms and zones name in `keys_from` (see vars/main.yml).
     secrets: "{{ _zones_secrets }}"
   register: _zones_result
   # If one entry is refused, the others still get their Secrets. The failure is reported at the end.
@@ -16,6 +17,7 @@
   when: (zones_realms + zones_groups + zones_wanted + zones_removed) | length > 0
   tags: zones_run
 
+# `zones_secrets`, without the underscore, lists the Kubernetes Secrets to write. Each gets the keys of one realm.
 - name: Give other clusters the keys of the realms
   ansible.builtin.import_tasks: secrets.yml
   when: zones_secrets | length > 0
@@ -25,6 +27,7 @@
   when: _zones_result is failed
   tags: zones_run
   block:
+    # The role `rgw` reads `_zones_missing`. If the module did not say which zones are missing, all count as missing.
     - name: Save the zones in which no RGW can start
       ansible.builtin.set_fact:
         _zones_missing: "{{ _zones_result.missing | default(zones_wanted | map(attribute='name') | list) }}"

@@ -21,11 +21,14 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     longer exists.
     """
     cluster = facts.cluster
+    # `made` has our records, in the mons, of what we created. None means that Ceph did not answer.
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
     name, store = child.key.name, child.spec.store
     subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))
     if not user_namespaces.is_owner(child, cluster):
+        # The RGW user is not managed for this resource. Leave it, and say how to revoke its keys.
+        # `realm_input` has the store's realm, zone group and zone, unless all have its name.
         zone = foreign_gateways.realm_input(store, facts).get("zone", store)
         revoke = f"radosgw-admin user suspend --uid {name} --rgw-zone {shlex.quote(zone)}"
         return takeover.leave_in_ceph(subject, revoke=revoke)
@@ -41,8 +44,8 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
 def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
     """Return `<store>/<user>`, with `<tenant>:` in front for a user of another namespace.
 
-    Without the prefix, a tenant's resource with the same name could block the deletion of another
-    namespace's user.
+    A tenant is a Kubernetes namespace other than the cluster's. Without the prefix, a tenant's
+    resource with the same name could block the deletion of another namespace's user.
     """
     name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
     return f"{tenant}:{name}" if tenant else name
@@ -50,6 +53,7 @@ def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
 
 def created_users(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
     """Yield a CephObjectStoreUser for each RGW user that we created."""
+    # A record's name is `CephObjectStoreUser/<store>/<user>`.
     for name in users.stored_records(facts.cluster) if facts.cluster else ():
         store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
         key = ObjectKey(users.KIND, facts.namespace, user)

@@ -2,8 +2,10 @@
 
 A "place" is `images` for a pool, or `images/team` for one of its namespaces.
 
-`record` is a config-key entry that lists what we have set up, so that we undo nothing of an
-admin's. `session` sends the commands, or only lists them in check mode.
+`record` is a config-key entry that lists the schedules and peers that we have set up, so that we
+never remove those that an admin has added. It is empty if we have not set up the mirroring.
+`session` sends the commands, or only lists them in check mode. `info` is the output of
+`rbd mirror pool info`.
 """
 
 from __future__ import annotations
@@ -132,18 +134,21 @@ class Mirroring:
         if must_stop_mirroring:
             self._refuse_if_images_are_mirrored()
         recorded_schedules = self._record.listed("schedules")
-        surely_added = [] if self._record.values.get("unfinished") else recorded_schedules
+        # `begin` records schedules before they are added, and marks the record as unfinished. So
+        # after an interrupted run, Ceph may lack any of the recorded schedules.
+        completed_schedules = [] if self._record.values.get("unfinished") else recorded_schedules
         self._record.begin(wanted, pool_id, enabled=enabled)
         if differing:
             self._set_mode(wanted, stop_first=must_stop_mirroring)
-        self._add_schedules(wanted["schedules"], surely_added)
-        if leaving := [
+        self._add_schedules(wanted["schedules"], completed_schedules)
+        if unwanted_schedules := [
             schedule for schedule in recorded_schedules if schedule not in wanted["schedules"]
         ]:
-            self._remove_schedules(leaving)
-            self._add_schedules(wanted["schedules"], ())  # removing 24h has also removed 1d
+            self._remove_schedules(unwanted_schedules)
+            # Ceph treats 24h and 1d as one schedule, so a wanted one may have been removed too.
+            self._add_schedules(wanted["schedules"], ())
         self._record.finish(wanted)
-        self._peers.keep(wanted["peers"])
+        self._peers.keep(wanted["peers"])  # adds the wanted peers, and removes our former ones
 
     def turn_off(self) -> None:
         if query(self._place, "info")["mode"] != DISABLED:
@@ -189,7 +194,8 @@ class Mirroring:
             try:
                 self._change_schedule("remove", schedule)
             except CephError as error:  # noqa: PERF203 - each has its own answer
-                if error.errno != errno.EINVAL:  # what Ceph cannot read, it has never added
+                # EINVAL: Ceph cannot parse the schedule, so it cannot have added it either.
+                if error.errno != errno.EINVAL:
                     raise
 
     def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
@@ -203,8 +209,8 @@ class Mirroring:
     def _change_schedule(self, verb: str, schedule: Entry) -> None:
         """Add or remove a snapshot schedule.
 
-        Ceph 21 refuses a start time without a date, and gives already stored start times the date
-        1970-01-01.
+        Ceph 21 refuses a start time without a date. We then try again with 1970-01-01, which is the
+        date that Ceph 21 gives to the start times that it has already stored.
         """
         send = partial(
             self._session.change_via_mgr,
@@ -244,11 +250,12 @@ class _Peers(mirror_steps.Peers):
         The risk comes from non-primary images, which are copies from a peer. rbd-mirror deletes
         a local copy if the new peer lacks the original image.
 
-        The check is skipped if somebody else has already added a peer that sends images here.
+        `sites` has the fsids of the wanted peers. The check is skipped if none of them is new, or
+        if somebody else has already added a peer that sends images here.
         """
         recorded_peers = self.record.listed("peers")
         known_sites = {
-            self.record.values.get("last_site"),
+            self.record.values.get("last_site"),  # the peer that we added last, even if it is gone
             *(peer["site"] for peer in recorded_peers),
         }
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
@@ -256,7 +263,8 @@ class _Peers(mirror_steps.Peers):
             peer["uuid"] for peer in self._listed() if peer.get("direction") != "tx-only"
         }
         if sites <= known_sites or sending_uuids - {peer["uuid"] for peer in recorded_peers}:
-            return  # beside a peer of somebody else, Ceph imports only that peer's token
+            # If somebody else has added a peer, Ceph itself refuses the token of any other peer.
+            return
         if copy := next(_non_primary_images(self.name), None):
             raise HostError(
                 f"the token is from a new peer, and Ceph would delete copies such as {copy} that "
@@ -267,6 +275,7 @@ class _Peers(mirror_steps.Peers):
         return [str(peer["uuid"]) for peer in self._listed()]
 
     def usable_uuids(self) -> list[str]:
+        """Return the peers whose credentials Ceph has. The record's `id` is the pool's id."""
         return list(accesses(self.session.client, self.record.values["id"], self._listed()))
 
     def try_token(self, token: Mapping[str, str]) -> None:
@@ -290,7 +299,7 @@ class _Peers(mirror_steps.Peers):
         self.session.do(" ".join(argv), lambda: _import(argv, wanted))
         if self.session.check:
             return ""
-        peer = self._listed()[0]  # an import works only with the first peer
+        peer = self._listed()[0]  # Ceph imports a token only for the pool's first peer
         # The peer's daemon may have registered itself before. The import keeps that entry.
         if peer["client_name"] != f"client.{token['client_id']}":
             _run(

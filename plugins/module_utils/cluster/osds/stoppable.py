@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from ...shared.gate_facts import OkToStopFacts
 
 _MAX_PGS_SHOWN = 5
-_MOST_UNDERSIZED = 5000
+_MAX_UNDERSIZED_PGS = 5000
 """How many undersized PGs we list at once. Each takes 2.5 kB, and the mgr is blocked meanwhile."""
 
 _NO_ANSWER = (CephError, AttributeError, KeyError, TypeError, ValueError)
@@ -76,11 +76,11 @@ def check_until_ok(
     The search ends early after the timeout, or if Ceph does not answer.
     """
     answers: dict[int, Answer] = {}
-    until = time.monotonic() + timeout
+    deadline = time.monotonic() + timeout
     if not osds:
         return []
     try:
-        for answer in _Check(client, osd_map).search(osds, max_osds, until):
+        for answer in _Check(client, osd_map).search(osds, max_osds, deadline):
             answers[answer.osd] = answer
     except _NO_ANSWER as error:
         unanswered_osd = next((osd for osd in osds if osd not in answers), osds[-1])
@@ -126,8 +126,9 @@ class _Check:
         self._client = client
         osd_map = osd_map or client.command("osd dump")
         tree, rules = client.command("osd tree"), client.command("osd crush rule dump")
+        # `Copies` tracks which OSDs have a copy of each PG. `up_since` has the OSDs that are up.
         self._copies = Copies(osd_map, failure_domains.Crush(tree, rules))
-        self._unread = set(self._copies.up_since)
+        self._osds_with_unread_pgs = set(self._copies.up_since)
 
     def is_up(self, osd: int) -> bool:
         return osd in self._copies.up_since
@@ -139,7 +140,7 @@ class _Check:
             dangers.update(self._copies.dangers(osd, osds))
         return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
-    def search(self, waiting: Sequence[int], max_osds: int, until: float) -> Iterator[Answer]:
+    def search(self, waiting: Sequence[int], max_osds: int, deadline: float) -> Iterator[Answer]:
         """Yield an answer for each OSD in `waiting`, until a batch may stop or the time is up."""
         self._read_undersized()
         for index, osd in enumerate(waiting):
@@ -147,25 +148,28 @@ class _Check:
                 answer = _negative_answer(osd, dangers)
             else:
                 answer = self._ask_ok_to_stop(
-                    self._batch(osd, waiting[index + 1 :], max_osds, until)
+                    self._batch(osd, waiting[index + 1 :], max_osds, deadline)
                 )
             yield answer
-            if answer.ok or time.monotonic() > until:
+            if answer.ok or time.monotonic() > deadline:
                 return
 
-    def _batch(self, first: int, others: Sequence[int], max_osds: int, until: float) -> list[int]:
+    def _batch(
+        self, first: int, others: Sequence[int], max_osds: int, deadline: float
+    ) -> list[int]:
         """Return a batch of OSDs that begins with `first` and may stop together.
 
-        OSDs of other pools may have smaller failure domains. The batch stays inside each of them.
+        A failure domain is a set of OSDs here, and depends on the pools that an OSD serves. The
+        batch stays inside the failure domain of each of its members.
         """
         batch, domain = [first], self._copies.failure_domain(first)
         for osd in others:
-            if len(batch) >= max_osds or time.monotonic() > until:
+            if len(batch) >= max_osds or time.monotonic() > deadline:
                 break
             if osd in domain and not self._dangers(osd, batch):
-                shared = domain & self._copies.failure_domain(osd)
-                if shared.issuperset(batch):
-                    batch, domain = [*batch, osd], shared
+                common_domain = domain & self._copies.failure_domain(osd)
+                if common_domain.issuperset(batch):
+                    batch, domain = [*batch, osd], common_domain
         return batch
 
     def _ask_ok_to_stop(self, batch: Sequence[int]) -> Answer:
@@ -183,9 +187,9 @@ class _Check:
         return self._copies.dangers(osd, stopping)
 
     def _read_pgs_of(self, osd: int) -> None:
-        if osd in self._unread:
+        if osd in self._osds_with_unread_pgs:
             self._copies.add(reports_of(self._client, osd))
-            self._unread.remove(osd)
+            self._osds_with_unread_pgs.remove(osd)
 
     def _read_undersized(self) -> None:
         """Read all undersized PGs with one command.
@@ -193,7 +197,11 @@ class _Check:
         One OSD that is down can block hundreds of others. This saves a command for each of them.
         """
         counts = pg_counts(self._client)
-        if 0 < sum(counts[state] for state in counts if "undersized" in state) <= _MOST_UNDERSIZED:
+        if (
+            0
+            < sum(counts[state] for state in counts if "undersized" in state)
+            <= _MAX_UNDERSIZED_PGS
+        ):
             listing = self._client.command("pg ls", target="mgr", states=["undersized"])
             self._copies.add(_reports(listing))
 
@@ -205,6 +213,7 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _osds_in_maintenance(client: CephClient) -> list[int]:
+    # The intents are the requests that users have stored in the mons, such as `host maintenance`.
     requests = intents.read_all(client).values()
     hosts = (request for request in requests if request.get("goal") == "maintenance")
     return sorted({osd for host in hosts for osd in host.get("osds", ())})
@@ -223,7 +232,8 @@ def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
     else:
         if report["ok_to_stop"] is True and set(osds) <= set(report["osds"]):
             return Answer(osds[0], ok=True, osds=tuple(osds))
-    listed = reversed(_CEPHS_DANGERS.items())  # a PG can be in two lists; the first says more
+    # A PG can be in two of Ceph's lists. In reverse order, the earlier and more telling one wins.
+    listed = reversed(_CEPHS_DANGERS.items())
     return _negative_answer(
         osds[0], {pg: danger for key, danger in listed for pg in report.get(key, ())}
     )

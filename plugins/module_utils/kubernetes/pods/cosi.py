@@ -22,6 +22,11 @@ _SIDECAR = "objectstorage-provisioner-sidecar"
 
 
 def objects(cluster: Cluster, workload: Mapping[str, Any]) -> list[Object]:
+    """Return a list with the driver's Deployment.
+
+    `workload` has its `name`, its images in `settings`, and a hash of the settings in `record`.
+    """
+    # A copy of `cluster` with the name, uid and pod settings of the CephCOSIDriver.
     owner = cluster.for_daemon({**workload, "type": "cosi"})
     labels = {
         "app": owner.name,
