@@ -78,9 +78,12 @@ class Mapper:
             for bucket in crush["buckets"]
         }
         children = {number: bucket.items for number, bucket in self._buckets.items()}
-        TopologicalSorter(children).prepare()  # raises ValueError for a bucket inside itself
+        # This raises ValueError for a bucket inside itself.
+        bottom_up = TopologicalSorter(children).static_order()
+        self._buckets_bottom_up = [item for item in bottom_up if item in self._buckets]
         self._types = {bucket["id"]: bucket["type_id"] for bucket in crush["buckets"]}
         self._reweights: dict[int, int] = {}
+        self._out: set[int] = set()  # the OSDs that are out, and the buckets that have no other
         self._usable_counts: dict[tuple[int, int, bool], int] = {}
         self.remembers = remembers
         self._size = pool["size"]
@@ -90,6 +93,10 @@ class Mapper:
     def places(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs for each x in `inputs`. `reweights` has the reweights below 1."""
         self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
+        self._out = {osd for osd, reweight in self._reweights.items() if not reweight}
+        for bucket in self._buckets_bottom_up:
+            if self._out.issuperset(self._buckets[bucket].items):
+                self._out.add(bucket)
         self._usable_counts.clear()
         starts = range(0, len(inputs), _PGS_AT_ONCE)
         batches = (inputs[first : first + _PGS_AT_ONCE] for first in starts)
@@ -173,6 +180,8 @@ class Mapper:
                     is_usable = item not in self._reweights or self._accepts(item, x)
                     if is_usable:
                         leaves.append(item)
+                elif step.wants_leaves and item in self._out:
+                    is_usable = False
                 elif step.wants_leaves:
                     leaf_r = r >> (step.vary_r - 1) if step.vary_r else 0
                     leaf_r += 0 if step.is_stable else len(items)
@@ -193,33 +202,40 @@ class Mapper:
     def _independent(self, step: _Choice, parent: Bucket, x: int, room: int) -> Choosing:
         """Choose distinct items for an erasure-coded pool. One that is not found leaves a hole."""
         items: dict[int, int] = {}
+        taken: set[int] = set()
         leaves = [HOLE] * room
         usable = self._count_usable(step, parent)
+        open_shards: Sequence[int] = range(room)
         for failures in range(step.tries):
-            if len(items) == room or (usable < room and len({*items.values()} - {HOLE}) == usable):
+            if not open_shards or (usable < room and len(taken) == usable):
                 break
-            for shard in [shard for shard in range(room) if shard not in items]:
+            for shard in open_shards:
                 item, r = yield from self._descend(step, parent, (shard, failures), 0)
+                if item is None or item in taken:
+                    continue
                 if item == HOLE:
                     items[shard] = leaves[shard] = HOLE
-                elif item is None or item in items.values():
                     continue
-                elif item >= 0:
+                if item >= 0:
                     leaves[shard] = item  # Ceph leaves it there even if the OSD is out
-                    if self._accepts(item, x):
-                        items[shard] = item
+                    is_usable = self._accepts(item, x)
                 elif step.wants_leaves:
                     leaves[shard] = yield from self._leaf(step.of_leaf, item, x, shard, r)
-                    if leaves[shard] != HOLE:
-                        items[shard] = item
+                    is_usable = leaves[shard] != HOLE
                 else:
+                    is_usable = True
+                if is_usable:
                     items[shard] = item
+                    taken.add(item)
+            open_shards = [shard for shard in open_shards if shard not in items]
         return leaves if step.wants_leaves else [items.get(shard, HOLE) for shard in range(room)]
 
     def _leaf(
         self, step: _Choice, bucket: int, x: int, shard: int, parent_r: int
     ) -> Generator[Request, int, int]:
         """Choose the OSD below a bucket for one shard, or HOLE."""
+        if bucket in self._out:
+            return HOLE
         for failures in range(step.tries):
             attempt = (shard + parent_r, failures)
             osd, __ = yield from self._descend(step, self._buckets[bucket], attempt, shard)
@@ -253,7 +269,7 @@ class Mapper:
         key = (parent.id, step.type_id, may_be_out)
         if key not in self._usable_counts:
             items = self._below(parent.id, step.type_id)
-            self._usable_counts[key] = sum(may_be_out or self._has_osd_in(item) for item in items)
+            self._usable_counts[key] = sum(may_be_out or item not in self._out for item in items)
         return self._usable_counts[key]
 
     def _below(self, bucket: int, type_id: int) -> Iterator[int]:
@@ -262,10 +278,6 @@ class Mapper:
                 yield item
             elif item < 0:
                 yield from self._below(item, type_id)
-
-    def _has_osd_in(self, item: int) -> bool:
-        osds = self._below(item, _OSD_TYPE) if item < 0 else [item]
-        return any(self._reweights.get(osd, _ONE) for osd in osds)
 
     def _accepts(self, osd: int, x: int) -> bool:
         """Return whether an OSD takes this PG. Its reweight is the share of PGs that it takes."""

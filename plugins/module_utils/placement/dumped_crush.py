@@ -46,7 +46,7 @@ class DumpedCrush(CrushMap):
 
     def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
         self.dump, self._reweights = dump, reweights or {}
-        self._mapped: dict[tuple[int, int, int, range], _Mapping] = {}
+        self._mapped: dict[tuple[int, str, int, range], _Mapping] = {}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
         return self.with_osd(osd, weight, {})
@@ -66,7 +66,7 @@ class DumpedCrush(CrushMap):
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
         edited = DumpedCrush(crush_edits.with_rule(self.dump, name, steps), self._reweights)
-        edited._mapped = dict(self._mapped)  # the other rules map as before
+        edited._mapped = self._mapped  # the buckets are the same, and the keys name the steps
         return edited
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
@@ -97,7 +97,8 @@ class DumpedCrush(CrushMap):
         return places
 
     def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
-        key = (pool["pool"], pool["crush_rule"], pool["size"], seeds)
+        steps = str(self.rules[pool["crush_rule"]]["steps"])
+        key = (pool["pool"], steps, pool["size"], seeds)
         if key not in self._mapped:
             replicas_so_far = sum(size * len(mapped) for *__, size, mapped in (*self._mapped, key))
             mapper = Mapper(self.dump, pool, remembers=replicas_so_far <= _REMEMBERED_REPLICAS)
