@@ -1,7 +1,11 @@
-"""Times `orchestrator audit` on made-up reports. It runs in the operator's image, for crushtool."""
+"""Times `orchestrator audit` on made-up reports. It runs in the operator's image, for crushtool.
+
+The large report is also audited without crushtool, as after a plain `pip install`.
+"""
 
 import json
 import resource
+import shutil
 import subprocess
 import sys
 import time
@@ -19,12 +23,18 @@ _LARGE, _TENTH = (
 
 
 def measure() -> dict[str, float]:
+    hide_crushtool = "--volume=/dev/null:/usr/bin/crushtool:ro"
+    return {**_measure_in_image(), **_measure_in_image(hide_crushtool)}
+
+
+def _measure_in_image(*podman_options: str) -> dict[str, float]:
     from lab import podman  # noqa: PLC0415 - the image lacks it
     from lab.kubernetes import operator_image  # noqa: PLC0415
 
     printed = podman.run(
         *("run", "--rm", "--network=none", "--pull=never", *podman.limits(), "--workdir=/tmp"),
         *(f"--volume={Path(__file__).parent}:/source/bench:ro", "--env=PYTHONPATH=/source"),
+        *podman_options,
         *(
             "--env=HOME=/tmp",
             "--entrypoint=python3",
@@ -46,7 +56,7 @@ def _seconds(*command: str) -> float:
     return time.monotonic() - start
 
 
-def _measure_here() -> dict[str, float]:
+def _measure_with_crushtool() -> dict[str, float]:
     commands = [["ansible", "--version"]]
     for number, shape in enumerate((_DEMO, _LARGE, _TENTH)):
         Path(f"{number}.json").write_text(json.dumps(report(shape)))
@@ -56,10 +66,21 @@ def _measure_here() -> dict[str, float]:
     return {
         "audit_ratio": demo / plain,
         "audit_1000_osds_seconds": large,
-        "audit_1000_osds_mb": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024,
+        "audit_1000_osds_mb": _peak_megabytes(),
         "audit_growth_ratio": large / tenth,
     }
 
 
+def _measure_without_crushtool() -> dict[str, float]:
+    Path("large.json").write_text(json.dumps(report(_LARGE)))
+    seconds = median(_seconds("orchestrator", "audit", "large.json") for _ in range(TURNS))
+    return {"audit_no_crushtool_seconds": seconds, "audit_no_crushtool_mb": _peak_megabytes()}
+
+
+def _peak_megabytes() -> float:
+    return resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024
+
+
 if __name__ == "__main__":
-    print(json.dumps(_measure_here()))
+    has_crushtool = shutil.which("crushtool")
+    print(json.dumps(_measure_with_crushtool() if has_crushtool else _measure_without_crushtool()))

@@ -34,6 +34,8 @@ GOALS = {
     "audit_ratio": 1.5,
     "audit_1000_osds_seconds": 15.0,
     "audit_1000_osds_mb": 500.0,
+    "audit_no_crushtool_seconds": 15.0,
+    "audit_no_crushtool_mb": 500.0,
     "audit_growth_ratio": 12.0,
     "backup_ratio": 1.0,
     "quorum_ratio": 2.0,

@@ -11,6 +11,8 @@ OTHERS = {
     "audit_ratio": 1.0,
     "audit_1000_osds_seconds": 1.0,
     "audit_1000_osds_mb": 1.0,
+    "audit_no_crushtool_seconds": 1.0,
+    "audit_no_crushtool_mb": 1.0,
     "audit_growth_ratio": 1.0,
     **{f"podman_{name}_ratio": 0.4 for name in ("create", "gateway", "osd", "noop")},
     "disk_replacement_seconds": 30.0,
