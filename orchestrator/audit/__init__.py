@@ -16,11 +16,13 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.moves.what_if import Ask, LossEvaluator, LossResult
+from orchestrator.shared.wording import join_limited
 
 __all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "severities"]
 
 METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
+_MAX_NAMES = 3
 _NOT_ASKED = Forecast(error="the PGs were not looked at")
 
 
@@ -58,9 +60,9 @@ def audit(
         loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
     ):
         recoveries = {"only_overfull": True} if may_fill else {"healings": 0}
-        forecast = ask({"each": levels, **recoveries})
+        forecast = ask({**evaluator.question_about_each(levels), **recoveries})
     if not forecast.error:
-        losses = {level: evaluator.each(level, forecast, ask) for level in levels}
+        losses = {level: evaluator.each(level, forecast) for level in levels}
     if not all(osd.up for osd in cluster.osds) or today.damage.may_stop:
         today = evaluator.lose([], ask)[0]
     inputs = CheckInputs(
@@ -131,7 +133,11 @@ def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
     """Yield what could not be evaluated. Possible outages and data loss are findings instead."""
     if forecast.error and forecast is not _NOT_ASKED:
         yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"
+    untried = (result for result in results if result.damage.healing and result.healing.unknown)
+    for why, same_reason in grouped(untried, lambda result: result.healing.unknown).items():
+        # The levels go from OSDs to racks, and the largest losses matter most.
+        parts = join_limited([str(result.lost[0]) for result in reversed(same_reason)], _MAX_NAMES)
+        which = "" if forecast.error else f" (not tried: {parts})"
+        yield f"whether a recovery has enough capacity: {why}{which}"
     for result in results:
-        if result.damage.healing and result.healing.unknown:
-            yield f"whether a recovery has enough capacity: {result.healing.unknown}"
         yield from result.blind_spots

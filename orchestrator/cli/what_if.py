@@ -174,10 +174,10 @@ def _worst_loss_per_level(
     known = dict.fromkeys(part.level for part in evaluator.parts.values())
     if unknown := [level for level in levels if level not in known]:
         raise click.UsageError(f"the cluster has no level {unknown[0]}; it has {', '.join(known)}")
-    predicted = ask({"each": list(levels)})
+    predicted = ask(evaluator.question_about_each(levels))
     _fail_if_error(predicted.error if predicted.transient else "")
     for level in levels:
-        worst = evaluator.each(level, predicted, ask)[0]
+        worst = evaluator.each(level, predicted)[0]
         yield (
             (worst, predicted)
             if worst.damage.healing

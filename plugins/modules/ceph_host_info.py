@@ -80,7 +80,8 @@ options:
       - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names bucket types, such as
         C(host), and simulates the failure of each single bucket. With C(each), the key C(healings)
         limits for how many buckets of each type the recovery is simulated. With C(only_overfull),
-        those are skipped whose recovery cannot fill an OSD up to C(backfillfull_ratio).
+        those are skipped whose recovery cannot fill an OSD up to C(backfillfull_ratio). The key
+        C(groups) lists, by type and name, the items that fail together in place of one bucket.
       - C(edits) lists changes of the maps. Edits with the same C(key) are evaluated together. If
         they are C(forced), the results include them even if they are harmful. With C(edits), the
         key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).

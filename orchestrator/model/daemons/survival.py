@@ -114,6 +114,7 @@ class Rules:
         self.damage_today = next((_DAMAGED[state] for state in _DAMAGED if state in states), "")
         self.lacks_copies = "undersized" in states
         self._has_remapped_pgs = "remapped" in states
+        self._short_pgs_by_loss: dict[tuple[tuple[str, str], ...], Mapping[str, int]] = {}
 
     def damage(self, lost: Collection[OsdId]) -> Damage:
         """Return the pools that may stop serving, or lose data, if these OSDs are lost."""
@@ -147,6 +148,15 @@ class Rules:
 
         Capacity is not checked.
         """
+        # The rules treat the OSDs of one host and class alike, and a large cluster has many.
+        lost_up_osds = (osd for osd in self._osds if osd.id in lost and osd.id not in self._down)
+        key = tuple(sorted((osd.location["host"], osd.device_class) for osd in lost_up_osds))
+        if key not in self._short_pgs_by_loss:
+            self._short_pgs_by_loss[key] = self._short_pgs(lost)
+        short_pgs = self._short_pgs_by_loss[key]
+        return Healing(short_pgs=short_pgs, unknown="" if short_pgs else unknown)
+
+    def _short_pgs(self, lost: Collection[OsdId]) -> dict[str, int]:
         remaining = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
         short = (
             pool
@@ -154,8 +164,7 @@ class Rules:
             if group.copies_on(remaining) < group.pools[0].size
             for pool in group.pools
         )
-        short_pgs = {pool.name: pool.pg_num for pool in short}
-        return Healing(short_pgs=short_pgs, unknown="" if short_pgs else unknown)
+        return {pool.name: pool.pg_num for pool in short}
 
     def _has_one_site(self, group: PoolGroup, unavailable: Sequence[Leaf]) -> bool:
         """Return whether one site of a stretch cluster is left. The mons then lower `min_size`."""

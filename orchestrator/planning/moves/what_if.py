@@ -285,15 +285,25 @@ class LossEvaluator:
             return self.by_rules(parts, forecast.error), forecast
         return self._from_pg_placement(parts, forecast.losses[0], forecast.estimate), forecast
 
-    def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossResult]:
-        """Evaluate each part of a level, the worst first. `forecast` covers their buckets."""
+    def question_about_each(self, levels: Sequence[str]) -> dict[str, Any]:
+        """Return the query that simulates the loss of each part of these levels."""
+        groups = {
+            level: {
+                part.item: items
+                for part in self._of_level(level)
+                if len(items := self.items(part)) > 1
+            }
+            for level in levels
+        }
+        return {"each": list(levels), "groups": groups}
+
+    def each(self, level: str, forecast: Forecast) -> list[LossResult]:
+        """Evaluate each part of a level, the worst first, by the reply to `question_about_each`."""
         known = {damage.name: damage for damage in forecast.losses}
 
         def evaluate(part: Part) -> LossResult:
             if forecast.error:
                 return self.by_rules([part], forecast.error)
-            if len(self.items(part)) > 1:
-                return self.lose([part], ask)[0]
             return self._from_pg_placement(
                 [part], known.get(part.item, Damage()), forecast.estimate
             )

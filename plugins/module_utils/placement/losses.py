@@ -27,8 +27,11 @@ OPTIONS = {
 }
 """The options that decide whether the mons mark a dead OSD out, with Ceph's defaults."""
 
-_BUDGET_PER_BUCKET_TYPE = 300_000
-"""How much work the recovery forecasts of one level may take, as a number of PGs to map."""
+_BUDGET = 1_200_000
+"""How much work all recovery forecasts of one query may take, as a number of PGs to map."""
+
+_BUDGET_TO_FIND_THE_WORST = 300_000
+"""After this much work on one level, only losses that may overfill an OSD are forecast."""
 
 _NEGLIGIBLE_COST = 50_000
 """Up to this much work, recoveries are forecast even if the estimate calls them harmless."""
@@ -48,6 +51,8 @@ class Losses:
         self._pgs_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
         self._undersized: list[tuple[int, int]] = []
         self._incomplete: set[tuple[int, int]] = set()
+        # How many more replicas each PG can lose before `_damage` has anything to say about it.
+        self._spare_replicas: dict[tuple[int, int], int] = {}
         self._codes = {
             pool: erasure_codes.of_pool(maps.pools[pool].entry, maps.dump) for pool in maps.pools
         }
@@ -67,68 +72,102 @@ class Losses:
                     self._incomplete.add(name)
                 if replicas < least:
                     self._undersized.append(name)
+                is_settled = pg.state != UNKNOWN.state and "recover" not in pg.state
+                depends_on_count_alone = is_settled and number not in self._sites
+                self._spare_replicas[name] = replicas - least if depends_on_count_alone else 0
 
     def answer(self, question: Json) -> dict[str, Any]:
         if "lose" in question:
             return self.together(question["lose"])
-        only_overfull = bool(question.get("only_overfull"))
-        return self.each(question["each"], question.get("healings"), only_overfull=only_overfull)
+        return self.each(
+            question["each"],
+            question.get("groups", {}),
+            question.get("healings"),
+            only_overfull=bool(question.get("only_overfull")),
+        )
 
     def together(self, names: Sequence[str]) -> dict[str, Any]:
         """Simulate that the named OSDs and CRUSH buckets all fail at the same time."""
-        crush = self._maps.crush
-        osds = {osd for name in crush.ids.keys() & names for osd in crush.osds_in(crush.ids[name])}
+        osds = self._osds_in(self._items_named(names))
         healing, figures = self._forecast_recovery(osds)
         return {**figures, "losses": [{"name": "", **self._damage(osds), "healing": healing}]}
 
     def each(
-        self, levels: Collection[str], limit: int | None = None, *, only_overfull: bool = False
+        self,
+        levels: Collection[str],
+        groups: Mapping[str, Mapping[str, Sequence[str]]],
+        limit: int | None = None,
+        *,
+        only_overfull: bool = False,
     ) -> dict[str, Any]:
         """Simulate the failure of each OSD or bucket of the given types, one at a time.
 
+        `groups` has, by type and name, the items that fail together in place of one bucket: a
+        machine can have OSDs in several buckets.
+
         Recovery (`healing`) is forecast for each loss that may overfill an OSD. Without
         `only_overfull`, it is also forecast for each that may be the worst of its type. `limit` is
-        the maximum number of forecasts for each type.
+        the maximum number of forecasts for each type. Each type gets an equal share of the budget
+        that the earlier ones have left, and at least one forecast.
         """
         crush = self._maps.crush
         losses: list[dict[str, Any]] = []
-        for level in levels:
-            loss_by_item = {
-                item: {"name": name, **self._damage(set(crush.osds_in(item)))}
+        budget = _BUDGET
+        for done_levels, level in enumerate(levels):
+            items_by_name = {
+                name: [item]
                 for name, item in crush.ids.items()
                 if "~" not in name
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
             }
+            for name, members in groups.get(level, {}).items():
+                items_by_name[name] = self._items_named(members)
+            loss_by_name = {
+                name: {"name": name, **self._damage(self._osds_in(items))}
+                for name, items in items_by_name.items()
+            }
             if limit != 0:
-                healings = self._healings(loss_by_item, only_overfull=only_overfull)
-                for item, healing in islice(healings, limit):
-                    loss_by_item[item]["healing"] = healing
-            losses += loss_by_item.values()
+                share = budget // (len(levels) - done_levels)
+                healings = self._healings(items_by_name, share, only_overfull=only_overfull)
+                for name, healing, cost in islice(healings, limit):
+                    loss_by_name[name]["healing"] = healing
+                    budget -= cost
+            losses += loss_by_name.values()
         return {"losses": losses}
 
+    def _items_named(self, names: Sequence[str]) -> list[int]:
+        ids = self._maps.crush.ids
+        return [ids[name] for name in names if name in ids]
+
+    def _osds_in(self, items: Collection[int]) -> set[int]:
+        return {osd for item in items for osd in self._maps.crush.osds_in(item)}
+
     def _healings(
-        self, items: Collection[int], *, only_overfull: bool
-    ) -> Iterator[tuple[int, dict[str, Any]]]:
-        """Yield the recovery from the loss of each item that matters, the most dangerous first."""
+        self, items_by_name: Mapping[str, Collection[int]], budget: int, *, only_overfull: bool
+    ) -> Iterator[tuple[str, dict[str, Any], int]]:
+        """Yield name, recovery and cost of each loss that matters, the most dangerous first."""
         if isinstance(self._estimate, HostError):
-            yield from ((item, {"unknown": str(self._estimate)}) for item in items)
+            yield from ((name, {"unknown": str(self._estimate)}, 0) for name in items_by_name)
             return
-        peaks = {item: self._estimate.peak(item) for item in items}
+        peaks = {name: self._estimate.peak(items) for name, items in items_by_name.items()}
         backfillfull, fullest, spent = self._maps.dump["backfillfull_ratio"], 0.0, 0
-        for item in sorted(peaks, key=peaks.__getitem__, reverse=True):
-            osds = set(self._maps.crush.osds_in(item))
-            is_first = spent == 0
-            spent += self._cost(osds)
-            may_overfill = peaks[item] >= backfillfull
-            may_be_worst = not only_overfull and peaks[item] >= fullest
+        for name in sorted(peaks, key=peaks.__getitem__, reverse=True):
+            osds = self._osds_in(items_by_name[name])
+            is_first, cost = spent == 0, self._cost(osds)
+            spent += cost
+            may_overfill = peaks[name] >= backfillfull
+            may_be_worst = not only_overfull and peaks[name] >= fullest
             if not (may_overfill or may_be_worst or spent <= _NEGLIGIBLE_COST):
                 return
-            if is_first or spent <= _BUDGET_PER_BUCKET_TYPE:
+            allowed = budget if may_overfill else min(budget, _BUDGET_TO_FIND_THE_WORST)
+            if is_first or spent <= allowed:
                 healing = self._forecast_recovery(osds)[0]
                 fullest = max(fullest, (healing.get("fullest") or {}).get("after", 0.0))
-                yield item, healing
+                yield name, healing, cost
             elif may_overfill:
-                yield item, {"unknown": _NOT_FORECAST}
+                yield name, {"unknown": _NOT_FORECAST}, 0
+            else:
+                return
 
     def _cost(self, osds: Collection[int]) -> int:
         """Return the work for the forecast of one recovery, as a number of PGs to map."""
@@ -168,8 +207,9 @@ class Losses:
             pool: {site_of[osd] for osd in site_of.keys() - unavailable}
             for pool, site_of in self._sites.items()
         }
-        pgs_on_lost_osds = (pg_id for osd in osds for pg_id in self._pgs_on[osd])
-        for number, seed in {*self._undersized, *pgs_on_lost_osds}:
+        lost_replicas = Counter(chain.from_iterable(self._pgs_on[osd] for osd in osds))
+        endangered = (pg for pg, count in lost_replicas.items() if count > self._spare_replicas[pg])
+        for number, seed in {*self._undersized, *endangered}:
             pool, code = self._maps.pools[number], self._codes[number]
             pg = pool.pgs[seed]
             if pg.state == UNKNOWN.state:  # as after a split, or a change of the mgr

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -11,7 +12,7 @@ from ..common.managed_file import HostError
 from . import forecast, losses, maps, throttled_move
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterator, Mapping
 
     from ..ceph.ceph_client import CephClient
 
@@ -49,8 +50,18 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
     return {**answer, "no_upmaps": throttled_move.upmap_blocker(cluster_maps.dump)}
 
 
+@contextmanager
+def garbage_collector_paused() -> Iterator[None]:
+    """Pause the garbage collector, which would repeatedly scan the lists of all PGs."""
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.enable()
+
+
+@garbage_collector_paused()
 def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
-    gc.disable()  # the garbage collector would repeatedly scan the lists of all PGs
     try:
         return ask()
     except CephError as error:
@@ -59,5 +70,3 @@ def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
         return {"error": str(error)}
     except (ArithmeticError, LookupError, TypeError, ValueError) as error:
         return {"error": f"odd answer ({type(error).__name__}: {error})"}
-    finally:
-        gc.enable()

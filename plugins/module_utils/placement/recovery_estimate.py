@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
-from itertools import islice
+from itertools import islice, product
 from typing import TYPE_CHECKING
 
 from ..common.crush_rules import named_steps
@@ -40,7 +40,7 @@ class RecoveryEstimate:
     def __init__(self, maps: Maps, places: Places, fills: Mapping[int, float]) -> None:
         self._maps, self._fills = maps, fills
         self._groups: dict[frozenset[int], _PoolGroup] = defaultdict(_PoolGroup)
-        self._members: dict[tuple[frozenset[int], int | None], tuple[list[int], int]] = {}
+        self._members: dict[tuple[frozenset[int], int | None], tuple[dict[int, int], int]] = {}
         for number, pool in maps.pools.items():
             steps = named_steps(maps.crush.rules[pool.entry["crush_rule"]])
             roots = (step["item"] for step in steps if step["op"] == "take")
@@ -53,21 +53,22 @@ class RecoveryEstimate:
                     group.bytes[osd] += size
                     group.squared_bytes[osd] += size * size
 
-    def peak(self, item: int) -> float:
-        """Return a generous estimate of the highest utilization after the loss of a CRUSH item.
+    def peak(self, items: Collection[int]) -> float:
+        """Return a generous estimate of the highest utilization after the loss of CRUSH items.
 
         Some rules keep the data in the surrounding bucket, and others spread it. Both are assumed.
         """
-        lost = set(self._maps.crush.osds_in(item))
-        ancestors = [bucket["id"] for bucket in self._maps.crush.above(item)]
+        crush = self._maps.crush
+        lost = {osd for item in items for osd in crush.osds_in(item)}
         expected: dict[int, float] = defaultdict(float)
         variance: dict[int, float] = defaultdict(float)
         largest_pg: dict[int, int] = defaultdict(int)
-        for usable, group in self._groups.items():
-            lost_bytes = sum(group.bytes[osd] for osd in lost)
-            squared_bytes = sum(group.squared_bytes[osd] for osd in lost)
+        for item, (usable, group) in product(items, self._groups.items()):
+            lost_bytes = sum(group.bytes[osd] for osd in crush.osds_in(item))
+            squared_bytes = sum(group.squared_bytes[osd] for osd in crush.osds_in(item))
             if not lost_bytes:
                 continue
+            ancestors = [bucket["id"] for bucket in crush.above(item)]
             for osd, share in self._shares(usable, ancestors, lost).items():
                 expected[osd] += share * lost_bytes
                 variance[osd] += share * squared_bytes
@@ -89,17 +90,20 @@ class RecoveryEstimate:
     def _shares_in(
         self, usable: frozenset[int], bucket: int | None, lost: Collection[int]
     ) -> dict[int, float]:
-        weights = self._maps.crush.weights
-        fullest_first, weight = self._members_of(usable, bucket)
-        weight -= sum(weights[osd] for osd in lost if osd in usable and osd in self._fills)
-        survivors = islice((osd for osd in fullest_first if osd not in lost), _WATCHED_OSDS)
+        weights, weight = self._members_of(usable, bucket)
+        weight -= sum(weights.get(osd, 0) for osd in lost)
+        survivors = islice((osd for osd in weights if osd not in lost), _WATCHED_OSDS)
         return {osd: weights[osd] / weight for osd in survivors if weight > 0}
 
-    def _members_of(self, usable: frozenset[int], bucket: int | None) -> tuple[list[int], int]:
-        """Return the usable OSDs of a bucket or of all, the fullest first, and their weight."""
+    def _members_of(self, usable: frozenset[int], bucket: int | None) -> tuple[dict[int, int], int]:
+        """Return the weights of the usable OSDs in a bucket or in all, and the sum of these.
+
+        The fullest OSD comes first.
+        """
         if (usable, bucket) not in self._members:
             crush = self._maps.crush
             inside = usable if bucket is None else usable.intersection(crush.osds_in(bucket))
             osds = sorted(inside & self._fills.keys(), key=self._fills.__getitem__, reverse=True)
-            self._members[usable, bucket] = osds, sum(crush.weights[osd] for osd in osds)
+            weights = {osd: crush.weights[osd] for osd in osds}
+            self._members[usable, bucket] = weights, sum(weights.values())
         return self._members[usable, bucket]

@@ -42,7 +42,9 @@ class Report:
         osds = self._report["osdmap"]["osds"]
         reweights = {osd["osd"]: osd["weight"] for osd in osds if osd["weight"] < 1}
         self._crush = DumpedCrush(self._report["crushmap"], reweights)
+        self._losses: losses.Losses | None = None
 
+    @placement_view.garbage_collector_paused()
     def facts(self) -> dict[str, Any]:
         errors: list[str] = []
         sections = cluster_view.build_sections(self._as_answers(), errors)
@@ -62,19 +64,23 @@ class Report:
             raise self._maps
         if "edits" in question:
             return {**forecast.answer(self._maps, question["edits"]), "estimate": self.estimate}
-        stored = {
-            option["name"]: option["value"]
-            for section in ("global", "mon")
-            for option in self._answers.get(config_dump.COMMAND, ())
-            if option["section"] == section
-        }
-        answer = losses.Losses(self._maps, {**losses.OPTIONS, **stored}).answer(question)
+        self._losses = self._losses or losses.Losses(self._maps, self._options_of_mons())
+        answer = self._losses.answer(question)
         if "pg ls" not in self._answers:
             # Any PG was assumed to be recovering. Cap that at the number in the report.
             for loss in answer["losses"]:
                 reported = report_maps.recovering(self._report)
                 loss["recovering_pgs"] = min(loss["recovering_pgs"], reported)
         return {**answer, "estimate": self.estimate}
+
+    def _options_of_mons(self) -> dict[str, str]:
+        stored = {
+            option["name"]: option["value"]
+            for section in ("global", "mon")
+            for option in self._answers.get(config_dump.COMMAND, ())
+            if option["section"] == section
+        }
+        return {**losses.OPTIONS, **stored}
 
     @cached_property
     def estimate(self) -> str:

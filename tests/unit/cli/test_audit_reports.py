@@ -17,6 +17,7 @@ from bench import reports
 from orchestrator.ansible import content
 from orchestrator.cli import cli
 from orchestrator.cli.audit import sources
+from orchestrator.planning.moves.what_if import LossEvaluator
 
 TIB = 1 << 40
 SHAPE = reports.Shape(hosts=4, pools={"data": 128}, fill=0.3)
@@ -134,10 +135,63 @@ def test_the_worst_loss_of_all_is_found():
     assert {name.removeprefix("host/") for name in finding["affected"]} == lacking
 
 
-def test_a_loss_that_is_too_costly_to_try_is_not_called_safe(monkeypatch):
-    monkeypatch.setattr(content.module_util("placement.losses"), "_BUDGET_PER_BUCKET_TYPE", 0)
-    unknown = audited(report_of(shape=replace(SHAPE, fill=0.7)))["unknown"]
-    assert any("too large to try each loss" in line for line in unknown)
+def with_two_buckets_on_each_machine(report):
+    for osd in report["osd_metadata"]:
+        osd["hostname"] = f"h{osd['id'] // 4 * 2}"
+    return report
+
+
+@pytest.mark.parametrize("has_split_machines", [False, True])
+def test_the_losses_beyond_the_budget_are_named_and_not_called_safe(
+    monkeypatch, has_split_machines
+):
+    losses, tried = content.module_util("placement.losses"), []
+    forecast_recovery = losses.Losses._forecast_recovery
+    monkeypatch.setattr(losses, "_BUDGET", 0)
+    monkeypatch.setattr(
+        losses.Losses,
+        "_forecast_recovery",
+        lambda self, osds: tried.append(osds) or forecast_recovery(self, osds),
+    )
+    report = report_of(shape=replace(SHAPE, hosts=8, fill=0.8))
+    if has_split_machines:
+        with_two_buckets_on_each_machine(report)
+    (line,) = [line for line in audited(report)["unknown"] if "too large to try each" in line]
+    assert list(map(len, tried)) == [1, 4 if has_split_machines else 2]
+    assert "(not tried: host/h" in line
+    assert line.endswith(f" and {15 + 7 - 3} more)")
+
+
+@pytest.mark.parametrize("failure_domain", ["host", "osd"])
+def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
+    shape, rule = replace(SHAPE, hosts=8, fill=0.7), reports.RULES.index(failure_domain)
+    report = with_two_buckets_on_each_machine(report_of(shape=shape, crush_rule=rule))
+    source = sources.of_report("", report)
+    evaluator = LossEvaluator(source.facts, source.cluster)
+    results = evaluator.each("host", source.ask(evaluator.question_about_each(["host"])))
+    machines = [result for result in results if len(result.lost[0].osds) == 4]
+    assert len(machines) == 4
+    for machine in machines:
+        alone = evaluator.lose(machine.lost, source.ask)[0]
+        assert replace(machine.damage, name="") == alone.damage
+        assert machine.damage.inactive_pgs
+
+
+def test_a_pool_is_mapped_once_for_each_rule_that_remedies_try(monkeypatch):
+    mapper, mapped = content.module_util("placement.crush_mapper").Mapper, []
+    source, places = sources.of_report("", report_of()), mapper.places
+    monkeypatch.setattr(
+        mapper, "places", lambda self, pgs, out: mapped.extend(pgs) or places(self, pgs, out)
+    )
+
+    def moved_pgs(level):
+        steps = ["take default", f"chooseleaf firstn 0 type {level}", "emit"]
+        edit = {"key": "a", "pool": "data", "rule": "new", "steps": steps}
+        return source.ask({"edits": [edit]}).pools[0].moved_pgs
+
+    assert moved_pgs("osd") == moved_pgs("osd") > 0
+    assert moved_pgs("host") == 0
+    assert len(mapped) == 128
 
 
 def as_of_ceph(major, report):

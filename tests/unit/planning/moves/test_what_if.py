@@ -27,7 +27,7 @@ def verdict(found, name, **damage):
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = LossEvaluator(racked(), racked().cluster).each("rack", Forecast(), None)[0]
+    worst = LossEvaluator(racked(), racked().cluster).each("rack", Forecast())[0]
     assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
     assert verdict(racked(), "rack/r2").survives
 
