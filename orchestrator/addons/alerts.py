@@ -13,7 +13,10 @@ from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.planning import operations
 
 PAGE = "https://github.com/ceph-orchestrator/ceph-orchestrator/blob/main/docs/alerts.md"
-"""It does not follow ORCHESTRATOR_DOCS: all workstations must plan the same rules."""
+"""The page that alerts link to.
+
+It ignores the variable ORCHESTRATOR_DOCS, because all workstations must plan the same rules.
+"""
 
 LAST_GOOD_PASS = "ceph_orchestrator_last_good_pass_timestamp_seconds"  # noqa: S105 - no password
 PASS_INTERVAL = "ceph_orchestrator_pass_interval_seconds"  # noqa: S105
@@ -31,6 +34,7 @@ Labels = Mapping[str, str]
 
 def rules() -> list[dict[str, Any]]:
     """Return the alert rules, each with the link to its section of the manual."""
+    # `wanted.source` reads a file that is shipped with the add-ons.
     alerts: list[dict[str, Any]] = yaml.safe_load(wanted.source("alerts.yml"))
     for alert in alerts:
         alert["annotations"]["runbook_url"] = f"{PAGE}#{alert['alert'].lower()}"
@@ -40,16 +44,19 @@ def rules() -> list[dict[str, Any]]:
 def open_operations(spec: CephClusterSpec, facts: Facts) -> list[Labels] | None:
     """Return the labels of the operations that should advance or end, or None if they are unknown.
 
-    A finished drain stays open for ever, and a throttled backfill may rest for most of the day.
+    An alert fires if such an operation stalls. So those that may rest are left out: a finished
+    drain stays open for ever, and a throttled backfill may rest for most of the day.
     """
     unfinished = operations.find_open(spec, facts)
     if unfinished is None:
         return None
+    # `move` is the throttled backfill. Outside its allowed hours (`is_time`), nothing is reported.
     if facts.cluster and facts.cluster.move and not facts.cluster.move.is_time:
         return []
     return [
         {"kind": str(operation.kind), "subject": operation.subject, "progress": operation.progress}
         for operation in unfinished
+        # `resume` is the command that continues the operation. It is empty if there is none.
         if operation.resume or operation.kind == HostGoal.MAINTENANCE
     ]
 

@@ -19,7 +19,11 @@ yaml.SafeDumper.add_multi_representer(str, lambda dumper, text: dumper.represent
 
 
 def plan_document(plan: Plan) -> dict[str, Any]:
-    """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`."""
+    """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`.
+
+    If the plan has them, it also gets `later` (postponed changes), `data` (the forecast of data
+    movement) and `upgrade`.
+    """
     return {
         "fsid": plan.fsid,
         "steps": [
@@ -64,6 +68,11 @@ def playbook(step: Step) -> str:
 
 
 def _change_document(change: Change) -> dict[str, Any]:
+    """Return a change as a document.
+
+    `subject` is what changes, such as `osd.3`. `object` is the resource that the change belongs to.
+    `differs` lists the settings that differ from the manifest.
+    """
     return {
         "action": str(change.action),
         "subject": str(change.subject),
@@ -95,6 +104,7 @@ def dumps(document: Mapping[str, Any] | Sequence[Any], form: str) -> str:
 
 def event_line(kind: str, event: Any) -> str:  # noqa: ANN401 - any of our frozen values
     """Format an event as one line of JSON. The key `event` holds the type of the event."""
+    # The `moves` of a Change are its edits of Ceph's maps, which are input for the forecast.
     fields = {name: value for name, value in asdict(event).items() if name != "moves"}
     return json.dumps({"event": kind, **fields}, default=str)
 

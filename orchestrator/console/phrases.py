@@ -53,14 +53,18 @@ _TITLES = {
     Phase.REMOVAL: "removal",
 }
 
-_PARTS = {
+_PHRASES_OF_PARTS = {
     (Action.SET, "disk"): ("reserve", "disk of the removed {}"),
     (Action.SET, "our note"): ("set", "deletion policy of {}"),
     (Action.RELEASE, "id"): ("free", "id of {}"),
     (Action.RELEASE, "request"): ("finish", "replacement of {}"),
     (Action.REMOVE, "request"): ("end", "drain of {}"),
 }
-"""The verb and the object for some actions on a part of an OSD or of a pool."""
+"""The verb and the object to show, by the action and the name of a part of an OSD or of a pool.
+
+`{}` stands for the OSD or the pool. "our note" is the tag on a pool that names the resource which
+owns it, and says whether the pool stays when that resource is deleted.
+"""
 
 
 def title(step: Step) -> str:
@@ -84,15 +88,19 @@ def verbs_of(plan: Plan) -> Callable[[Change], str]:
     def verb(change: Change) -> str:
         if phrase := _phrase_of_part(change):
             return phrase[0]
-        if change.action is Action.RELEASE:  # unlike the command `orchestrator release`
+        # This action has nothing to do with the command `orchestrator release`. It lets throttled
+        # data move, or returns a host to service.
+        if change.action is Action.RELEASE:
             step = next((step for step in plan.steps if change in step.changes), None)
             if isinstance(step, MoveStep):
                 return "backfill"
             if isinstance(step, DecommissionStep) and change.subject.noun is Noun.HOST:
                 return "return"
-        is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
+        is_osd_update = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
         return (
-            Action.RESTART if is_osd and change.subject.name in restarting_osds else change.action
+            Action.RESTART
+            if is_osd_update and change.subject.name in restarting_osds
+            else change.action
         )
 
     return verb
@@ -103,6 +111,7 @@ def subject(change: Change) -> str:
     if phrase := _phrase_of_part(change):
         return phrase[1].format(change.subject.of)
     if getattr(change.subject, "noun", None) is Noun.SERVICE:
+        # A service such as `drain.rgw.objects` takes a gateway out of haproxy before it stops.
         program, _, service = change.subject.name.partition(".")
         if program == "drain":
             return f"haproxy hook of {service}"
@@ -111,16 +120,17 @@ def subject(change: Change) -> str:
 
 def _phrase_of_part(change: Change) -> tuple[str, str] | None:
     is_part = getattr(change.subject, "of", None) is not None
-    return _PARTS.get((change.action, change.subject.name)) if is_part else None
+    return _PHRASES_OF_PARTS.get((change.action, change.subject.name)) if is_part else None
 
 
 def shown_changes(step: Step, *, verbose: bool = False) -> tuple[Change, ...]:
     """Return a step's changes, with a new cluster's default options summarized as one change."""
-    first = step.parts[0] if isinstance(step, CreationStep) else step
-    settings = first.settings if isinstance(first, MonStep) and not verbose else ()
+    first_step = step.parts[0] if isinstance(step, CreationStep) else step
+    settings = first_step.settings if isinstance(first_step, MonStep) and not verbose else ()
     defaults = {
         Subject(Noun.OPTION, f"{option.section}/{option.name}")
         for option in settings
+        # An option that is not `owned` is a default: we set it once, and do not manage it.
         if not option.owned
     }
     if len(defaults) <= 1:

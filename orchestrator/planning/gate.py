@@ -57,6 +57,8 @@ class Gate:
 
     The message of a blocker completes the sentence "The change waits while ...".
 
+    `view` has the facts, and what is decided or under way, such as an upgrade.
+
     `own_hosts` are the hosts that the caller itself has put into maintenance, as for a reboot.
     Their maintenance does not count as a planned outage.
     """
@@ -120,9 +122,9 @@ class Gate:
             return None
         osd = OsdId(int(number))
         down = {other.id for other in cluster.osds if not other.up}
-        checks_ok_to_stop = ok_to_stop.restart_policy(self.spec, len(cluster.osds)).asked
+        policy_requires_check = ok_to_stop.restart_policy(self.spec, len(cluster.osds)).asked
         lacks_replicas = down or not ok_to_stop.is_whole(cluster)
-        return osd if checks_ok_to_stop and osd not in down and lacks_replicas else None
+        return osd if policy_requires_check and osd not in down and lacks_replicas else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
         """Return Ceph's ok-to-stop answer for this OSD, or None if Ceph was not asked."""
@@ -163,6 +165,8 @@ class Gate:
 
     @cached_property
     def _pinned_to_version(self) -> set[str]:
+        # A directive is what an operation asks of one daemon. `held` means that the daemon must
+        # keep its version, because its turn in the upgrade has not come.
         return {name for (_, name), directive in self.view.directives.items() if directive.held}
 
     @cached_property
@@ -224,9 +228,9 @@ class Gate:
         is_safe = self._has_majority(quorum, len(members))
         return next(outages, None) if was_safe and not is_safe else None
 
-    def _has_majority(self, quorum: Collection[str], members: int) -> bool:
-        """Return whether the mons of `quorum` without a planned outage are most of `members`."""
-        return 2 * sum(f"mon.{name}" not in self._planned_outages for name in quorum) > members
+    def _has_majority(self, quorum: Collection[str], monmap_size: int) -> bool:
+        """Return whether the mons of `quorum` without a planned outage are a majority."""
+        return 2 * sum(f"mon.{name}" not in self._planned_outages for name in quorum) > monmap_size
 
     def _last_of_service_blockers(self, name: str, stopping: Collection[str]) -> Iterator[Reason]:
         """Yield the planned outages of a daemon's serving peers, if every such peer has one.
@@ -235,6 +239,7 @@ class Gate:
         Those in `stopping` do not count.
         """
         rows = self._daemon_rows if self._planned_outages else ()
+        # `set_name` names a group of daemons that can stand in for each other.
         own_sets = {row.set_name for row in rows if row.name == name}
         peers = [
             row.name
@@ -260,6 +265,8 @@ class Gate:
             if request.host in self.own_hosts:
                 continue
             host = self.view.hosts.get(request.host, Host(name=request.host))
+            # In Kubernetes (`places_daemons`), only the request's mons and OSDs are tied to the
+            # node.
             daemons = () if host.platform.places_daemons else host.daemons
             names = (
                 *(daemon.name for daemon in daemons),
@@ -278,6 +285,7 @@ class Gate:
 
         This includes a mon that is out of quorum, because the next quorum may need it.
         """
+        # `awaits_process` means that the daemon's Deployment has no running pod.
         running = ((host, daemon) for host, daemon in self._cordoned if daemon.running)
         return {
             daemon.name for host, daemon in running if not supervisor.awaits_process(host, daemon)
@@ -351,13 +359,14 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
 
     The preparatory steps (`Step.prepared_by`) are inserted only for the steps that may run.
     """
+    # This view covers all hosts of the inventory.
     gate = Gate(spec=inputs.spec, view=inputs.views.inventory)
     added_mons, removed_mons = set[str](), set[str]()
     admitted: list[Step] = []
     delayed: list[Step] = []
     daemons_by_blocker: dict[Reason, list[str]] = {}
     osd_to_check: OsdId | None = None
-    is_an_osd_cleared = False
+    has_osd_passed_check = False
     for step in plan.steps:
         blockers = _blockers_of_step(step, gate)
         if mons := _mons_changed_by(step):
@@ -369,10 +378,10 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
                 blockers |= dict.fromkeys((f"mon.{name}" for name in mons), why)
         follows_delayed = any(_must_follow(step, earlier) for earlier in delayed)
         # Only one step runs before the facts are read again, so one OSD that may stop is enough.
-        if not (is_an_osd_cleared or blockers or follows_delayed):
+        if not (has_osd_passed_check or blockers or follows_delayed):
             unchecked_osd = _osd_needing_ok_to_stop(step, gate)
             blockers = _ok_to_stop_blockers(unchecked_osd, gate)
-            is_an_osd_cleared = unchecked_osd is not None and not blockers
+            has_osd_passed_check = unchecked_osd is not None and not blockers
             if osd_to_check is None:
                 osd_to_check = unchecked_osd
         for name, why in blockers.items():
@@ -382,13 +391,15 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         else:
             admitted.append(step)
 
-    # Have the next fact gathering ask ok-to-stop for that OSD. A rolling restart that asks already,
-    # or that has steps to run, takes precedence.
+    # Have the next fact gathering ask ok-to-stop for that OSD: `restarts.waiting` lists the OSDs to
+    # ask about, and `asks` says that the answer is still missing. A rolling restart takes
+    # precedence if it needs an answer itself, or if there are steps to run.
     is_rolling_restart_active = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
     if osd_to_check is not None and not is_rolling_restart_active:
         plan = replace(
             plan, restarts=Restarts(waiting=(osd_to_check,)), asks=not gate.answer(osd_to_check)
         )
+    # If a planner has already reported that the stored requests are unreadable, do not repeat it.
     reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
     reasons = (
         delay(names, why)
@@ -398,6 +409,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     return replace(
         plan,
         steps=preparations.expand(admitted),
+        # `later` lists the postponed changes.
         later=(*(change for step in delayed for change in step.changes), *plan.later),
         blocked=(*plan.blocked, *reasons),
     )
@@ -413,7 +425,11 @@ def start_blocker(facts: Facts, name: str) -> Reason | None:
 
 @derived
 def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
-    """Return what the hosts report, except where the repair of a file may be the remedy."""
+    """Return why daemons on hosts could not start again, by the daemon's name.
+
+    A daemon with a changed or missing config file (`drifted`) is left out, because the repair of
+    that file may remove the obstacle.
+    """
     return {
         daemon.name: StartObstacle(message=daemon.cannot_start)
         for host in facts.hosts.values()
@@ -435,9 +451,11 @@ def _with_cancel_advice(why: Reason, step: Step) -> Reason:
 
 def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     """Return the blocker of each daemon that the step must not restart or remove now."""
+    # A MonStep with `restarts` restarts a mon to let another mon into the quorum.
     is_rescue = isinstance(step, MonStep) and step.restarts
     find_blocker = gate.blocker_of_rescue if is_rescue else gate.blocker
     blockers = {name: why for name in step.stops if (why := find_blocker(name))}
+    # `ends` names the daemon that a change stops permanently.
     removed_daemons = [change.ends for change in step.changes if change.ends]
     if removal_blocker := gate.blocker_of_removal(removed_daemons):
         blockers |= dict.fromkeys(removed_daemons, removal_blocker)
@@ -465,6 +483,7 @@ def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
 
 def _mons_changed_by(step: Step) -> Sequence[str]:
     """List the mons that a step adds to the monmap, or takes out of it."""
+    # An AbsentStep removes daemons. `unmapped` lists the mons that it takes out of the monmap.
     if isinstance(step, AbsentStep):
         return step.unmapped
     is_joining = isinstance(step, MonStep) and not step.new_cluster

@@ -35,6 +35,7 @@ def with_placements(document: Document, facts: Facts, state: Cephadm) -> Documen
         return replace(document, spec={**document.spec, **placement_field})
     if not (key := _DAEMON_FIELD_BY_KIND.get(document.kind)):
         return document
+    # Pairs of a daemon's name and the name of its cephadm service.
     daemon_services = (
         pair for host in facts.hosts.values() for pair in host.containers.services.items()
     )
@@ -56,27 +57,29 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
         specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()
     ]
     try:
-        rules = [
+        placements = [
             specs.Placement.model_validate(state.services[name].placement) for name in services
         ]
     except (KeyError, ValidationError):
         return {}
-    if not rules or not all(rule.selects for rule in rules):
+    if not placements or not all(placement.selects for placement in placements):
         return {}
     chosen = (
-        from_cephadm.find_host(name, facts) for rule in rules for name in rule.among(cephadm_hosts)
+        from_cephadm.find_host(name, facts)
+        for placement in placements
+        for name in placement.among(cephadm_hosts)
     )
-    allowed = {str(host.name) for host in chosen if host}
-    used = {
+    selected_hosts = {str(host.name) for host in chosen if host}
+    hosts_with_daemons = {
         str(host.name)
         for host in facts.hosts.values()
         if {*services} & {*host.containers.services.values()}
     }
-    label = rules[0].label
+    label = placements[0].label
     labelled = {host.name for host in facts.hosts.values() if label in host.labels}
-    if used <= allowed and allowed == labelled:
+    if hosts_with_daemons <= selected_hosts and selected_hosts == labelled:
         return specs.affinity({"key": label, "operator": "Exists"})
-    return specs.on_hosts(sorted(allowed | used))
+    return specs.on_hosts(sorted(selected_hosts | hosts_with_daemons))
 
 
 def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
@@ -87,17 +90,18 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
             yield f"{name}: no new disk becomes an OSD by itself; add it to `spec.storage`"
         elif kind not in {"mon", "mgr", "mds", "rgw", "crash"}:
             yield f"{name}: keeps running, and is neither moved, reconfigured nor upgraded"
-        is_described = kind in {"mon", "mgr", "mds", "rgw", "crash"}
+        is_in_manifests = kind in {"mon", "mgr", "mds", "rgw", "crash"}
         lost_settings = (
             setting
             for setting in service.settings
             if setting in _CONTAINER_SETTINGS
-            or (is_described and not setting.startswith(_READ_FROM_DAEMONS))
+            or (is_in_manifests and not setting.startswith(_READ_FROM_DAEMONS))
         )
         if names := ", ".join(lost_settings):
             yield f"{name}: its daemons keep {names}, and new ones do not get that"
     for name, host in state.hosts.items():
         labels = [label for label in host.labels if label != "_admin"]
+        # `untranslated` lists the labels that the inventory cannot express.
         if names := ", ".join(specs.Host(hostname=name, labels=labels).untranslated()):
             yield f"{name}: the inventory cannot have the label {names}"
     if admins := ", ".join(name for name, host in state.hosts.items() if "_admin" in host.labels):

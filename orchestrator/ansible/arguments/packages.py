@@ -77,7 +77,10 @@ def _remedy(name: str, value: object) -> str:
 
 
 def installation(request: PackageRequest) -> dict[str, Any]:
-    """Return the variables with which the role `packages` installs the requested packages."""
+    """Return the variables with which the role `packages` installs the requested packages.
+
+    `request.others` are packages that are not part of Ceph, such as nfs-ganesha.
+    """
     return {
         "packages_names": list(request.names),
         "packages_version": request.version,
@@ -89,5 +92,6 @@ def installation(request: PackageRequest) -> dict[str, Any]:
 def query(request: PackageRequest) -> dict[str, Any]:
     """Return the variable with which the role `facts` asks which versions the repositories have."""
     others = {"others": list(request.others)} if request.others else {}
-    asked = {"names": list(request.names), "release": request.release, "resolve": request.tag}
-    return {"facts_package_query": {**asked, **others}}
+    # `tag` is the required version prefix, such as `20`. Matching versions are tried in a dry run.
+    ceph_query = {"names": list(request.names), "release": request.release, "resolve": request.tag}
+    return {"facts_package_query": {**ceph_query, **others}}

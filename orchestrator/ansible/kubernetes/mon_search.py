@@ -28,8 +28,11 @@ def recorded_fsid(stored: Raw) -> str:
 class MonSearch:
     """Searches the nodes that get the first mons of a new cluster.
 
+    - `disks`: runs the pods that search the nodes
     - `stored`: the CephCluster as the API server has it, with its status and annotations
     - `cluster`: the CephCluster with the operator's settings
+
+    In the methods, `outcome` is the result of fact gathering.
     """
 
     api: Api
@@ -53,13 +56,15 @@ class MonSearch:
             return outcome
         mon_data = earlier if earlier.keys() == set(names) else self._search(names)
         secret, folder = self.api.secret(MON_SECRET), jobs.data_dir(self.cluster["spec"])
-        others = {
+        foreign_mons_by_node = {
             name: mon_folders.from_other_clusters(folders, secret, folder)
             for name, folders in mon_data.items()
         }
-        return reports.add_foreign_mons(outcome, names, others, self.disks.why_stuck)
+        # `why_stuck` explains why a node's search pod did not start.
+        return reports.add_foreign_mons(outcome, names, foreign_mons_by_node, self.disks.why_stuck)
 
     def _nodes_to_search(self, all_nodes: Sequence[Node], outcome: Outcome) -> Sequence[HostName]:
+        """Return the nodes that get the first mons. There are none if the cluster has mons."""
         if self._is_secret_lost():
             return ()
         return disk_notes.first_mons(self.cluster, all_nodes, outcome)
@@ -76,5 +81,6 @@ class MonSearch:
         Returns False if the user has set the annotation that allows a new cluster.
         """
         fsid = recorded_fsid(self.stored)
+        # The annotation `new-cluster-despite` lists the fsids that do not block a new cluster.
         tolerated = confirmations.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
         return bool(fsid) and fsid not in tolerated and self.api.secret(MON_SECRET) is None

@@ -20,6 +20,7 @@ from orchestrator.model.outcome import REFUSED, Cause, Difference, Explanation, 
 
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
+"""The modules that wait for daemons. Their results say which daemons are ready."""
 LOCK_MODULE = "ceph_lock"
 _CONNECTION_LOST = Explanation(
     "the connection to the host was lost", "bring the host back, and run again"
@@ -77,7 +78,17 @@ KINDS = {
 
 @dataclass(slots=True, kw_only=True)
 class EventCollector:
-    """Collects the events of one run. Pass every event to `feed`, then call `outcome`."""
+    """Collects the events of one run. Pass every event to `feed`, then call `outcome`.
+
+    - `run`: the id of the run
+    - `check`: whether Ansible runs in check mode
+    - `reports`: the facts that each host has sent
+    - `recovery`: the results of the modules that recover the mons, by host
+    - `causes`: the errors that modules have reported about single objects, such as one pool
+    - `holder`: the lock on the cluster, if another orchestrator holds it
+    - `differences`: in check mode, what the tasks would change
+    - `shown_changes`: in check mode, how many tasks of each host have reported a change
+    """
 
     run: str
     playbook: str
@@ -135,6 +146,7 @@ class EventCollector:
         The totals show which hosts failed and how many changes each host had. This number includes
         the tasks that hide their output because they handle secrets.
         """
+        # Ansible calls unreachable hosts "dark".
         self.unreachable_hosts = frozenset(data.get("dark", {}))
         self.failed_hosts = self.unreachable_hosts | frozenset(data.get("failures", {}))
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))
@@ -249,7 +261,10 @@ def _module_name(data: Mapping[str, Any]) -> str:
 
 
 def _causes(result: Mapping[str, Any]) -> list[Cause]:
-    """Read the `failures` of a module. If `no_log` hides them, its role sets `ROLE_failures`."""
+    """Return the errors about single objects that a module lists in `failures`.
+
+    If `no_log` hides a module's result, its role copies the list to the fact `<role>_failures`.
+    """
     set_facts = (result.get("ansible_facts") or {}).items()
     lists = (
         result.get("failures"),

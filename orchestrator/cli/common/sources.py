@@ -13,7 +13,7 @@ from orchestrator.cli.common import texts
 from orchestrator.shared import wording
 from orchestrator.workstation.watching.fingerprints import VARIABLES
 
-_NAMED = 3
+_MAX_FOLDERS_IN_WARNING = 3
 _ENDINGS = (".yaml", ".yml", ".json")
 _IGNORED_PREFIXES = (".#", "._")
 """Prefixes of Emacs lock files and macOS attribute files, which may also end in `.yaml`."""
@@ -23,7 +23,8 @@ _IGNORED_PREFIXES = (".#", "._")
 class Sources:
     """The files, folders and patterns that together are the manifest.
 
-    A folder may also hold the `inventories` and their variables. These are left out.
+    A folder may also hold Ansible's `inventories`, with `group_vars` and `host_vars` beside them.
+    These are left out.
     """
 
     paths: tuple[Path, ...]
@@ -59,10 +60,10 @@ class Sources:
                 yield match
 
     def _files_in(self, folder: Path) -> Iterator[Path]:
-        variables = (path.parent / name for path in self.inventories for name in VARIABLES)
-        of_ansible = {os.path.realpath(path) for path in (*self.inventories, *variables)}
+        variable_folders = (path.parent / name for path in self.inventories for name in VARIABLES)
+        ansible_paths = {os.path.realpath(path) for path in (*self.inventories, *variable_folders)}
         for entry in sorted(folder.iterdir()):
-            if os.path.realpath(entry) in of_ansible:
+            if os.path.realpath(entry) in ansible_paths:
                 continue
             if not entry.is_dir():
                 if _is_manifest(entry):
@@ -73,19 +74,19 @@ class Sources:
     def warnings(self) -> Iterator[str]:
         """Yield a warning if subfolders contain manifests that are skipped without `-R`."""
         with suppress(click.UsageError):  # a folder that we need not read may be unreadable
-            deeper = set(replace(self, recursive=True).files()) - set(self.files())
-            if folders := sorted({str(file.parent) for file in deeper}):
-                names = wording.join_limited(folders, _NAMED)
+            skipped_files = set(replace(self, recursive=True).files()) - set(self.files())
+            if folders := sorted({str(file.parent) for file in skipped_files}):
+                names = wording.join_limited(folders, _MAX_FOLDERS_IN_WARNING)
                 yield f"the files in {names} are not read; remedy: add -R if they belong here"
 
     def read(self) -> dict[str, str]:
         """Return the text of each file by its name. Raises click.UsageError."""
         files = self.files()
         if not files:
-            deeper = "" if self.recursive else ", or add -R to read the folders inside"
+            recursion_advice = "" if self.recursive else ", or add -R to read the folders inside"
             raise click.UsageError(
                 f"{self}: has no file that ends in {', '.join(_ENDINGS)}; "
-                f"remedy: name the files with -f{deeper}"
+                f"remedy: name the files with -f{recursion_advice}"
             )
         return {texts.source_name(file): texts.read_manifest_text(file) for file in files}
 
@@ -115,5 +116,7 @@ def _matches(path: Path) -> list[Path]:
 
 
 def _is_manifest(file: Path) -> bool:
-    named = file.suffix.lower() in _ENDINGS and not file.name.startswith(_IGNORED_PREFIXES)
-    return named and not texts.is_stream(file)
+    has_manifest_name = file.suffix.lower() in _ENDINGS and not file.name.startswith(
+        _IGNORED_PREFIXES
+    )
+    return has_manifest_name and not texts.is_stream(file)

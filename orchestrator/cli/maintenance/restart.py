@@ -18,7 +18,8 @@ if TYPE_CHECKING:
     from orchestrator.model.facts import Facts
     from orchestrator.workstation import on_hosts
 
-_SMALLEST_QUORUM = 2
+_PEERS_OF_MON_OR_OSD = 2
+"""How many other mons or OSDs must exist, so that clients are served while one restarts."""
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -59,6 +60,7 @@ def restart(  # noqa: PLR0913 - one for each option
     view = reading.progress_view(output)
     workstation = workstations.build_workstation(target, view)
     facts, plan = daemons.gather_facts(workstation), workstation.plan()[0]
+    # `admin_host` is the host on which `ceph` commands run.
     if facts.cluster is None or plan.admin_host is None or workstation.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
     chosen = (
@@ -72,8 +74,8 @@ def restart(  # noqa: PLR0913 - one for each option
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [StoredRequests.restarts.key(name) for name in chosen]
     keys_to_add, keys_to_remove = ([], keys) if cancel else (keys, [])
-    stored = workstation.store_requests(plan, keys_to_add, keys_to_remove)
-    mon_playbooks.require_ok(workstation, stored)
+    store_outcome = workstation.store_requests(plan, keys_to_add, keys_to_remove)
+    mon_playbooks.require_ok(workstation, store_outcome)
     if cancel:
         ending.print_to_stderr("a restart that has already begun goes on")
         sys.exit(ending.CONVERGED)
@@ -82,9 +84,11 @@ def restart(  # noqa: PLR0913 - one for each option
         "and `orchestrator restart --cancel` takes them back"
     )
     with view.showing():
-        waiting = WaitLimit(seconds=patience, sleep=time.sleep)
-        own_lock = lock_seconds if target.inventories else None
-        result = restarting.follow(workstation, chosen, waiting, own_lock)
+        wait_limit = WaitLimit(seconds=patience, sleep=time.sleep)
+        # Without an inventory the cluster is in Kubernetes. None then means that we take no lock,
+        # and only wait while the operator restarts the daemons.
+        own_lock_seconds = lock_seconds if target.inventories else None
+        result = restarting.follow(workstation, chosen, wait_limit, own_lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
     if result.failed or result.plan.blocked:
@@ -110,6 +114,7 @@ def _choose(
     from orchestrator.planning.decommissioning.request_change import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
+    # A `row` describes one process, like a line of `orchestrator daemons`.
     addons = roster.auxiliary_processes(facts)
     if addon := next((row for row in addons if {row.name, row.service} & {*names}), None):
         command = supervisor.restart_command(addon.unit)
@@ -126,8 +131,13 @@ def _choose(
     except RefusedError as error:
         ending.refuse(str(error))
     for row in chosen:
-        needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
+        needed_peers = _PEERS_OF_MON_OR_OSD if row.type in {"mon", "osd"} else 1
+        # In Kubernetes, an RGW is a Deployment, which can have several pods.
         has_replicas = facts.platform.places_daemons and row.type == "rgw"
-        if row.serves and not has_replicas and len(requested_restarts.peers(row, rows)) < needed:
+        if (
+            row.serves
+            and not has_replicas
+            and len(requested_restarts.peers(row, rows)) < needed_peers
+        ):
             ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
     return queue

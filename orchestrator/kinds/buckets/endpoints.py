@@ -1,4 +1,4 @@
-"""Chooses BUCKET_HOST and BUCKET_PORT for a claim."""
+"""Chooses BUCKET_HOST and BUCKET_PORT for an ObjectBucketClaim."""
 
 from collections.abc import Iterator
 
@@ -26,6 +26,7 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     Outside Kubernetes, the endpoint of a new store is not known yet. Host and port are then
     empty, and the Ansible module finds a gateway later.
     """
+    # Use the ports and the advertised name that are in effect. The manifest may be ahead of them.
     store = served.store_for_clients(store, facts)
     known_endpoints = list(_endpoints(store, facts))
     without_cluster_domain = present[0].removesuffix(".cluster.local"), present[1]
@@ -34,6 +35,7 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
     knows_all_endpoints = (
         advertised
+        # In Kubernetes, a Service leads to all gateways.
         or facts.platform.has_services
         or all(host.reachable for host in facts.hosts.values())
     )
@@ -43,6 +45,7 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
 
 
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
+    """Yield the endpoints that lead to the store, the preferred one first."""
     spec = store.spec
     if spec.hosting and (advertised := spec.hosting.advertise_endpoint):
         yield advertised.dns_name, str(advertised.port)
@@ -57,6 +60,10 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
 
 
 def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
+    """Yield the endpoints of gateways on hosts: first those that another tool set up, then ours.
+
+    Among ours, the gateways that answer come first.
+    """
     for adopted in foreign_gateways.find_gateways(facts):
         if adopted.zone == store.key.name:
             yield adopted.bound_address or addresses.of_host(adopted.host), str(adopted.ports[0])

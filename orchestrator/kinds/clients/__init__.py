@@ -1,4 +1,16 @@
-"""Defines the resource kind CephClient, which describes a Ceph user for an application."""
+"""Defines the resource kind CephClient, which describes a Ceph user for an application.
+
+Some arguments of `Kind`:
+
+- `opened`: the spec fields in which the API server keeps unknown fields
+- `refusals`: the validation rules of the spec
+- `effects`: the fields that have an effect; setting any other causes a warning
+- `first_status`: default status fields, which are added when a resource is ready
+- `access`: returns the connection details for `orchestrator credentials`
+- `reported`: returns the status fields that are specific to this kind
+- `made`: lists the resources that we created
+- `called`: returns a resource's name in Ceph
+"""
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access, planning, removal, rules, secrets

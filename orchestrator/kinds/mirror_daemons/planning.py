@@ -24,23 +24,26 @@ KINDS = {DaemonType.RBD_MIRROR: "CephRBDMirror", DaemonType.FS_MIRROR: "CephFile
 def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for the cluster's CephRBDMirror or CephFilesystemMirror.
 
-    A cluster can have only one resource of each kind. Additional resources are refused.
+    A cluster can have only one resource of each kind. The first by name counts, and the others are
+    refused.
     """
     children = [child for child in wanted.of(KINDS[kind]) if not child.deleting]
-    first = min((child.key.name for child in children), default="")
+    first_name = min((child.key.name for child in children), default="")
     refused = tuple(
-        replace(_second_mirror_reason(other, first), object=other.key)
+        replace(_second_mirror_reason(other, first_name), object=other.key)
         for other in children
-        if other.key.name != first
+        if other.key.name != first_name
     )
-    child = next((candidate for candidate in children if candidate.key.name == first), None)
+    child = next((candidate for candidate in children if candidate.key.name == first_name), None)
     if child is None:
         return ObjectPlan(blocked=refused)
+    # In Kubernetes, the scheduler chooses the nodes. Otherwise we choose the hosts.
     if view.platform.places_daemons:
         set_plan = daemons.plan_pods(kind, child, view)
     else:
         set_plan = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
     wanted_ids = daemons.daemon_ids(kind, child.spec.daemons)
+    # `about` marks changes and reasons as belonging to this resource.
     object_plan = _object_plan(kind, set_plan, wanted_ids).about(child.key)
     peer_errors = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
     blocked = (*refused, *object_plan.blocked, *about(child.key, peer_errors))
@@ -60,18 +63,20 @@ def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] 
 
     def with_type(daemon_changes: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
         return (
+            # `entry` is the daemon's item in the role's variables.
             replace(daemon_change, entry={"type": str(kind), **daemon_change.entry})
             for daemon_change in daemon_changes
         )
 
-    users = sorted(
+    # `kind.about` describes the daemon type. Its `entity` gives the name of a daemon's Ceph user.
+    removed_users = sorted(
         {
             kind.about.entity(daemon_change.id)
             for daemon_change in set_plan.surplus
             if daemon_change.id not in wanted_ids
         }
     )
-    variables = {"mirror_daemons_removed_users": users} if set_plan.surplus else {}
+    variables = {"mirror_daemons_removed_users": removed_users} if set_plan.surplus else {}
     return ObjectPlan(
         changes=set_plan.changes,
         roles={ROLE: variables} if set_plan.changes else {},

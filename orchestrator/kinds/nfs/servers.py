@@ -49,7 +49,10 @@ def with_keys(name: str, facts: Facts) -> list[str]:
 
 
 def recorded(name: str, facts: Facts) -> list[str]:
-    """Return the ids of the servers that we have set up. Each must still have its Ceph user."""
+    """Return the ids of the servers that we have set up. Each must still have its Ceph user.
+
+    The mons' config-key store has an entry for each of them, such as `NfsServer/shares.a`.
+    """
     stored = known.records("NfsServer", facts.cluster)
     return [server_id for server_id in with_keys(name, facts) if server_id in stored]
 
@@ -60,7 +63,11 @@ def unseen(name: str, facts: Facts) -> list[str]:
 
 
 def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
-    """Count the servers that should have loaded the exports. A standby loads none."""
+    """Count the servers that should have loaded the exports.
+
+    With failover, only the server whose host has the virtual address counts. The others stand by,
+    and load no exports.
+    """
     placed = existing(child.key.name, facts).values()
     hosts = [host for host, server in placed if host.reachable and server.serves]
     if _has_failover(child, facts):
@@ -75,8 +82,8 @@ def _has_failover(child: Child[NfsSpec], facts: Facts) -> bool:
     The annotation alone is not enough: if its address were refused, all servers would stand by.
     """
     addon_names = (addon.name for host in facts.hosts.values() for addon in host.addons)
-    is_asked = bool(addon_requests.address(child.annotations))
-    return is_asked and f"keepalived.nfs.{child.key.name}" in addon_names
+    wants_virtual_address = bool(addon_requests.address(child.annotations))
+    return wants_virtual_address and f"keepalived.nfs.{child.key.name}" in addon_names
 
 
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
@@ -86,9 +93,9 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
     filesystem was re-created.
     """
     level = spec.server.log_level or "NIV_INFO"
-    of_spec = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
+    spec_settings = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
     remount = known.records("NfsRemount", facts.cluster).get(name)
-    return {"cluster": name, **of_spec, **({"remount": remount} if remount else {})}
+    return {"cluster": name, **spec_settings, **({"remount": remount} if remount else {})}
 
 
 def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
@@ -99,12 +106,14 @@ def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
 
 
 def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> HostSet:
+    """Describe the wanted servers for the planner that chooses their hosts."""
     name, server = child.key.name, child.spec.server
     wanted = DaemonSet(
         type=NFS,
         owner=f"{KIND} {name}",
         count=server.active,
         present=tuple(existing(name, view).values()),
+        # `describe` takes a server's id, and returns its input for the role.
         describe=partial(_host_entry, child, view),
         reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
     )
@@ -129,10 +138,13 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     """Return one server on a host as input for the role. `record` is its config hash."""
-    given, start_settings = child.spec.server.resources, settings(child.key.name, child.spec, facts)
+    resource_spec, start_settings = (
+        child.spec.server.resources,
+        settings(child.key.name, child.spec, facts),
+    )
     if _has_failover(child, facts):
         start_settings["mode"] = "failover"
-    amounts = resources.read(given.limits, given.requests)
+    amounts = resources.read(resource_spec.limits, resource_spec.requests)
     record = describe(
         type=str(NFS), id=server_id, **start_settings, **resources.config_hash_fields(amounts)
     )
@@ -141,6 +153,7 @@ def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str
 
 
 def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
+    """Plan the servers' Deployments in Kubernetes."""
     name, active = child.key.name, child.spec.server.active
     wanted = DaemonSet(
         type=NFS,
@@ -151,6 +164,7 @@ def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
         describe=partial(_pod_entry, child, view),
         reason=f"{active} wanted for {KIND} {name}",
     )
+    # `running_seconds` is negative if the server has no running pod.
     down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
     text = f"{KIND} {name} waits for {down}: "
     text += supervisor.pods_command(view.namespace, f"ceph_nfs={name}")
@@ -158,6 +172,7 @@ def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
 
 
 def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
+    """Return one server in Kubernetes as input for the role."""
     spec = child.spec
     start_settings = settings(child.key.name, spec, facts)
     pod = {
@@ -167,5 +182,6 @@ def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str,
         "image_pull_policy": spec.server.image_pull_policy,
         "security": spec.security.model_dump(mode="json", by_alias=True, exclude_unset=True),
     }
+    # The 0 is the number of servers that must keep running while nodes are drained.
     owner_and_pod = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
     return pod_daemons.describe_daemon(NFS, server_id, object=owner_and_pod, **start_settings)

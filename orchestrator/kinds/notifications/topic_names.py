@@ -35,12 +35,14 @@ def relaxation(*sections: Mapping[str, str]) -> str:
 
 
 def _is_relaxed(topic: Child[TopicSpec], cluster: CephClusterSpec) -> bool:
+    """Return whether the option is on. The store's value overrides the cluster's."""
     config = cluster.ceph_config
     sections = (
         "global",
         "client",
         *sorted(section for section in config if section.startswith("client.rgw")),
     )
+    # `relaxed_names` is the option's value in the store's `rgwConfig` or `rgwCommandFlags`, or "".
     value = topic.context.relaxed_names or relaxation(
         *(config.get(section, {}) for section in sections)
     )

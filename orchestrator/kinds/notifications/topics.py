@@ -46,39 +46,55 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 def _plan_topic(
     topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Sequence[work.NotificationChange | Reason]:
-    before, after = recorded(topic, facts), wanted_record(topic, facts)
+    """Return the change that the topic needs, if any, or else the reasons that block it.
+
+    `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
+    """
+    stored_record, new_record = recorded(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
-    gone, differing = is_gone(topic, facts), _drift(topic, facts)
-    applied = before is not None and before.settings == after.settings
-    if applied and not gone and not differing:
+    gone, differing_settings = is_gone(topic, facts), _drift(topic, facts)
+    was_spec_applied = stored_record is not None and stored_record.settings == new_record.settings
+    if was_spec_applied and not gone and not differing_settings:
         return []
     blockers = [
         *_store_blockers(topic, usable, wanted, facts),
         *_name_conflicts(topic, wanted, facts),
     ]
-    entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
+    module_input = {**new_record.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
+    # A tenant is a namespace other than the cluster's. An annotation would allow the takeover of an
+    # existing topic that has other settings.
     if facts.platform.has_tenants and topic.key.namespace != wanted.cluster.key.namespace:
         topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
-    write = work.writing(topic, before, after, entry, purpose)
-    if gone and write.change.action is Action.UPDATE:
-        write = write.because(Action.CREATE, f"{contents.GONE}; {purpose}")
+    # `work.writing` gives a creation, or an update if we have created the topic before. `because`
+    # replaces its action and its text in the plan.
+    topic_change = work.writing(topic, stored_record, new_record, module_input, purpose)
+    if gone and topic_change.change.action is Action.UPDATE:
+        topic_change = topic_change.because(Action.CREATE, f"{contents.GONE}; {purpose}")
         if topic.spec.persistent:
-            write = replace(write, change=losses.mark(write.change, "queued events are lost"))
-    elif applied:
-        write = write.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
-    elif write.change.action is Action.UPDATE:
-        write = write.because(Action.UPDATE, f"{contents.edited(differing)}; {purpose}")
-    return blockers or [write]
+            topic_change = replace(
+                topic_change, change=losses.mark(topic_change.change, "queued events are lost")
+            )
+    elif was_spec_applied:
+        topic_change = topic_change.because(
+            Action.UPDATE, f"{contents.differs(differing_settings)}; {purpose}"
+        )
+    elif topic_change.change.action is Action.UPDATE:
+        topic_change = topic_change.because(
+            Action.UPDATE, f"{contents.edited(differing_settings)}; {purpose}"
+        )
+    return blockers or [topic_change]
 
 
 def is_gone(topic: Topic, facts: Facts) -> bool:
+    """Return whether fact gathering looked for the topic in Ceph, and found it missing."""
     store = contents.of_store(topic.spec.object_store_name, facts)
     return contents.is_gone(topic.key.name, store.topics)
 
 
 def _drift(topic: Topic, facts: Facts) -> list[str]:
+    """Return the names of the settings in which the topic in Ceph differs from the manifest."""
     present = contents.of_store(topic.spec.object_store_name, facts).topics.get(topic.key.name)
     if present is None:
         return []
@@ -102,6 +118,11 @@ def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
 
 
 def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
+    """Return the topic's settings as input for the module.
+
+    A login for Kafka has two parts, user name and password. `login_from` names the Secret and the
+    key of each part. `digests` has only the parts whose value exists.
+    """
     (target,) = topic.spec.endpoint.targets.values()
     digests = logins.digests(topic, facts)
     sources = logins.references(topic.spec).items()
@@ -167,6 +188,7 @@ def _store_blockers(
     store = sites.find(stores.KIND, name, wanted)
     if store is None or name not in usable:
         remedy = immutable.remedy_for_typo("objectStoreName", facts.platform)
+        # `dangling` marks a reason that refers to a missing resource.
         yield replace(
             _impossible(topic, f"no manifest describes this store; {remedy}"), dangling=True
         )

@@ -16,6 +16,7 @@ def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, A
 
     They are the endpoints that answer, plus `replicas` and `selector` for the scale subresource.
     """
+    # The store with the ports on which its Service answers now, or None if none answers.
     served_store = served.store_in_pods(child, facts)
     plain, secure = endpoints(served_store) if served_store else ([], [])
     urls = {"endpoint": plain, "secureEndpoint": secure}
@@ -24,6 +25,7 @@ def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, A
         "endpoints": {"insecure": plain, "secure": secure},
         "replicas": served.ready_pods(child, facts),
         "selector": "" if is_external(child.spec) else _selector(child),
+        # The field `cephx`, with the generation of the gateways' keys.
         **({} if is_external(child.spec) else key_generations.daemon_status(facts, "rgw")),
     }
 
@@ -35,8 +37,12 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     `externalRgwEndpoints`.
     """
     gateway = child.spec.gateway
-    others = [endpoint.hostname or endpoint.ip for endpoint in gateway.external_rgw_endpoints]
-    names = [bracket_ipv6(address) for address in others] or [options.service_dns_name(child.key)]
+    external_addresses = [
+        endpoint.hostname or endpoint.ip for endpoint in gateway.external_rgw_endpoints
+    ]
+    names = [bracket_ipv6(address) for address in external_addresses] or [
+        options.service_dns_name(child.key)
+    ]
     plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
     secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
     advertised = child.spec.hosting and child.spec.hosting.advertise_endpoint

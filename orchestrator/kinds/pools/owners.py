@@ -3,6 +3,11 @@
 The tag says which resource created the pool or took it over. The tag is stored in the pool's
 application metadata, so it is deleted with the pool.
 
+Flags may follow the name, as in `CephFilesystem=files=stays=taken`:
+
+- `stays`: the pool is preserved when its owner is deleted
+- `taken`: somebody else created the pool, and the resource took it over
+
 A new pool has no application metadata yet. Until it does, we store the tag in the mons.
 """
 
@@ -66,10 +71,14 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     `resource_tag` identifies the resource that asks for the pool, such as `CephBlockPool=data`.
     If the pool already has a different owner, the pool keeps its current tag.
     """
-    present_tag, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
+    present_tag, taken_over_tag = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
     if parse_owner(present_tag) == parse_owner(resource_tag):
-        return taken if _has_flag(present_tag, _TAKEN) else resource_tag
-    return taken if not present_tag and is_foreign(resource_tag, pool, cluster) else present_tag
+        return taken_over_tag if _has_flag(present_tag, _TAKEN) else resource_tag
+    return (
+        taken_over_tag
+        if not present_tag and is_foreign(resource_tag, pool, cluster)
+        else present_tag
+    )
 
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:

@@ -41,11 +41,13 @@ class Daemon(Supervised):
 
     For all daemons:
 
+    - `data`, `keyring`: whether it has its data and its keyring
+    - `active`, `enabled`: the ActiveState of its unit, and whether the unit starts at boot
+    - `record`: a hash of the configuration that we applied last; empty if we did not set up the
+      daemon
     - `described`: the settings from which `record` was computed; empty if they were not stored
     - `stale`: why its pod is outdated even if `record` is unchanged
     - `pod_settings`: for a stale pod, the CephCluster's current and previous settings
-    - `record`: a hash of the configuration that we applied last; empty if we did not set up the
-      daemon
     - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
     - `uptime`, `memory_bytes`: of its process on a host; only for display
@@ -55,6 +57,11 @@ class Daemon(Supervised):
     - `cannot_start`: on a host, why it could not start again although it runs, with the remedy
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
+
+    For daemons in containers on a host:
+
+    - `unit`, `image`: the container's systemd unit and image; empty for a daemon from packages
+    - `outdated`: why the container must be recreated although its settings are unchanged
 
     For MDS, gateways, NFS servers and mirror daemons:
 
@@ -69,6 +76,7 @@ class Daemon(Supervised):
 
     For mons:
 
+    - `mon_state`: the state that the mon reports, such as `leader`, `peon` or `probing`
     - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
     - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
     - `unreached`: the other mons that this host cannot reach; only set if this mon has no quorum

@@ -40,7 +40,10 @@ CRASH_USER = Change(
 
 
 def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
-    """Propose the step that undoes the adoption. Any unfinished `operations` block it."""
+    """Propose the step that undoes the adoption. Any unfinished `operations` block it.
+
+    `layout` has the fsid, the mons, and the host that runs `ceph` commands (`admin_host`).
+    """
     cluster = facts.cluster
     if layout.admin_host is None:
         return NOTHING  # location.py has already reported why there is no admin host
@@ -48,10 +51,13 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
         return Proposal(blocked=(NO_ANSWER,))
     if refused := tuple(_blockers(facts, cluster, operations)):
         return Proposal(blocked=refused)
+    # Only a daemon in a container has `unit` set.
     has_containers = any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons)
     if has_containers:
         return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_our_state(host)]
+    # Both say which mons the cluster has, and whether it has the Ceph user for crash reports.
+    # `at_adoption` was stored by the adoption, and is empty if there was none.
     at_adoption, now = cluster.requests.adoption, as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
     if not at_adoption:
@@ -86,6 +92,7 @@ def _blockers(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iter
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"a release needs all hosts: {host.error or 'unreachable'}"
+            # `host.refusal` is the reason code of an unreachable host.
             yield Reason(code=host.refusal, host=host.name, message=text)
     if unfinished := ", ".join((*_unfinished_work(facts, cluster), *operations)):
         text = f"work is unfinished: {unfinished}; `orchestrator status` says how to end it"
@@ -93,12 +100,15 @@ def _blockers(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iter
 
 
 def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
+    # `host.unfinished` lists the devices whose preparation for an OSD was interrupted.
     yield from (f"an OSD on {host.name}" for host in facts.hosts.values() if host.unfinished)
+    # `owned.users` has the Ceph users whose caps we have changed temporarily.
     yield from (f"temporary caps of {user}" for user in cluster.owned.users)
 
 
 def _has_our_state(host: Host) -> bool:
     """Return whether we have saved the host's ceph.conf, or set up a daemon or service there."""
+    # `record` is the hash of the configuration that we applied. It is empty if we applied none.
     has_our_daemon = any(daemon.record for daemon in host.daemons)
     has_our_service = any(service.record for service in host.services)
     return host.adoption.recorded or has_our_daemon or has_our_service
@@ -136,6 +146,7 @@ def _change(host: Host, *, mons_changed: bool) -> Change:
 
 
 def _dependent_osds(facts: Facts) -> Iterator[Reason]:
+    """Yield a notice for each host with OSDs that need our files to start, even after a release."""
     for host in facts.hosts.values():
         if osds := ", ".join(host.adoption.dependent_osds):
             text = (

@@ -88,7 +88,7 @@ class Places:
         )
 
     def unlabelled(self) -> tuple[Reason, ...]:
-        """Say that the placement asks for a label that no host has."""
+        """Report each label that the mons' placement asks for and that no host has."""
         hosts = tuple(self.facts.hosts.values())
         return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
@@ -103,6 +103,7 @@ class Places:
         Return None if the host has no suitable IP. The result is an empty string if the mon
         gets its IP later, from a Kubernetes Service.
         """
+        # In Kubernetes, `mon_services` means that each mon gets a Service with its own IP.
         if host.mon_services:
             return ""
         if host.platform.assigns_addresses:  # as in Rook, use what Kubernetes reports for the node
@@ -133,6 +134,7 @@ class Places:
 
         The mon got this address in an earlier run.
         """
+        # `own=True` accepts only the addresses that the host itself reports.
         return address in addresses.host_ips(host, own=True) and self.networks.accepts(address)
 
     @cached_property
@@ -142,6 +144,7 @@ class Places:
         hosts = []
         if not self.facts.platform.assigns_addresses:
             installed_hosts = filter(_has_programs, self.candidates)
+            # `Rules.unfit` gives the reason why a host may not get a new mon, such as a taint.
             hosts = [
                 host for host in installed_hosts if not self._rules_for(host, rules).unfit(host)
             ]
@@ -171,24 +174,27 @@ class Places:
         - `only`: if set, no other host may be chosen
         - `leaving`: mons that will be removed; their zones can take a new mon
         """
-        ready = [host for host in self.candidates if self._unfit_reason(host) is None]
-        ready.sort(key=self.networks.is_on_other_network)
+        fit_hosts = [host for host in self.candidates if self._unfit_reason(host) is None]
+        fit_hosts.sort(key=self.networks.is_on_other_network)
         if only is not None:
-            ready = [host for host in ready if host.name == only.name]
-        hosts, rules = [mon.host for mon in placed_mons], self.rules(placed_mons, existing)
+            fit_hosts = [host for host in fit_hosts if host.name == only.name]
+        hosts_of_placed_mons, rules = (
+            [mon.host for mon in placed_mons],
+            self.rules(placed_mons, existing),
+        )
         staying = [mon for mon in placed_mons if mon.name not in leaving]
         # Try zone after zone. In each, try first the hosts that have a free volume for the PVC.
         choices = (
             host_choice.choose(
                 1,
-                group,
-                load=lambda host: hosts.count(host.name),
+                candidate_hosts,
+                load=lambda host: hosts_of_placed_mons.count(host.name),
                 per_host=None if self.spec.mon.allow_multiple_per_node else 1,
-                rules=self._rules_for(group[0], rules),
+                rules=self._rules_for(candidate_hosts[0], rules),
             )
-            for zone in self._by_open_zone(ready, staying)
-            for group in (list(filter(self._has_free_volume, zone)), zone)
-            if group
+            for zone_hosts in self._by_open_zone(fit_hosts, staying)
+            for candidate_hosts in (list(filter(self._has_free_volume, zone_hosts)), zone_hosts)
+            if candidate_hosts
         )
         chosen = next(filter(None, choices), ())
         if not chosen:

@@ -14,6 +14,7 @@ from orchestrator.model.plan import PlacedMon, Reason
 
 PAIR = 2
 SHOWN = 3
+"""The maximum number of faulty mons that a message names."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,8 +39,8 @@ class Monmap:
         return tuple(mon.name for mon in self.good if mon.name not in self.quorum)
 
     def has_majority(self) -> bool:
-        present = sum(mon.name in self.quorum for mon in self.members)
-        return 2 * present > len(self.members)
+        mons_in_quorum = sum(mon.name in self.quorum for mon in self.members)
+        return 2 * mons_in_quorum > len(self.members)
 
     def with_(self, mon: PlacedMon) -> "Monmap":
         return replace(self, members=(*self.members, mon), quorum=self.quorum | {mon.name})
@@ -62,7 +63,10 @@ class Add:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remove:
-    """A monmap change that removes a mon. After that, the mon's daemon is stopped."""
+    """A monmap change that removes a mon. After that, the mon's daemon is stopped.
+
+    `seats` is the monmap before this change.
+    """
 
     mon: PlacedMon
     reason: str
@@ -110,6 +114,7 @@ def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason |
     mon = place(monmap)
     if mon is not None:
         return Add(mon=mon, seats=monmap)
+    # No host is left. That is reported here only if a faulty mon needs a replacement.
     return _no_replacement_reason(monmap) if len(monmap.members) >= count else None
 
 
@@ -123,12 +128,16 @@ def _removal(monmap: Monmap, count: int) -> Transition | Reason:
     to_remove = _mon_to_remove(monmap)
     remaining = monmap.without(to_remove)
     others = {mon.name for mon in remaining.members}
+    # A mon in quorum is removed only if all others are in quorum too. The faults are cleared for
+    # the messages, so that they also name faulty mons that are out of quorum.
     if to_remove.name in monmap.quorum and not others <= monmap.quorum:
         return out_of_quorum_reason(replace(monmap, faults={}), "no mon is removed")
     if not remaining.has_majority():
         return out_of_quorum_reason(replace(monmap, faults={}), "no mon is removed")
-    surplus = f"{len(monmap.members)} mons exist, {count} wanted"
-    return Remove(mon=to_remove, reason=monmap.faults.get(to_remove.name, surplus), seats=monmap)
+    surplus_reason = f"{len(monmap.members)} mons exist, {count} wanted"
+    return Remove(
+        mon=to_remove, reason=monmap.faults.get(to_remove.name, surplus_reason), seats=monmap
+    )
 
 
 def _mon_to_remove(monmap: Monmap) -> PlacedMon:
@@ -142,6 +151,7 @@ def _mon_to_remove(monmap: Monmap) -> PlacedMon:
     5. the newest mon
     """
     faulty = [mon for mon in monmap.members if mon.name in monmap.faults]
+    # Mons are named a, b … z, aa, so the newest has the longest and last name.
     newest = max(monmap.members, key=lambda mon: (len(mon.name), mon.name))
     replaced = [mon for mon in faulty if mon.zone and mon.zone == newest.zone]
     candidates = replaced or faulty or list(monmap.members)

@@ -43,6 +43,7 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 @contextmanager
 def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     """Connect as client.admin, and refuse a cluster whose fsid is not the expected one."""
+    # If ceph.conf names no fsid, `layout` uses this one to find the cluster's folder on the host.
     layout.CALLER.fsid = parameters["fsid"]
     with ExitStack() as stack:
         client = _connect(stack, parameters["timeout"])

@@ -40,6 +40,7 @@ def restart(units: Sequence[str], seconds: float) -> None:
 
     The time that OSDs need to open their disks does not count towards the timeout.
     """
+    # Each `place` is a daemon in a container. It must start with the image that the host now has.
     for place in layout.containers():
         if place.unit in units:
             container_setup.switch_to_host_image(place)
@@ -56,6 +57,7 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
 
     def probe() -> readiness.ProbeResult:
         states = systemctl.show(units)
+        # The first argument, `missing`, lists the units that we still wait for.
         return readiness.ProbeResult(
             [unit for unit in units if states[unit].sub != "auto-restart"], {}
         )

@@ -42,6 +42,7 @@ _STOP_SECONDS = 120.0
 
 def answer(parameters: Mapping[str, Any]) -> Object:
     try:
+        # A request with `pod` names no step. It works on the mon stores of a node, inside that pod.
         if "pod" in parameters:
             return in_pod.call(parameters["pod"], "views.node_mon_stores", parameters["given"])
         cluster = kubernetes_cluster.parse(parameters["cluster"])
@@ -52,7 +53,11 @@ def answer(parameters: Mapping[str, Any]) -> Object:
 
 
 def _read(api: Api, cluster: Cluster, given: Object) -> Object:
-    """Return the mons that the namespace lists, or else those in the backup's ConfigMap."""
+    """Return the cluster's fsid, mons and OSDs.
+
+    The mons come from the ConfigMap of the mons' endpoints. If that is missing, they come from
+    `given`, which is the backup's copy of it.
+    """
     endpoints = api.get("ConfigMap", MON_ENDPOINTS)
     listed = identity.parse_mon_map((endpoints or given).get("data"))
     return {
@@ -61,6 +66,7 @@ def _read(api: Api, cluster: Cluster, given: Object) -> Object:
         "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
         "addrs": {name: mon.addrs for name, mon in listed.mons.items()},
         "osds": [_osd(deployment, cluster) for deployment in api.list("Deployment", _OSD_SELECTOR)],
+        # `highest` is Rook's maxMonId, the index of the last mon name in use so far: 0 for `a`.
         "used": [letters.letter(place) for place in range(listed.highest + 1)],
     }
 
@@ -70,11 +76,13 @@ def _osd(deployment: Object, cluster: Cluster) -> Object:
     return {
         "id": int(labels[_OSD_ID]),
         "node": (pod.get("nodeSelector") or {}).get(cluster.hostname_label, ""),
+        # Whether the OSD's data is on a PersistentVolumeClaim.
         "on_claim": volume_claims.OF_OSD in labels,
     }
 
 
 def _users_from_secrets(api: Api, _cluster: Cluster, _given: Object) -> Object:
+    """Return the Ceph users whose keys are in Secrets: as JSON with their keys, and their names."""
     stored_users: list[Object] = []
     for secret in api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}"):
         values = identity.secret_values(secret)
@@ -113,6 +121,7 @@ def _scale(api: Api, body: Object, replicas: int) -> None:
 
 
 def _reserve_addresses(api: Api, cluster: Cluster, given: Object) -> Object:
+    """Create each mon's Service with a fixed IP. `given` maps the mons' names to these IPs."""
     for mon, address in given.items():
         service = mon_pods.service(cluster, mon, address)
         name = service["metadata"]["name"]

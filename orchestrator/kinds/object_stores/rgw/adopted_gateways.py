@@ -26,8 +26,8 @@ from orchestrator.planning.options.config_hashes import describe
 class AdoptedGateways(Gateways):
     """Plans the gateways of an adopted object store.
 
-    `ids` has the ids of the adopted gateways. The base class plans any gateways that the
-    manifest adds.
+    `ids` has the ids of the adopted gateways, and `store` is the name of the object store. The base
+    class plans any gateways that the manifest adds.
     """
 
     @property
@@ -83,6 +83,8 @@ class AdoptedGateways(Gateways):
         return entry
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:
+        """Yield why no gateway can be added, and which fields of the manifest have no effect."""
+        # `lacking` is the number of wanted gateways that got no host.
         blockers = list(self._growth_blockers()) if self.lacking else []
         for text in (*blockers[:1], *self._fields_without_effect()):
             yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
@@ -111,7 +113,8 @@ class AdoptedGateways(Gateways):
 
         The new gateway must work like the existing gateway `adopted`:
 
-        - The new gateway needs a value for each option in `adopted.own_options`.
+        - The new gateway needs a value for each option in `adopted.own_options`. These are the
+          options that it would not inherit from the mon config database.
         - If the manifest sets a realm or zone group, it must match `adopted`.
         - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
@@ -137,6 +140,7 @@ class AdoptedGateways(Gateways):
             yield "gateway.port has no effect on adopted RGWs; change their rgw_frontends"
         if self.count != len(self._adopted):  # the options may be meant for added gateways
             return
+        # These are the options in `rgwConfig` and `rgwCommandFlags`.
         for name, value in options.given_options(self.spec).items():
             if all(adopted.options.get(name) != value for adopted in self._adopted):
                 yield f"{name} has no effect on adopted RGWs; change it there by hand"

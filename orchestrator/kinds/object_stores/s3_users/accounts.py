@@ -2,6 +2,9 @@
 
 We track each account in the mons' config-key store. `cluster.made` has those entries, or is None if
 they could not be read.
+
+In the code, `record` is what the mons store, and `entry` is an account's input for the Ansible
+module (`_module_input`).
 """
 
 import hashlib
@@ -50,7 +53,8 @@ def qualified_name(account: Account) -> str:
 def records(cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
-    Each entry has three parts: a config hash, the account's id, and the root user's id.
+    A record reads `<config hash>/<account id>/<root user id>`, and `words` has these three parts.
+    `taken` means that somebody else created the account, and we took it over.
     """
     return {
         name: MultisiteEntry(tuple(text.split("/")), taken=taken)
@@ -65,6 +69,7 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
     """
     if record := records(facts.cluster).get(qualified_name(account)):
         return record.words[1], record.words[2]
+    # In Kubernetes, the resource has a uid.
     if facts.platform.stores_objects and account.uid:
         digits, root = account.uid[-12:] + account.uid[:2], account.uid
     else:
@@ -77,6 +82,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreAccounts."""
     usable = planning.usability_by_store(wanted, view)
     children = [account for account in wanted.of(KIND) if not account.deleting]
+    # `about` marks changes and reasons as belonging to this resource.
     blocked = {
         account.key: about(account.key, blocking_reasons(account, usable, view))
         for account in children
@@ -106,6 +112,10 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 def blocking_reasons(
     account: Account, usable: Mapping[str, Usability], facts: Facts
 ) -> Iterator[Reason]:
+    """Yield why the account cannot be created or changed now.
+
+    `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
+    """
     spec, subject = account.spec, f"account {account.key.name}"
     if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
         yield UNKNOWN
@@ -135,11 +145,13 @@ def _plan_account(
     location |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
     entry = {**_module_input(account, facts), **location, **takeover.module_option(account)}
     changes = list(_changes(account, entry, facts))
+    # `after` postpones a removal of the Secret while the account has changes, which may fail.
     secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
     needs_root_keys = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],
         "object_users_secrets": list(secret.entries),
+        # The users whose keys the role reads, to write them into the Secret.
         "object_users_shown": [{"name": entry["root_user"], **location}] if needs_root_keys else [],
     }
 
@@ -162,11 +174,13 @@ def _subject(account: Account) -> Subject:
 
 def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterator[Change]:
     stored = records(facts.cluster).get(qualified_name(account))
+    # A record is not `finished` if the creation was interrupted.
     if not (stored and stored.finished):
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
         yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
     elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
         recreation = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
+        # `mark` adds the warning that something is lost: here the old keys and buckets.
         yield losses.mark(recreation, contents.NEW_KEYS)
     elif stored.text != entry["record"]:
         differs = _edits(entry, facts)
@@ -179,6 +193,7 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
 
 
 def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
+    """Return the fields in which the edited manifest differs from the account in Ceph."""
     store = contents.of_store(entry["store"], facts)
     account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
     name_deltas = (
@@ -213,6 +228,7 @@ def _secret_name(account: Account) -> str:
 def _plan_secret(
     account: Account, wanted: Objects, facts: Facts, *, renewed: bool
 ) -> SecretChanges:
+    """Plan the Secret with the root user's keys. `renewed` means that the account changes too."""
     store = sites.find(planning.KIND, account.spec.store, wanted)
     if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
         return user_secrets.plan_removal(account, facts)

@@ -54,7 +54,8 @@ def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int
 class MirrorRecord:
     """The stored mirroring settings of one pool, RADOS namespace or filesystem.
 
-    They are empty if we have not set up its mirroring.
+    They are empty if we have not set up its mirroring. With `check` (Ansible's check mode), nothing
+    is written. `intents` reads and writes our entries in the mons' config-key store.
     """
 
     def __init__(
@@ -75,6 +76,9 @@ class MirrorRecord:
         """Store the schedules, retention rules and directories that this run will add.
 
         If this run is interrupted, a later run can then undo its changes.
+
+        `parent_id` is the id of the pool or filesystem. `enabled` says whether mirroring is on now.
+        The first run stores that as `taken`: somebody else enabled it, and we took it over.
         """
         old_and_new = {}
         for part in LISTS:
