@@ -62,8 +62,13 @@ class Runner:
     """Runs playbooks on the hosts of the user's inventories.
 
     About once a second, it calls `canceled()` to check for cancellation. If the artifacts of a run
-    can't be written, it calls `on_trouble()` with the error message. The first run uses
-    `head_start` if that was started with the same parameters.
+    can't be written, it calls `on_trouble()` with the error message.
+
+    `head_start` is an ansible-playbook process that was started early to save time. The first run
+    uses it if it has the same parameters.
+
+    A parameter named `variables` of the type `Variables` describes the playbook run for one step of
+    the plan: the playbook, its `hosts`, and its `extra` variables.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -86,9 +91,9 @@ class Runner:
         self._artifacts = artifacts
         self._restored_defaults: dict[str, dict[str, Any]] = {}
         self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
-        self._late_hosts = LateHosts()
-        self._reporting_host: HostName | None = None
-        self._listing: Listing | None = None
+        self._late_hosts = LateHosts()  # the hosts that have recently timed out
+        self._reporting_host: HostName | None = None  # the host that last reported Ceph's state
+        self._listing: Listing | None = None  # the cached output of `ansible-inventory`
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
 
@@ -102,8 +107,8 @@ class Runner:
     def _read_inventory(self) -> tuple[Member, ...]:
         """List the inventory and return its hosts. Raises InventoryError.
 
-        This also stores what later runs need from it: the hosts' variables, the repaired SSH keys,
-        and the role defaults that the inventory must not override.
+        This also stores what later runs need from it: the hosts' variables, the role defaults that
+        the inventory must not override, and repaired copies of SSH keys that ssh would refuse.
         """
         try:
             result = self._listing or launch.list_inventory(self._setup)
@@ -152,14 +157,16 @@ class Runner:
                 if answer.canceled or reporting_host(answer):
                     return answer
         request = launch.facts_request(extra | self._late_hosts.variables())
-        keys_before = self._setup.keys
+        ssh_keys_before = self._setup.keys
         outcome = self.run(request)
+        # ssh may have refused a key file. Reading the inventory repairs such keys, so try again.
         if outcome.unreachable and not outcome.canceled:
             with suppress(InventoryError):  # `members` reports it
                 self._read_inventory()
             unreachable_hosts = (failure.host for failure in outcome.unreachable)
             if any(
-                self._setup.keys.get(host) != keys_before.get(host) for host in unreachable_hosts
+                self._setup.keys.get(host) != ssh_keys_before.get(host)
+                for host in unreachable_hosts
             ):
                 outcome = self.run(request)  # now these hosts have a corrected key
         self._late_hosts.note(outcome)
@@ -179,6 +186,7 @@ class Runner:
         return outcome
 
     def _ask_for_ceph_state(self, host: HostName, extra: Mapping[str, Any]) -> Outcome:
+        """Gather facts on one host. With `facts_speaks`, even a peon mon reports Ceph's state."""
         facts_variables = {
             name: value for name, value in extra.items() if name.startswith("facts_")
         }
@@ -232,6 +240,7 @@ class Runner:
     def _run_on_step_hosts(
         self, variables: Variables, callbacks: Callbacks, *, check: bool = False
     ) -> Outcome:
+        """Run a step's playbook. The hosts in `if_listed` count only if the inventory has them."""
         request = PlaybookRequest(
             playbook=variables.playbook,
             extra=variables.extra,
@@ -265,6 +274,7 @@ class Runner:
     def run(self, request: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
         """Run one playbook to its end, write its artifacts, and return its outcome."""
         process = self._launch(request)
+        # The task whose result each host still owes. No task has started yet.
         awaited = dict.fromkeys(request.targets, "")
         collector = EventCollector(
             run=process.name, playbook=request.playbook, check=request.check, awaited=awaited
@@ -304,7 +314,11 @@ class Runner:
         collector: EventCollector,
         run_artifacts: Artifacts,
     ) -> tuple[int, bool]:
-        """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
+        """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled.
+
+        `noted` registers the run on disk, so that the next orchestrator process can stop it if this
+        one is killed. `at_work` names the active runs, whose artifacts must not be rotated away.
+        """
         with (
             process,
             self._processes.noted(process.name, process.folder, process.token) as registered,
@@ -315,7 +329,7 @@ class Runner:
             on_event = _event_handler(collector, run_artifacts, report)
             status, code = process.run(registered, on_event, callbacks.canceled)
             if status == "canceled":
-                registered.end()
+                registered.end()  # kills the run's remaining processes
             run_artifacts.end(status, code)
             if process.request.lists_inventory:
                 self._listing = process.listing()

@@ -21,7 +21,11 @@ from orchestrator.planning.crush import topology
 
 
 def described(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
-    """Yield each pool of the manifests, with the resource that describes it."""
+    """Yield each pool of the manifests, with the resource that describes it.
+
+    `resolve` fills in defaults such as the CRUSH root. The arguments that are None stand for the
+    existing pool and the cluster: neither exists yet.
+    """
     root = crush_roots.of_cluster(wanted)
     for child in (child for child in wanted.children if not child.deleting):
         kind, name = child.key.kind, child.key.name
@@ -37,6 +41,8 @@ def described(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
 
 def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
     """Return the OSDs that the selected disks will hold.
+
+    `device.wanted` has the OSD settings of a disk that the manifest selects.
 
     Ceph decides whether a disk without a class is `ssd` or `nvme`, so its OSD is listed as both.
     """
@@ -59,11 +65,11 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
 
 def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
     """Return a hypothetical cluster with only these OSDs. Host labels give the CRUSH locations."""
-    root, names = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
+    root, osd_hosts = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
     crush_locations = {
         str(name): {feasible.ROOT: root, **_location(host)}
         for name, host in facts.hosts.items()
-        if name in names
+        if name in osd_hosts
     }
     return Cluster(
         fsid=NO_FSID, quorum_names=(), mons=(), osds=tuple(osds), crush_hosts=crush_locations
@@ -72,12 +78,15 @@ def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
 
 def _location(host: Host) -> dict[str, str]:
     """Return a host's CRUSH location: from its labels, or else from its ceph.conf."""
-    given = host.conf.crush_location or ""
-    return topology.location_from_labels(host) or topology.parse_location(given)
+    location_in_conf = host.conf.crush_location or ""
+    return topology.location_from_labels(host) or topology.parse_location(location_in_conf)
 
 
 def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:
-    """Return the blockers and notices that these pools will get once the OSDs exist."""
+    """Return the blockers and notices that these pools will get once the OSDs exist.
+
+    `about(key, ...)` assigns each of them to the resource that describes the pool.
+    """
     results = [
         (key, *feasible.check_pool(pool.name, pool.spec, cluster)) for key, pool in described_pools
     ]

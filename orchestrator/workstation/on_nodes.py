@@ -109,10 +109,10 @@ def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str
         if cluster is None:
             raise StoreError(f"there is no CephCluster {key} in Kubernetes; kubectl apply it first")
         return cluster
-    known = connection.list(CEPH_CLUSTER, namespace)
-    if len(known) == 1:
-        return known[0]
-    names = ", ".join(sorted(str(key_of(cluster)) for cluster in known)) or "none"
+    clusters = connection.list(CEPH_CLUSTER, namespace)
+    if len(clusters) == 1:
+        return clusters[0]
+    names = ", ".join(sorted(str(key_of(cluster)) for cluster in clusters)) or "none"
     where = f"namespace {namespace}" if namespace else "Kubernetes"
     raise StoreError(f"CephClusters in {where}: {names}; name one with --namespace and --name")
 
@@ -129,7 +129,13 @@ RunnerFor = Callable[[Settings, Callable[[], bool], Visit], AnsibleFor]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KubernetesWorkstation(Workstation):
-    """Runs commands such as `run` and `plan` for one CephCluster in Kubernetes."""
+    """Runs commands such as `run` and `plan` for one CephCluster in Kubernetes.
+
+    - `managed`: the operator's state for this cluster
+    - `passes`: reconciles the CephCluster itself
+    - `object_passes`: reconciles its child resources, such as CephBlockPools
+    - `world` (inherited): all that reconciling depends on, such as Ansible, stores and the clock
+    """
 
     managed: ManagedCluster
     lease: Lease
@@ -166,7 +172,8 @@ class KubernetesWorkstation(Workstation):
         """
         until = time.monotonic() + patience_seconds
         while True:
-            # A pass returns this pause if it has finished one stage of work, and more follow.
+            # A pass returns the seconds until the next one. NEXT_PART_SECONDS means that it has
+            # finished one stage of work, and that more follow.
             has_advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
             resources = self.object_passes.objects.found(self.cluster)
             is_progressing = any(resource.phase == Phase.PROGRESSING for resource in resources)
@@ -206,7 +213,7 @@ def build_kubernetes_workstation(
     selected = selection.object(connection, settings.namespace)
     settings = _with_stored_settings(settings, connection)
     operator_config = operator_settings.read(settings.environment)
-    raw = operator_config.applied(selected)
+    raw = operator_config.applied(selected)  # the operator's settings may enforce the host network
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
@@ -218,8 +225,9 @@ def build_kubernetes_workstation(
         identity({}),  # not the pod's name: the command may run in the operator's pod
         times=settings.times,
     )
-    was_free = _is_free(lease)
-    # Without the Lease, the command is a "visit": its Jobs and caches must not disturb an operator.
+    lease_was_free = _is_free(lease)
+    # While the command does not hold the Lease, it is only a "visit". A visit uses its own Job
+    # names and keeps its ConfigMaps in memory, so that it does not disturb a running operator.
     visit = Visit(lasts=lambda: not lease.held, announce=on_job)
     clusters = ManagedClusters(
         settings=settings,
@@ -228,7 +236,7 @@ def build_kubernetes_workstation(
         listeners=Listeners(
             on_step=recorder.on_step, ended=_ignore_outcome, on_progress=recorder.on_progress
         ),
-        ansible_for=runner_for(settings, lambda: was_free or lease.held, visit),
+        ansible_for=runner_for(settings, lambda: lease_was_free or lease.held, visit),
     )
     csi_profiles = client_profiles(settings, connection)
     managed = clusters.managed(raw)
@@ -264,7 +272,8 @@ def _merged_children_lister(
     """Return a function that lists the child resources from both Kubernetes and the manifest.
 
     If a resource is in both, it gets the manifest's spec and keeps its status, as with
-    `kubectl apply`.
+    `kubectl apply`. It also keeps its `context`, which is data that was read from other Kubernetes
+    objects, such as the StorageClass of an ObjectBucketClaim.
     """
 
     def children(cluster: CephCluster) -> Children:

@@ -214,10 +214,15 @@ _NOTIFICATION = {
 class NotificationWriter:
     """Writes and removes topics and bucket notifications.
 
-    Each `write_*` and `remove_*` method returns whether it changed something. A "record" is the
-    config-key entry that marks a topic or notification as ours. It contains the config hash of the
-    manifest (`entry["record"]`), and ends with the id of the store's metadata pool. A "tenant" is a
-    Kubernetes namespace other than the cluster's.
+    An `entry` is one item of the module's options `topics` or `notifications`. Each `write_*` and
+    `remove_*` method returns whether it changed something. A "tenant" is a Kubernetes namespace
+    other than the cluster's.
+
+    A "record" is the key in the mons' config-key store that marks a topic or notification as ours.
+    Its value is `HASH-POOL`. HASH is the config hash of the manifest (`entry["record"]`), or `new`
+    (NEW_MARK) while we create the object. POOL is the id of the store's metadata pool, so a record
+    does not count for a store that was created again. The value begins with `taken-`
+    (TAKEN_PREFIX) if we took the object over from somebody else.
     """
 
     def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
@@ -245,7 +250,7 @@ class NotificationWriter:
                     self._failed_topics.add((entry["store"], entry["name"]))
 
     def write_topic(self, topic: Entry) -> bool:
-        if self._check and not self._pool(topic):
+        if self._check and not self._pool(topic):  # a real run may create the store first
             return True
         store, wanted = self._store(topic), topics.attributes(topic, self._endpoint(topic))
         existing = store.topic(topic["name"])
@@ -275,8 +280,8 @@ class NotificationWriter:
         return bool(self._namespace) and topic["namespace"] != self._namespace
 
     def _is_ours(self, topic: Entry, existing: Entry) -> bool:
-        recorded = self._record_text(TOPIC, topic).endswith(f"-{self._pool(topic)}")
-        return recorded and not self._has_other_owner(topic, existing)
+        has_current_record = self._record_text(TOPIC, topic).endswith(f"-{self._pool(topic)}")
+        return has_current_record and not self._has_other_owner(topic, existing)
 
     def _has_other_owner(self, topic: Entry, existing: Entry) -> bool:
         """Return whether another user owns the topic, even if we have a record for its name."""
@@ -308,25 +313,27 @@ class NotificationWriter:
             raise HostError(f"its topic {entry['topic']} is not ready")
         if self._check and not self._exists_already(entry):
             return True
-        store, place = self._store(entry), (entry["user"], entry["bucket"])
+        store, user_and_bucket = self._store(entry), (entry["user"], entry["bucket"])
         wanted = notifications.configuration(entry, store.arn(entry["topic"]))
-        present = store.notifications_named(*place, entry["name"])
+        present = store.notifications_named(*user_and_bucket, entry["name"])
         # A notification that we created for an earlier topic is ours, and needs no takeover.
         others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
         differing = [name for old in others for name in notifications.differences(wanted, old)]
         record = self._check_ownership(
             NOTIFICATION, entry, exists=bool(others), differing=differing
         )
-        moves = any(notifications.topic_of(old) != entry["topic"] for old in present)
+        changes_topic = any(notifications.topic_of(old) != entry["topic"] for old in present)
         # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
         # if its hash (`record`) has changed.
-        changed = not present or moves or bool(differing) or not self._is_recorded(entry)
+        changed = not present or changes_topic or bool(differing) or not self._is_recorded(entry)
         if changed and not self._check:
-            store.write_notification(*place, wanted)
-            if moves:  # Ceph removes only by the shared id, so remove all and write again
-                for __ in store.notifications_named(*place, entry["name"]):
-                    store.remove_notification(*place, entry["name"])
-                store.write_notification(*place, wanted)
+            store.write_notification(*user_and_bucket, wanted)
+            # The bucket now has notifications for the old and the new topic with the same id. Ceph
+            # removes them only by id, so remove all of them and write the new one again.
+            if changes_topic:
+                for __ in store.notifications_named(*user_and_bucket, entry["name"]):
+                    store.remove_notification(*user_and_bucket, entry["name"])
+                store.write_notification(*user_and_bucket, wanted)
         record.write(entry["record"])
         self.written.add(_notification_key(entry))
         return changed
@@ -370,13 +377,18 @@ class NotificationWriter:
     def _check_ownership(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
     ) -> made_objects.OwnerMark:
-        """Return the entry's record. Raise an error if another's object differs from the entry."""
+        """Return the entry's record, after checking that we may manage the object.
+
+        Raise an error if somebody else created the object and it differs from the entry, unless the
+        entry has `take_over`. If the object does not exist, write the record with NEW_MARK.
+        """
         name, pool = _record_name(entry), self._pool(entry)
         record = made_objects.OwnerMark(self._ceph, kind, name, pool, check=self._check)
         record.claim(exists=exists, differences=() if entry["take_over"] else differing)
         return record
 
     def _endpoint(self, topic: Entry) -> str:
+        """Return the topic's URI, with the user and password from the Secrets in `login_from`."""
         sources = topic["login_from"].items()
         login = {part: self._secret_value(topic["namespace"], source) for part, source in sources}
         return topics.with_login(topic["uri"], login.get("user"), login.get("password"))

@@ -62,6 +62,7 @@ from ..module_utils.shared.well_known import MON_SECRET
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+# The users whose keys are also in the operator's own Secret (MON_SECRET), with their fields there.
 _IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "admin-secret")}
 
 
@@ -80,6 +81,7 @@ def secret_names(user: str) -> list[str]:
 
 
 def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:
+    """Return a Secret's values with the user's new key, in its keyring or in the user's fields."""
     if "keyring" in values:
         return {**values, "keyring": ceph_conf.edit(values["keyring"], {user: {"key": key}})}
     return {**values, **{name: key for name in _IDENTITY_FIELDS.get(user, ()) if name in values}}

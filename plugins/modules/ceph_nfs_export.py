@@ -144,15 +144,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     failures: list[Failure] = []
     with cluster.connect(module.params) as client:
-        for name in dict.fromkeys(export["cluster"] for export in wanted):
+        for nfs_cluster in dict.fromkeys(export["cluster"] for export in wanted):
             try:
-                cluster_exports = export_changes.Exports(client, name, check=module.check_mode)
+                cluster_exports = export_changes.Exports(
+                    client, nfs_cluster, check=module.check_mode
+                )
+                # `keep` creates, updates and removes the exports. `done` lists what it changed.
                 failures += cluster_exports.keep(
-                    [export for export in wanted if export["cluster"] == name]
+                    [export for export in wanted if export["cluster"] == nfs_cluster]
                 )
                 done += cluster_exports.done
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
-                failures.append(Failure(f"NFS cluster {name}", error))
+                failures.append(Failure(f"NFS cluster {nfs_cluster}", error))
     return commands.result_or_fail(module, done, failures)
 
 

@@ -3,7 +3,8 @@
 A `CachedScan` caches the result of a node's last scan. It includes a `NodeState`: the node's state
 before that scan. The cached result is outdated when this state changes.
 
-This module does no I/O.
+In the functions, `cluster` is the CephCluster as a dict, and `outcome` has the gathered facts.
+`node.member` is a node as a host of Ansible's inventory. This module does no I/O.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -40,7 +41,10 @@ class NodeState:
     discovered: Discovered = field(default_factory=Discovered)
 
     def stale(self, now: "NodeState") -> bool:
-        """Return whether the node has changed in a way that requires a new disk scan."""
+        """Return whether the node has changed in a way that requires a new disk scan.
+
+        `news` is true if the discovery daemon reports a device that was added or wiped since.
+        """
         return self.signature != now.signature or now.discovered.news(self.discovered)
 
 
@@ -105,6 +109,7 @@ def possible_osd_nodes(
             for host in facts.hosts.values()
             if host.name in scanned_nodes or _may_be_used(host, cluster)
         ]
+    # `survey` applies the manifest to the disks. A host that gets no new OSDs has no selector.
     disk_inventory, _ = planning.survey(spec, facts)
     return [host for host in disk_inventory.hosts if disk_inventory.selector(host) is not None]
 
@@ -115,6 +120,7 @@ def _may_be_used(node: Host, cluster: Raw) -> bool:
     A node counts if it has a mon or an OSD. It also counts if the cluster's pods tolerate its
     taints. For example, the taint of a control plane node usually excludes that node.
     """
+    # `LAST_SCAN` is the Job that scans a node's disks before the cleanup Job wipes them.
     scan_tolerations = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
     allowed = [Toleration.model_validate(toleration) for toleration in scan_tolerations]
     has_data = node.daemons_of(DaemonType.MON) or node.daemons_of(DaemonType.OSD)
@@ -137,6 +143,7 @@ def first_mons(
 
 
 def _spec(raw: Raw) -> CephClusterSpec:
+    """Parse the CephCluster's spec. The extra key `operator` has the operator's own settings."""
     manifest = {name: value for name, value in raw.items() if name != "operator"}
     return parse_object(manifest, source="the CephCluster").cluster.spec
 

@@ -1,6 +1,9 @@
 """The phases that bring child resources into Ceph: validate, plan, run the playbook, report.
 
 `object_passes` calls them in this order, and decides when the next pass starts.
+
+A child resource is one that belongs to a CephCluster, such as a CephBlockPool. `resource.child` is
+its parsed manifest.
 """
 
 from collections.abc import Mapping, Sequence
@@ -36,6 +39,7 @@ class Planned:
 
     - `valid`: the resources to create or update. `wanted` has their specs.
     - `removable`: the deleted resources to remove from Ceph
+    - `facts`: the gathered facts, plus which daemons an upgrade restarts now and which must wait
     """
 
     valid: Sequence[ChildResource]
@@ -57,7 +61,11 @@ class ObjectWork:
     query: FactsQuery = USUAL_QUERY
 
     def admit(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
-        """Add finalizers to the valid resources and return them. Report errors of the others."""
+        """Add finalizers to the valid resources and return them. Report errors of the others.
+
+        `without_failing` calls a function on all resources together. It reports and drops those
+        that make the function raise, so that one resource cannot block the others.
+        """
         valid = [
             resource
             for resource in resources
@@ -83,11 +91,12 @@ class ObjectWork:
         )
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
+        # Write the state of the replication between sites to the CephCluster's status.
         write_replication(self.managed, replicated.collect(wanted, facts))
         # Check again that the deletions are intended, because gathering the facts took a while.
         removable = self.removals.indirect.deleted_on_purpose(removable)
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
-        if plan.admin_host is None:
+        if plan.admin_host is None:  # the host that would run Ceph's commands
             return None
         self.reporter.show(wanted, facts, plan)
         self.reporter.announce_notices(valid, wanted, facts, plan)
@@ -122,7 +131,10 @@ class ObjectWork:
     def _plan_with_checked_removals(
         self, wanted: Objects, deleted: Sequence[ChildResource], facts: Facts
     ) -> tuple[Plan, Sequence[ChildResource]]:
-        """Return the plan, and the deleted resources that have passed their checks."""
+        """Return the plan, and the deleted resources that have passed their checks.
+
+        If a check raises, `isolate` reports the error in that resource's status and returns None.
+        """
         plan = make_plan(self.managed, wanted, deleted, facts, self.query)
         passes_checks = partial(self.removals.passes_checks, self.managed, plan)
         removable = [
@@ -162,12 +174,14 @@ def make_plan(
     """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
     memory = Memory(mode=planner.Resources(_children(deleted)))
     plan = planner.plan(wanted, facts, memory)
-    if plan.edits:
+    if plan.edits:  # edits of Ceph's maps, which may move data
         answer = managed.child_runner.facts(
             replace(query, placement_question=consequences.forecast_request(plan))
         )
         facts = with_forecast(facts, plan.edits, answer.cluster)
         plan = planner.plan(wanted, facts, memory)
+    # Ask Kubernetes whether the daemons that the plan stops could start again. If one could not,
+    # plan again with that answer. The result is a pair of facts and plan.
     plan_again = partial(planner.plan, wanted, memory=memory)
     ask = managed.world.start_obstacles
     return start_checks.plan_with_answers(facts, plan, plan_again, ask, all_steps=True)[1]

@@ -42,7 +42,12 @@ It never gets its old key back, because admins revoke a key by removing the user
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Client:
-    """The planned changes to one Ceph user. `entry` is the input for the module `ceph_auth`."""
+    """The planned changes to one Ceph user.
+
+    - `entry`: the input for the module `ceph_auth`
+    - `files`: the keyring files to write on hosts
+    - `secrets`: the Secrets to write or remove in Kubernetes
+    """
 
     entry: dict[str, Any]
     changes: tuple[Change, ...]
@@ -55,6 +60,7 @@ class _Client:
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephClients. In a new cluster, the plan creates all Ceph users."""
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
+    # `auth` lists Ceph's users. A cluster always has some, so an empty list means no answer.
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
     name_counts = _name_counts(wanted)
@@ -67,14 +73,15 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     valid_clients = (client for client in clients if not errors[client.key])
     planned = {client.key: _plan_client(client, users, facts) for client in valid_clients}.items()
     changed = [user for _, user in planned if user.changes]
-    files = _keyrings_by_host(changed)
+    keyrings_by_host = _keyrings_by_host(changed)
     roles = {}
     if changed:
         roles["clients"] = _variables(changed) | _ciphers(changed, ciphers, facts.cluster)
+    # `about(key, ...)` assigns changes and reasons to the CephClient with this key.
     return ObjectPlan(
         changes=tuple(change for key, user in planned for change in about(key, user.changes)),
         roles=roles,
-        hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
+        hosts={host: {"clients_keyrings": entries} for host, entries in keyrings_by_host.items()},
         blocked=(
             *(
                 replace(_refused_reason(client, errors[client.key]), object=client.key)
@@ -87,8 +94,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-@derived
+@derived  # caches the result
 def _name_counts(wanted: Objects) -> Counter[str]:
+    """Count the CephClients that use each Ceph user name."""
     return Counter(
         access.ceph_user_name(client) for client in wanted.of(access.KIND) if not client.deleting
     )
@@ -115,9 +123,10 @@ def _created_users(cluster: Cluster) -> frozenset[str]:
 
 
 def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
-    entries = [entry for client in changed_clients for entry in client.secrets]
+    """Return the variables of the Ansible role `clients`."""
+    secret_entries = [entry for client in changed_clients for entry in client.secrets]
     users = {"clients_wanted": [client.entry for client in changed_clients]}
-    return {**users, "clients_secrets": entries} if entries else users
+    return {**users, "clients_secrets": secret_entries} if secret_entries else users
 
 
 def _ciphers(
@@ -168,6 +177,7 @@ def _plan_client(
     entity, spec = access.ceph_user_name(client), client.spec
     existing_user = users.get(entity)
     user_changes = tuple(_changes(spec, entity, existing_user))
+    # A user that we managed has vanished from Ceph. Warn that it comes back with a new key.
     if existing_user is None and _was_managed_before(entity, facts.cluster):
         user_changes = tuple(losses.mark(change, NEW_KEY) for change in user_changes)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
@@ -204,6 +214,7 @@ def _with_key_copies(
     - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
     if facts.platform.has_secrets:
+        # `after` postpones the removal of a Secret while the user has changes that Ceph may refuse.
         secret_plan = secrets.plan_secret(client, existing_user, facts).after(user.changes)
         notices = tuple(secrets.ignored_annotation_notices(client))
         changes = (*user.changes, *secret_plan.changes)

@@ -14,7 +14,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.stored import EXTERNAL_STORE, RGW_ADMIN_USER
 
-SERVED = ("CephObjectStoreUser", "ObjectBucketClaim")
+SERVED = ("CephObjectStoreUser", "ObjectBucketClaim")  # the kinds that work in such a store
 _ROLE, _VARIABLE = "object_stores", "object_stores_external"
 Store = Child[ObjectStoreSpec]
 
@@ -28,27 +28,39 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
 
     The plan is empty if they are stored already, or if our entries in the mons (`cluster.made`)
     could not be read. A missing Secret gives only a notice.
+
+    The admin login comes from the Secret `RGW_ADMIN_USER`. The facts have only digests of a
+    Secret's values, so the module gets the Secret's name and key, and reads the value itself.
     """
-    name, secrets = store.key.name, known.secrets(facts)
+    name, digests_by_secret = store.key.name, known.secrets(facts)
     if facts.cluster and facts.cluster.made is None:
         return ObjectPlan()
+    # Each part of the login is a pair (Secret, key). `trusted` is the TLS certificate to trust.
     login = {"access": (RGW_ADMIN_USER, "accessKey"), "secret": (RGW_ADMIN_USER, "secretKey")}
-    if tls := store.spec.gateway.ssl_certificate_ref:
-        certificate_key = "cert" if "cert" in secrets.get(tls, {}) else "tls.crt"
-        login["trusted"] = (tls, certificate_key)
-    digests = {(secret, key): secrets.get(secret, {}).get(key) for secret, key in login.values()}
+    if certificate_secret := store.spec.gateway.ssl_certificate_ref:
+        certificate_key = (
+            "cert" if "cert" in digests_by_secret.get(certificate_secret, {}) else "tls.crt"
+        )
+        login["trusted"] = (certificate_secret, certificate_key)
+    digests = {
+        (secret, key): digests_by_secret.get(secret, {}).get(key) for secret, key in login.values()
+    }
     if missing := [
         f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
     ]:
         text = f"object store {name}: its users and OBCs need {' and '.join(missing)} in "
         text += facts.platform.place_of_secrets(facts.namespace)
-        user = f"object store {name}"
-        refused = (unreadable_secrets.refusal(secret, user, facts) for secret, _ in digests)
-        absent = Reason(code="SecretMissing", message=text)
-        return ObjectPlan(notices=(next(filter(None, refused), absent),))
-    plain, secure = reported.endpoints(store)
-    urls = secure or plain
+        secret_consumer = f"object store {name}"
+        # If a Secret exists but cannot be read, say that instead of calling it missing.
+        unreadable_reasons = (
+            unreadable_secrets.refusal(secret, secret_consumer, facts) for secret, _ in digests
+        )
+        missing_reason = Reason(code="SecretMissing", message=text)
+        return ObjectPlan(notices=(next(filter(None, unreadable_reasons), missing_reason),))
+    http_urls, https_urls = reported.endpoints(store)
+    urls = https_urls or http_urls
     settings_hash = config_hash(urls=urls, login=list(digests.values()))
+    # Our entry in the mons (the `record`) is the hash of the settings that were last stored.
     if known.records(EXTERNAL_STORE, facts.cluster).get(name) == settings_hash:
         return ObjectPlan()
     sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}

@@ -1,4 +1,9 @@
-"""Plans the work for CephObjectZones: first the pools, then the zone with its endpoints."""
+"""Plans the work for CephObjectZones: first the pools, then the zone with its endpoints.
+
+A `Site` has the names of a zone, its zone group and its realm. A zone's `record` is our entry for
+it in the mons' config-key store: `SETTINGS_HASH/REALM/ZONEGROUP/ENDPOINTS_HASH`. It says which
+settings were last applied.
+"""
 
 from typing import Any
 
@@ -22,14 +27,14 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
     The first zone group in the manifests is the master, so its zones are planned first.
     """
-    groups = {group.key.name: index for index, group in enumerate(wanted.of(GROUP))}
-    children = [zone for zone in wanted.of(ZONE) if not zone.deleting]
-    children.sort(key=lambda zone: groups.get(zone.spec.zone_group, 0))
+    group_positions = {group.key.name: index for index, group in enumerate(wanted.of(GROUP))}
+    zones = [zone for zone in wanted.of(ZONE) if not zone.deleting]
+    zones.sort(key=lambda zone: group_positions.get(zone.spec.zone_group, 0))
     urls = stores.endpoints_by_zone(wanted, view)
     return realms.join(
         [
-            part.about(zone.key)
-            for zone in children
+            part.about(zone.key)  # assigns the part's changes and reasons to this zone
+            for zone in zones
             for part in _plan_zone(zone, urls.get(zone.key.name, []), wanted, view)
         ]
     )
@@ -46,6 +51,7 @@ def _plan_zone(
     entry = _module_input(zone, site, realm, urls, facts)
     why = f"in zone group {site.zonegroup}"
     why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
+    # `drifted` says what somebody has changed in Ceph since the settings were last applied.
     drifted = drift.of_zone(entry, facts)
     changes = tuple(realms.changes_for(zone, entry["record"], why, drifted, facts))
     return [
@@ -78,8 +84,9 @@ def _module_input(
 ) -> dict[str, Any]:
     """Return the zone as input for the Ansible module `ceph_object_zone`.
 
-    The desired endpoints may still be unknown. Then the zone keeps its current endpoints,
-    and the field `record` keeps the stored hash of these endpoints.
+    The endpoints are `spec.customEndpoints`, or else `urls`, the URLs of the zone's object stores.
+    They may still be unknown. Then the zone keeps its current endpoints, and the field `record`
+    keeps the stored hash of these endpoints.
     """
     endpoints = list(zone.spec.custom_endpoints) or urls
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
@@ -88,6 +95,7 @@ def _module_input(
     else:
         endpoints_hash = config_hash(urls=sorted(endpoints))
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)
+    # `given_keys` has hashes of the realm's keys, if the user has provided keys in a Secret.
     settings_hash = config_hash(keys=dict(zone_blockers.given_keys(realm, facts)), layout=layout)
     return {
         "name": site.zone,
@@ -96,7 +104,8 @@ def _module_input(
         "pools": zone_blockers.needed_pools(zone),
         "layout": layout,
         "endpoints": endpoints,
-        "try_endpoints": bool(zone.spec.custom_endpoints),  # ours are not running yet
+        # Test only custom endpoints, because our own gateways are not running yet.
+        "try_endpoints": bool(zone.spec.custom_endpoints),
         "pull": realm.spec.pull.endpoint,
         "record": f"{settings_hash}/{site.realm}/{site.zonegroup}/{endpoints_hash}",
         **realms.keys_input(realm, facts),

@@ -3,6 +3,9 @@
 A planner calls `mark` on the change that recreates the object. The mark leads to a notice in the
 plan, a condition in the status, an Event, and an entry in the mons' config-key store. The entry is
 written before the change, because afterwards the new object cannot be told apart from the lost one.
+
+In a `Loss`, `subject` names the lost object, and `owner` the resource that it belongs to. `cost`
+says what recreating it cannot restore, and `written` is the time when the loss was recorded.
 """
 
 import re
@@ -36,7 +39,7 @@ def records(changes: Iterable[Change]) -> dict[str, dict[str, str]]:
     return {_record_name(loss): asdict(loss) for loss in planned(changes)}
 
 
-@derived
+@derived  # caches the result
 def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
     """Return the recent losses from the mons' store, grouped by the resource that owns them."""
     losses = cluster.requests.losses.values() if cluster else ()

@@ -2,6 +2,9 @@
 
 Unit names and log commands are built only here. `host.pods` is true for a Kubernetes node.
 `host.binaries` lists Ceph's programs, whether they come from packages or from an image.
+
+`daemon.unit` is set only for a daemon that runs in a container on a host. Otherwise the default
+names of the daemon's type apply, which `DaemonType.about` provides.
 """
 
 from dataclasses import replace
@@ -34,6 +37,7 @@ def new_daemon(host: Host, kind: DaemonType, daemon_id: str) -> Daemon:
 
 
 def folder(daemon: Daemon) -> str:
+    """Return the data directory. The unit `ceph-FSID@mon.a` has `/var/lib/ceph/FSID/mon.a`."""
     if not daemon.unit:
         return daemon.type.about.folder(daemon.id)
     return f"/var/lib/ceph/{unit_name(daemon).removeprefix('ceph-').replace('@', '/')}"
@@ -79,7 +83,10 @@ def restarts_osd_for_key(host: Host) -> bool:
 
 
 def awaits_process(host: Host, daemon: Daemon) -> bool:
-    """Whether the daemon has no running pod. A Deployment counts as active even without a pod."""
+    """Whether the daemon has no running pod. A Deployment counts as active even without a pod.
+
+    Without a pod, `running_seconds` is -1.
+    """
     return host.pods and daemon.running_seconds < 0
 
 

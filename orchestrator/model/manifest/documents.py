@@ -23,7 +23,11 @@ _NO_OBJECT = (
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """One Kubernetes object in a YAML file."""
+    """One Kubernetes object in a YAML file.
+
+    `node` is its YAML tree with line numbers, `raw` is the same data as plain Python values, and
+    `source` is the file's name.
+    """
 
     node: nodes.Node
     raw: Mapping[str, object]
@@ -31,6 +35,7 @@ class Document:
 
     @property
     def place(self) -> Place:
+        """An object that finds the line and column of each field, for error messages."""
         return for_yaml_document(self.node, self.source)
 
     @property
@@ -71,13 +76,16 @@ class Document:
         return Problem(source=self.source, line=line, column=column, message=message, remedy=remedy)
 
     def field_problem(self, name: str, message: str, remedy: str) -> Problem:
-        """Return a problem of a text at the top level, such as `kind`."""
+        """Return a problem of a top-level string field, such as `kind`."""
         value = text_at(self.raw, name) or ABSENT
         return self.place.problems([Finding((name,), message, remedy, value)])[0]
 
 
 class Index:
-    """Looks up documents by kind and name, and remembers each match."""
+    """Looks up documents by kind and name, and remembers each match in `used`.
+
+    The namespace "" matches a document in any namespace.
+    """
 
     def __init__(self, documents: Iterable[Document]) -> None:
         self.used: list[Document] = []
@@ -100,7 +108,7 @@ class Index:
 
 
 def read(files: Mapping[str, str]) -> tuple[list[Document], list[Problem]]:
-    """Return the objects and the errors in the texts of files, which are given by name."""
+    """Return the objects and the errors in these files. `files` maps each name to its text."""
     results: list[Document | Problem] = []
     for source, text in files.items():
         if encrypted := ciphertext.problem_of_file(text):
@@ -127,7 +135,7 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
         # Like kubectl, accept a list of any kind: an object that has `items`, and no name.
         is_nameless = bool(document.kind) and not document.key.name
         is_list = is_nameless or document.kind.endswith("List")
-        # The encrypted kind might be one that we read.
+        # If even `kind` is encrypted, the object might be one that we need, so report it.
         if encrypted := ciphertext.problem(document.kind):
             yield document.problem(encrypted, ciphertext.REMEDY, ("kind",))
         elif is_list and isinstance(items, nodes.Items):
@@ -139,16 +147,17 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
         yield _not_an_object_error(node, raw, source)
 
 
-def _with_kind_of_list(item: object, holder: Document) -> object:
+def _with_kind_of_list(item: object, list_document: Document) -> object:
     """Add the `kind` to an item of a list such as SecretList. The API server omits it."""
-    kind = holder.kind.removesuffix("List")
+    kind = list_document.kind.removesuffix("List")
     if kind and isinstance(item, Mapping):
-        return {"apiVersion": holder.api_version, "kind": kind, **item}
+        return {"apiVersion": list_document.api_version, "kind": kind, **item}
     return item
 
 
 def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
-    trace = traces.find_pasted_character(raw) if isinstance(raw, str) else None
-    message, remedy = trace or _NO_OBJECT
+    """Report a document that is no mapping. Name an invisible or typographic character, if any."""
+    character_problem = traces.find_pasted_character(raw) if isinstance(raw, str) else None
+    message, remedy = character_problem or _NO_OBJECT
     line, column = node.line, node.column
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)

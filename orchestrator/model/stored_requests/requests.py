@@ -1,4 +1,7 @@
-"""The stored requests of restarts, reboots, throttled backfills and upgrades."""
+"""The stored requests of restarts, reboots, throttled backfills and upgrades.
+
+Each request is a JSON document in the mons' config-key store. "Its key" is its key in that store.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -20,11 +23,13 @@ class RestartRequest:
 class RebootRequest:
     """A request to reboot the host that its key names.
 
-    - `names`, `hooks`: the hosts and the options `before` and `after` that the command was given
-    - `boot`, `daemons`: a marker of the host's current boot, and its serving daemons; both are
-      stored just before the reboot
-    - `marks_maintenance`: whether the host's maintenance request says that this reboot began it
-      (`HostRequest.for_reboot`). False in a request of release 0.2, which did not record that.
+    - `names`: the hosts that the reboot command was given
+    - `hooks`: the values of the command's options `before` and `after`
+    - `boot`: identifies the host's boot before the reboot. It is stored just before the reboot.
+    - `daemons`: the daemons that were serving on the host at that time
+    - `marks_maintenance`: a reboot puts the host into maintenance with a second request, which
+      notes that a reboot made it (`HostRequest.for_reboot`). Release 0.2 did not write that note,
+      so this field is False for a reboot that it began.
     """
 
     names: tuple[str, ...] = ()
@@ -58,7 +63,8 @@ class StoredMove:
     """The stored state of a throttled backfill, for planning. The module `ceph_move` writes it.
 
     - `share`, `hours`: the share of objects that may be misplaced, and the allowed hours
-    - `replaced`: the ids of OSDs that are marked in again
+    - `replaced`: the ids of OSDs that return to service, because they were drained or their ids
+      are reused
     - `options`: the previous value of each Ceph option that was changed, by "SECTION/NAME"
     """
 

@@ -1,7 +1,8 @@
 """Explains why a disk or host has no OSD, although the manifest selects it.
 
 Each device has a `Decision`. Its flag `missed` means that the device is selected but not used, and
-`mistaken` means that the cause is an error in the manifest.
+`mistaken` means that the cause is an error in the manifest. `asked_by` names the manifest's field
+that selects the device; it is empty if none does. A `Selector` is `spec.storage` for one host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -24,10 +25,13 @@ def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason
     """
     reported = set()
     for decision in decisions:
-        what = "" if decision.code.startswith("Metadata") else f"{decision.asked_by}: "
+        # A problem of the metadata device is not about the field that selects the data device.
+        field_prefix = "" if decision.code.startswith("Metadata") else f"{decision.asked_by}: "
         if decision.mistaken and (decision.code, decision.reason) not in reported:
             reported.add((decision.code, decision.reason))
-            yield Reason(code=decision.code, host=decision.host, message=f"{what}{decision.reason}")
+            yield Reason(
+                code=decision.code, host=decision.host, message=f"{field_prefix}{decision.reason}"
+            )
 
 
 def unused_device_notices(
@@ -53,6 +57,7 @@ def missing_device_notices(
     """Say that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
+    # `unmet` returns the names in the manifest's `devices` that match no disk.
     missing_names = [name for name in selector.unmet(host.devices) if name not in optional]
     yield from _missing_device_reasons(host, missing_names)
 

@@ -1,6 +1,7 @@
 """Spreads mons over the zones of `spec.mon.zones` or `spec.mon.stretchCluster`.
 
-`Zones.seats` maps each zone to the number of mons that it may have.
+`Zones.seats` maps each zone to the number of mons that it may have. `Zones.arbiter` is the zone of
+the tiebreaker mon, and is set only in a stretch cluster. `Zones.of` reads a zone from host labels.
 """
 
 from collections import Counter
@@ -22,16 +23,19 @@ ARBITER = "arbiter"
 def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
     """Return the mon with its zone filled in.
 
-    The zone comes from the monmap. The fallback is the label of the mon's host.
+    The zone comes from the monmap. The fallback is the label of the mon's host. In a stretch
+    cluster, the mon also gets its CRUSH location, such as `zone=a`.
     """
     if zones is None:
         return mon
     host = facts.hosts.get(mon.host) if mon.host else None
-    listed = (
+    monmap_locations = (
         {member.name: member.location for member in facts.cluster.mons} if facts.cluster else {}
     )
-    by_location = {_location(zones, zone): zone for zone in zones.seats}
-    zone = by_location.get(listed.get(mon.name, "")) or (zones.of(host.labels) if host else "")
+    zone_by_location = {_location(zones, zone): zone for zone in zones.seats}
+    zone = zone_by_location.get(monmap_locations.get(mon.name, "")) or (
+        zones.of(host.labels) if host else ""
+    )
     in_stretch = zones.arbiter and zone in zones.seats
     return replace(mon, zone=zone, location=_location(zones, zone) if in_stretch else "")
 
@@ -60,6 +64,7 @@ def misplaced(
     """
     reasons: dict[str, str] = {}
     mon_counts: Counter[str] = Counter()
+    # Mons are named a to z, then aa, ab and so on, so this order puts the oldest first.
     for mon in sorted(mons, key=lambda mon: (len(mon.name), mon.name)):
         if zones is None or mon.name in faults or not (mon.zone or mon.host):
             continue

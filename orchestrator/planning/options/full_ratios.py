@@ -33,12 +33,17 @@ def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
     """Return the ratios that the manifest no longer sets; `back` has the values to restore."""
     if cluster is None or not cluster.full_ratios:
         return earlier_values.NOTHING
+    # The stored values that the ratios had before we first set them.
     record = earlier_values.record("full-ratios", cluster)
     return earlier_values.dropped(record, ratios_from_spec(spec), cluster.full_ratios)
 
 
 def released(dropped_ratios: Dropped, to_set: Ratios) -> tuple[str, ...]:
-    """Return the ratios that we stop managing. A ratio that cannot be restored yet is omitted."""
+    """Return the ratios that we stop managing, of those that the manifest no longer sets.
+
+    These are the ratios that are restored now (`to_set`), and those with no value to restore. A
+    ratio that cannot be restored yet is omitted.
+    """
     return tuple(
         kind for kind in dropped_ratios.names if kind in to_set or kind not in dropped_ratios.back
     )
@@ -52,8 +57,8 @@ def _wanted_ratios(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, 
 def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
     """Return the ratios that must be set.
 
-    For a new cluster, these are all ratios in the manifest. Nothing is set if the ratios
-    would be in the wrong order, for example `nearfull` above `full`.
+    For a new cluster, these are all ratios in the manifest. Nothing is set if the ratios would be
+    in the wrong order, for example `nearfull` above `full`, or if they would stop all writes.
     """
     wanted = _wanted_ratios(spec, cluster)
     if cluster is None:
@@ -70,7 +75,8 @@ def changes(
 ) -> Iterator[Change]:
     """Yield the plan's lines for the ratios that are set, and for those we stop managing.
 
-    `left` has the ratios that were removed from the manifest.
+    `left` has the ratios that were removed from the manifest. Those in `left.back` get their
+    earlier value back. `left.releases` yields a line for each of the others, which keep theirs.
     """
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
@@ -100,9 +106,11 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
         )
         yield Reason(code="RatiosOutOfOrder", message=text)
     if cluster and _would_stop_writes(wanted, cluster):
-        is_named = spec.storage.full_ratio is not None
+        is_in_manifest = spec.storage.full_ratio is not None
         what = (
-            "spec.storage.fullRatio" if is_named else "without spec.storage.fullRatio, the earlier"
+            "spec.storage.fullRatio"
+            if is_in_manifest
+            else "without spec.storage.fullRatio, the earlier"
         )
         text = (
             f"{what} {wanted['full']:g} would stop all writes, because an "

@@ -53,6 +53,9 @@ def plan_round(
     """Decide which of the waiting OSDs restart next.
 
     `osds` is the number of OSDs in the cluster, or None if it is unknown.
+
+    New startup options are first tried on one OSD, the canary. `canaries.first` reduces a batch to
+    that OSD, and `canaries.obstacle` blocks further restarts while a restarted OSD is down.
     """
     if not waiting:
         return Round()
@@ -60,7 +63,8 @@ def plan_round(
     answers = cluster.ok_to_stop if cluster else None
     policy = ok_to_stop.restart_policy(context.spec, osds)
     order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
-    restarts = _restarts(context, order, policy.most)
+    restarts = _restarts(context, order, policy.most)  # `most`: how many may restart together
+    # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
         or canaries.obstacle(waiting, context.view.namespace)
@@ -71,6 +75,7 @@ def plan_round(
     batch = ok_to_stop.next_batch(order, answers, policy, restarts.refused_seconds)
     batch = replace(batch, osds=canaries.first(batch.osds))
     # `consented`: Ceph allows the batch to stop. `refused`: Ceph's objection for each OSD.
+    # `unanswered`: the error that ended the ok-to-stop check early, such as a timeout.
     are_all_refused = bool(batch.refused) and not batch.consented and not batch.unanswered
     restarts = replace(restarts, refused=are_all_refused)
     remaining = [osd for osd in order if osd not in batch.osds]
@@ -90,7 +95,8 @@ def plan_round(
 def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
     """Return the progress of the rolling restart.
 
-    An OSD on an unreachable host is not counted, because nobody knows whether it has restarted.
+    `begun` lists all OSDs that have needed a restart since the rolling restart began. An OSD on an
+    unreachable host is not counted, because nobody knows whether it has restarted.
     """
     unreachable = {name for name, host in context.view.hosts.items() if not host.reachable}
     unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in unreachable}
@@ -105,7 +111,8 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """Return the blocker from `gate.py` if none of the waiting OSDs may restart.
 
-    An ok-to-stop check would then be wasted, because no manifest field overrides that blocker.
+    The gate delays each step that stops a daemon which the cluster needs now. An ok-to-stop check
+    would then be wasted, because no manifest field overrides that blocker.
     """
     names = [f"osd.{osd}" for osd in waiting]
     blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)
@@ -137,6 +144,7 @@ def _remedy(
     """Return the advice for a refused restart.
 
     `policy.patience` is the number of seconds after which an OSD restarts anyway; None means never.
+    `passing_cause` is a temporary reason why OSDs do not serve, or "" if none is known.
     """
     if policy.patience is None:
         if down:

@@ -1,8 +1,8 @@
 """Carries out `orchestrator recover` on hosts. `planning.recovery` makes its decisions.
 
-A recovery restores the mons after they have lost their quorum or their stores. It leaves a marker
-on the first mon's host until it has finished, so that it can be resumed. `scan.begun` reports that
-marker.
+A recovery restores the mons after they have lost their quorum or their stores. It restores only one
+mon, `plan.first`; a normal run then creates the others. It leaves a marker on that mon's host until
+it has finished, so that it can be resumed. `scan.begun` reports that marker.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -33,7 +33,8 @@ class Recover:
     """One recovery on hosts.
 
     Call `propose`, then `carry_out`, then do a normal reconcile run, and then call `end`.
-    `patience` is the timeout in seconds, and `say` prints a line.
+    `lost` names what the admin has declared lost with `--lost`. `patience` is the timeout in
+    seconds, and `say` prints a line.
     """
 
     workstation: Workstation
@@ -63,7 +64,8 @@ class Recover:
             passphrases=backup.passphrases if backup else {},
         )
         with workstation.interruption.catch_signals():
-            # With a quorum, the mon stores need not be read; only the marker matters.
+            # `look` scans the hosts. With a quorum, it reads only the marker ("begun"). Without
+            # one, it must read the mons' stores.
             scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
         self._scans = scans
         self._require_ok(outcome)
@@ -83,6 +85,7 @@ class Recover:
                 for number, step in enumerate(plan.steps, 1):
                     self.say(f"[{number}/{len(plan.steps)}] {step.text}")
                     self._require_ok(self._runner.run(plan, step, owner))
+                    # These steps start one mon: with a reduced monmap, or with a rebuilt store.
                     if plan.first and step.kind in {StepKind.REDUCE, StepKind.REBUILD}:
                         self.say(f"mon.{plan.first.name} has a quorum")
             finally:
@@ -111,7 +114,8 @@ class Recover:
         """Report PGs that are not active after the recovery.
 
         This needs its own check, because a run also succeeds if the OSDs are running but cannot
-        reach each other.
+        reach each other. The step SERVE waits until all PGs are active, and answers `unserved` if
+        it times out.
         """
         for step in (step for step in plan.steps if step.kind is StepKind.SERVE):
             outcome = replace(self._runner, wait=min(self.patience, 60)).run(plan, step)
@@ -131,7 +135,7 @@ class Recover:
                 if (host, note) not in self._printed_notes:
                     self.say(f"note: {host}: {note}")
                 self._printed_notes.add((host, note))
-        if outcome.holder:
+        if outcome.holder:  # another command holds the cluster lock
             locked = locks.locked_reason(outcome.holder)
             remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"
             raise RefusedError(f"{locked.message}. {remedy} on the mons' hosts", locked.code)

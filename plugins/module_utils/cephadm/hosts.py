@@ -22,13 +22,18 @@ _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_membe
 
 
 def file_options() -> dict[str, dict[str, str]]:
-    """Return the options that daemons would lose when cephadm rewrites their `config` files."""
-    text, options = layout.text_of(layout.CONF), {}
+    """Return the options that daemons would lose when cephadm rewrites their `config` files.
+
+    These are the options that we added to the host's ceph.conf, by daemon. Options that make sense
+    only in a file (`_ONLY_FOR_FILES`) are left out.
+    """
+    conf_text, options = layout.text_of(layout.CONF), {}
     for daemon in layout.daemons_with_data_folder():
         entity = daemon_types.by_name(daemon.type).entity(daemon.id)
-        # A container that we created had no earlier config. Others had the file without our lines.
-        original = "" if container_unit.is_ours(daemon) else conf_record.revert_our_lines(text)
-        now = container_confs.options_for(entity, text).items()
+        # Compare with the config that the daemon had before us. For a container that we created,
+        # there was none. For any other daemon, it was ceph.conf without our lines.
+        original = "" if container_unit.is_ours(daemon) else conf_record.revert_our_lines(conf_text)
+        now = container_confs.options_for(entity, conf_text).items()
         before = container_confs.options_for(entity, original).items()
         options[entity] = {
             name: value for name, value in now - before if name not in _ONLY_FOR_FILES
@@ -59,15 +64,16 @@ def authorize(user: str, key: str) -> list[str]:
         raise HostError(f"cephadm logs in as {user}; create that user here, with sudo") from None
     path = Path(account.pw_dir, ".ssh/authorized_keys")
     text = layout.text_of(path)
-    if not key or key.split()[1] in text.split():
+    if not key or key.split()[1] in text.split():  # the key's base64 part is there already
         return []
     if path.parent.is_symlink() or path.is_symlink():  # root must not follow a user's link
         raise HostError(f"{path} is behind a link; add the key of `ceph cephadm get-pub-key` to it")
-    new = [entry for entry in (path.parent, path) if not entry.exists()]
+    created_paths = [entry for entry in (path.parent, path) if not entry.exists()]
     path.parent.mkdir(mode=0o700, exist_ok=True)
+    # With `keep`, an existing file keeps its mode and owner.
     managed_file.write(
         ManagedFile(str(path), f"{text.rstrip()}\n{key.strip()}\n".lstrip(), 0o600, keep=True)
     )
-    for new_path in new:
+    for new_path in created_paths:
         os.chown(new_path, account.pw_uid, account.pw_gid, follow_symlinks=False)
     return [f"add cephadm's key to {path}"]

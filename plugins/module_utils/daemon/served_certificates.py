@@ -20,8 +20,9 @@ if TYPE_CHECKING:
 def collect(daemons: Iterable[found_daemons.Daemon], ports: Sequence[HeldPort]) -> dict[str, str]:
     """Return the certificate of each gateway and proxy that we have given one.
 
-    A process reads its file only when it starts or reloads, so we ask the process. If it does not
-    answer, the result is the file, which it will serve next.
+    A process reads its certificate file only when it starts or reloads, so we connect to the
+    process. If it does not answer, return the certificate in the file, which it will serve next.
+    `ports` lists the host's listening ports, each with the daemon that holds it.
     """
     served = {}
     for name, path in _paths(daemons):
@@ -36,9 +37,12 @@ def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
     """Return the addresses and ports at which a gateway or proxy accepts TLS."""
     kind, __, daemon_id = name.partition(".")
     if kind == "rgw":
+        # The TLS ports in the gateway's `rgw_frontends`. Only NFS needs the third argument.
         tls_ports = {port for port, __, tls in endpoints.configured(kind, daemon_id, "") if tls}
         own_ports = (port for port in ports if port.daemon == name and port.port in tls_ports)
         return [(port.address or "127.0.0.1", port.port) for port in own_ports]
+    # A proxy is an "add-on", a service that is no Ceph daemon. We keep a JSON state file for each.
+    # Its field `probe` is a URL at which the proxy answers.
     state_file = found_addons.stored(name)
     address = urlsplit(state_file.get("probe", "")).hostname
     # A proxy's state file lists its plain HTTP port first, and then its TLS port.
@@ -46,6 +50,7 @@ def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
 
 
 def _paths(daemons: Iterable[found_daemons.Daemon]) -> Iterator[tuple[str, Path]]:
+    """Yield the name of each gateway and proxy, with the path of its certificate file."""
     for daemon in (daemon for daemon in daemons if daemon.type == "rgw"):
         folder = found_daemons.data_dir(daemon.type, daemon.id)
         yield f"rgw.{daemon.id}", given_files.certificate_path(folder)

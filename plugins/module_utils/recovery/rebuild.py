@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
+# The config-key prefixes of the requests that `orchestrator osd` and `orchestrator host` store.
 _REQUESTS = (f"{intents.PREFIX}osd/", f"{intents.PREFIX}host/")
 _AUTH_FORMAT = "3"  # since Ceph 13
 _RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
@@ -75,6 +76,7 @@ def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
     """Extract a backup from a mon store that is too outdated to be used directly."""
     stores.snapshot(folder, scratch)
     addrs = private_mon.free_address()
+    # Make the copy a cluster of one mon, and run that mon at a private address to read its data.
     stores.reduce_to_one(scratch, name, addrs)
     with private_mon.running(scratch, name, addrs) as client:
         return backup_archive.collect(client)[0]
@@ -85,7 +87,10 @@ def complete(
 ) -> tuple[Mapping[str, Mapping[str, Any]], list[str]]:
     """Build the store of a single mon in a new folder.
 
-    Return its users, and notes for the admin.
+    `maps` is a tar archive of a store that has only the OSD maps. `name` and `addrs` are the mon's
+    id and final addresses. While the store is built, a temporary mon runs at a private address.
+
+    Return the store's users, and notes for the admin.
     """
     folder.mkdir(mode=0o750)
     program.run(["tar", "-xf", str(maps), "-C", str(folder)], stores.SECONDS)
@@ -100,12 +105,14 @@ def complete(
         for entity in cephx_keys.read_all_keys(client).keys() - users_by_name.keys():
             client.command("auth rm", entity=entity)  # a new mon makes client.bootstrap-*
         client.command("fs dump")  # it answers when the first FS map is written
+    # Advance the FS map's epoch beyond any that the lost mons used. The OSDs would drop the writes
+    # of an MDS that reused an old epoch.
     stores.skip_fsmap_epochs(folder)
     with private_mon.running(folder, name, private_address) as client:
         saved = sources.saved("filesystems").get("filesystems", [])
         notes += filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks)
         notes += _restore_config_keys(client, sources)
-    stores.reduce_to_one(folder, name, addrs)
+    stores.reduce_to_one(folder, name, addrs)  # gives the mon its final addresses
     return users_by_name, [
         *notes,
         "when the cluster is back, restart its clients and make a new backup",
@@ -139,6 +146,8 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
     """Choose the cephx users of the new store.
 
     OSD ids are reused, so an OSD's key is accepted only if its uuid matches the current OSD map.
+    Other users have no uuid on either side, so they always pass. `users.choose` takes each user's
+    newest key, and creates a key for each OSD in its last argument that has none.
     """
     current, at_backup = _uuids(osdmap), _uuids(sources.saved("osds"))
     saved = (
@@ -165,6 +174,7 @@ def _make_startable(
     """
     monmap, keyring = folder.with_suffix(".monmap"), folder.with_suffix(".keyring")
     create = ["monmaptool", str(monmap), "--create", f"--fsid={sources.fsid}", "--print", *member]
+    # Only newer releases have cipher settings. If this one prints them, write the monmap again.
     if "auth_allowed_ciphers" in program.run(create, stores.SECONDS):
         ciphers = _ciphers(sources.saved("mons"), users_by_name)
         program.run([*create, "--clobber", *ciphers], stores.SECONDS)
@@ -182,7 +192,7 @@ def _make_startable(
 def _ciphers(
     saved: Mapping[str, Any], users_by_name: Mapping[str, Mapping[str, Any]]
 ) -> Iterator[str]:
-    """Yield monmaptool's options for the cephx ciphers.
+    """Yield monmaptool's options for the cephx ciphers. `saved` is the backup's monmap.
 
     An old key type that a client still uses, such as a CSI driver, is allowed, but does not
     determine the cipher of service tickets.
@@ -229,10 +239,11 @@ def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
     values |= {
         key: base64.b64decode(text) for key, text in sources.saved("config-keys.base64").items()
     }
-    if not sources.backup:
+    if not sources.backup:  # the earlier value is unknown, so choose the secure one
         values[_RECLAIM] = b"false"
     for key in [key for key in values if key.startswith(_REQUESTS)]:
-        if not json.loads(values[key]).get("done"):  # it could wipe a disk
+        # An unfinished request may have been canceled since the backup, and could wipe a disk.
+        if not json.loads(values[key]).get("done"):
             del values[key]
             what = " ".join(key[len(intents.PREFIX) :].split("/")[:2])
             yield f"the request for {what} is left out, as it may have been canceled since"
@@ -245,5 +256,5 @@ def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
 def _enable_module(client: CephClient, module: str) -> None:
     try:
         client.command("mgr module enable", module=module, force=True)
-    except CephError:  # until Ceph 16, the flag is a word
+    except CephError:  # until Ceph 16, `force` is a string and not a boolean
         client.command("mgr module enable", module=module, force="--force")

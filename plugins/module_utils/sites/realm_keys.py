@@ -3,6 +3,10 @@
 Each zone has these keys as its system key. The master zone also has a system user with
 the same keys. We also store the keys in the mons' key-value store, because a realm can
 exist before its first zone.
+
+An `Admin` runs `radosgw-admin` for one realm. `query` returns a command's JSON output, and `find`
+does the same but returns None for a missing object. `at` selects a zone group and a zone. `change`
+runs and logs a command, and `note` only logs one. `check` is Ansible's check mode.
 """
 
 from __future__ import annotations
@@ -44,11 +48,11 @@ def as_document(keys: Keys) -> dict[str, str]:
 
 def in_use(admin: Admin) -> Keys | None:
     """Return the keys that the realm uses: the system key of its first zone in this cluster."""
-    local = admin.names("zone")
-    if not local:
+    local_zones = admin.names("zone")
+    if not local_zones:
         return None
     for group in Period(admin.find("period", "get") or {}).groups:
-        for name in (zone["name"] for zone in group["zones"] if zone["name"] in local):
+        for name in (zone["name"] for zone in group["zones"] if zone["name"] in local_zones):
             if keys := parse(admin.at(group["name"], name).query("zone", "get").get("system_key")):
                 return keys
     return None
@@ -103,6 +107,7 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
         if admin.check:
             return
         user = admin.query("metadata", "get", f"user:{uid}")
+    # The keys are written as metadata, from a JSON document, instead of as command arguments.
     other_keys = [key for key in existing_keys if key["access_key"] != keys.access]
     data = {**user["data"], "keys": [*other_keys, {"user": uid, **as_document(keys)}]}
     admin.change("metadata", "put", f"user:{uid}", document={**user, "data": data})
@@ -112,8 +117,9 @@ def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
     """Return whether an RGW user already has this access key.
 
     For example, another tool may have created the realm's system user under a different name.
+    The zone's `user_keys_pool` has one RADOS object for each access key, named after that key.
     """
     pool, __, namespace = zone["user_keys_pool"].partition(":")
-    place = pool_removal.place_options(pool, namespace)
-    listed = program.run(["rados", *place, "ls"], admin.seconds)
+    pool_options = pool_removal.place_options(pool, namespace)
+    listed = program.run(["rados", *pool_options, "ls"], admin.seconds)
     return keys.access in listed.splitlines()

@@ -18,7 +18,7 @@ from orchestrator.planning.handover import file_options
 REALM_OPTIONS = ("rgw_realm", "rgw_zonegroup")
 _SHARED_SECTIONS = ("global", "client", "client.rgw")
 _NOT_INHERITED = frozenset({FRONTENDS, "rgw_zone", "rgw_data"})
-_META = ".rgw.meta"
+_META = ".rgw.meta"  # a zone's metadata pool is named ZONE.rgw.meta
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,6 +55,7 @@ class ForeignGateway:
 
 
 def find_gateways(facts: Facts) -> list[ForeignGateway]:
+    """Return the gateways that we did not create. In Kubernetes (`places_daemons`), return none."""
     if facts.cluster is None or facts.platform.places_daemons:
         return []
     return [
@@ -76,12 +77,15 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input
-    child = sites.find("CephObjectStore", store, wanted) if wanted else None
+    store_resource = sites.find("CephObjectStore", store, wanted) if wanted else None
     if sites.is_external(store, facts.cluster) or (
-        child and child.spec.gateway.external_rgw_endpoints
+        store_resource and store_resource.spec.gateway.external_rgw_endpoints
     ):
         return {"external": "true"}
-    wants_shared_pools = child and shared_pools.metadata_pool(child.spec.shared_pools)
+    wants_shared_pools = store_resource and shared_pools.metadata_pool(
+        store_resource.spec.shared_pools
+    )
+    # The store is on shared pools already, or asks for them and has no pools of its own.
     if sites.shared_pool(store, facts.cluster) or (
         wants_shared_pools and f"{store}{_META}" not in known.pools(facts.cluster)
     ):
@@ -108,13 +112,13 @@ def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
     gateway would switch to the new realm at its next restart. A new object store is refused
     too, because it needs a new realm.
     """
-    running = (
+    active_gateways = (
         gateway
         for gateway in find_gateways(facts)
         if gateway.daemon.running or gateway.daemon.enabled
     )
     if names := [
-        gateway.daemon.name for gateway in running if not gateway.options.get("rgw_realm")
+        gateway.daemon.name for gateway in active_gateways if not gateway.options.get("rgw_realm")
     ]:
         text = (
             f"{subject} needs a new realm, which {', '.join(names)} could serve instead "
@@ -125,7 +129,10 @@ def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
 
 
 def was_created_by_us(daemon: Daemon) -> bool:
-    """Return whether a gateway has an id like ours, and has our config hash or is stopped."""
+    """Return whether a gateway has an id like ours, and has our config hash or is stopped.
+
+    Our ids begin with the store's name and a dot. `daemon.record` is the config hash.
+    """
     store = daemon.id.rpartition(".")[0]
     ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
     return bool(store and ours and belongs_to_store(store, daemon.id))
@@ -136,22 +143,27 @@ def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> ForeignGateway
 
     A later source overrides an earlier one. Temporary overrides in the process are left out.
     """
-    sections = file_options.sections_of(daemon)
-    shared = _stored_options(cluster, *_SHARED_SECTIONS)
+    # Both lists of sections come with the highest priority first, so they are applied in reverse.
+    conf_file_sections = file_options.sections_of(daemon)
+    shared_options = _stored_options(cluster, *_SHARED_SECTIONS)
     own_sections = [
         section
         for section in reversed(file_options.stored_sections_of(daemon))
         if section not in _SHARED_SECTIONS
     ]
     own_options = _stored_options(cluster, *own_sections)
-    for section in reversed(sections):
+    for section in reversed(conf_file_sections):
         own_options |= host.conf.sections.get(section, {})
-    running = host.running_options.get(daemon.name, {})
+    running_options = host.running_options.get(daemon.name, {})
     own_options |= {
-        name: option.value for name, option in running.items() if option.source != "override"
+        name: option.value
+        for name, option in running_options.items()
+        if option.source != "override"
     }
     options = {
-        name: value for name, value in (shared | own_options).items() if name.startswith("rgw_")
+        name: value
+        for name, value in (shared_options | own_options).items()
+        if name.startswith("rgw_")
     }
     own_names = (options.keys() & own_options.keys()) - _NOT_INHERITED
     return ForeignGateway(

@@ -1,6 +1,7 @@
 """Lists the commands that create or update an object store user.
 
-The functions are pure: they run no command.
+`wanted` is the user as the module `ceph_object_user` gets it. `existing` is the output of
+`radosgw-admin user info`, or None if there is no such user. The functions run no command.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ if TYPE_CHECKING:
 
     Words = tuple[str, ...]
 
-EVERY = "read, write, delete"
+EVERY = "read, write, delete"  # the `op_mask` that allows all operations
 STANDARD = "STANDARD"
 UNKNOWN = "no user info saved"
 """If a user does not exist, the output of `radosgw-admin user info` has these words."""

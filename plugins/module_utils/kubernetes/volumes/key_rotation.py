@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 APP = "rook-ceph-osd-key-rotation"
-_KEY = "keyrotation"
+_KEY = "keyrotation"  # the key for these pods in `spec.labels` and `spec.annotations`
 _ATTEMPTS = 3
 _LONGEST_SECONDS = 3600
 """The time limit of a Job that rotates an OSD's encryption key.
@@ -37,7 +37,14 @@ def cron_job(
     version: str,
     program: str,
 ) -> Object:
-    """Return the key rotation CronJob for the OSD on a data PVC. The PVC owns the CronJob."""
+    """Return the key rotation CronJob for the OSD on a data PVC. The PVC owns the CronJob.
+
+    - `request`: the OSD's `id` and `volumes`, and the CronJob's settings. Its `record` is a hash of
+      these settings, which is stored in an annotation to detect changes.
+    - `claim`: the data PVC
+    - `version`: the `apiVersion` of CronJobs
+    - `program`: the source of the Python script that rotates the key
+    """
     labels = {
         **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
         "app": APP,
@@ -45,8 +52,8 @@ def cron_job(
         kubernetes_volume_claims.OF_OSD: claim["metadata"]["name"],
     }
     pod_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
-    record = {kubernetes_cluster.RECORD: request["record"]}
-    metadata = cluster.metadata(f"{APP}-{request['id']}", labels, record)
+    record_annotation = {kubernetes_cluster.RECORD: request["record"]}
+    metadata = cluster.metadata(f"{APP}-{request['id']}", labels, record_annotation)
     pod = {
         "metadata": {"labels": labels, "annotations": pod_annotations},
         "spec": _pod(cluster, request, program),
@@ -70,12 +77,14 @@ def _pod(cluster: Cluster, request: Mapping[str, Any], program: str) -> Object:
 
     The pod runs on the same node as the OSD. It uses the device nodes in the OSD's folder.
     """
-    data = request["volumes"]["data"]
-    folder = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
-    host_folder = f"{cluster.namespace_dir}/{data}/ceph-{request['id']}"
-    osd = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(request["id"]))}
-    on_node_of_osd = [{"labelSelector": osd, "topologyKey": cluster.hostname_label}]
-    container = kubernetes_osd_encryption.container(cluster, "rotate", request, folder, program)
+    data_claim_name = request["volumes"]["data"]
+    folder_mount = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
+    host_folder = f"{cluster.namespace_dir}/{data_claim_name}/ceph-{request['id']}"
+    osd_selector = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(request["id"]))}
+    on_node_of_osd = [{"labelSelector": osd_selector, "topologyKey": cluster.hostname_label}]
+    container = kubernetes_osd_encryption.container(
+        cluster, "rotate", request, folder_mount, program
+    )
     return {
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "osd"),
@@ -87,7 +96,7 @@ def _pod(cluster: Cluster, request: Mapping[str, Any], program: str) -> Object:
         "serviceAccountName": "rook-ceph-osd",
         "containers": [{**container, "resources": kubernetes_osd_encryption.FOR_PROGRAM}],
         "volumes": [
-            kubernetes_pod.host_path(folder["name"], host_folder, "Directory"),
+            kubernetes_pod.host_path(folder_mount["name"], host_folder, "Directory"),
             kubernetes_osd_encryption.account_volume(),
         ],
     }
@@ -96,7 +105,8 @@ def _pod(cluster: Cluster, request: Mapping[str, Any], program: str) -> Object:
 def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object:
     """Report the state of a key rotation CronJob.
 
-    If the most recent finished Job has failed, the field `failed_job` has that Job's name.
+    `live` is the CronJob as the API server has it. If the most recent finished Job has failed, the
+    field `failed_job` has that Job's name.
     """
     finished_jobs = [
         (job["metadata"]["creationTimestamp"], condition["type"], job["metadata"]["name"])
