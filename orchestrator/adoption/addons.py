@@ -27,8 +27,9 @@ def of_cluster(facts: Facts) -> Fields:
 def of_store(name: str, facts: Facts) -> Fields:
     """Return the annotations for the virtual IP address of the object store `name`.
 
-    The address and the ports come from the store's haproxy. The hosts of the address are listed
-    only if they are not the hosts of the gateways.
+    The address and the ports come from the settings that were stored with the store's haproxy
+    (`described`). The hosts that run keepalived for the address are listed only if they differ from
+    the hosts of the gateways.
     """
     annotations: Fields = {}
     keepalived_hosts = _by_host(f"keepalived.rgw.{name}", facts).keys()

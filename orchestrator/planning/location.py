@@ -1,7 +1,14 @@
 """Finds the cluster before any step is planned: its fsid, its mons and its admin host.
 
-The admin host is the host that runs `ceph` commands. `inputs.Views` describes the three views of
-the facts that are used here.
+The admin host is the host that runs `ceph` commands. Three views of the facts are used here:
+
+- `views.inventory`: all hosts
+- `views.usable`: the hosts of the cluster; those that hold another cluster count as unreachable
+- `views.in_service`: `usable` without decommissioned OSDs and hosts
+
+`facts.cluster` is what the mons have answered, or None. `facts.identity` has the fsid that we saved
+earlier. `census` finds quorum problems that concern `orchestrator recover`, such as a split brain.
+A Location with `is_refused` means that the manifest cannot be applied at all.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -61,6 +68,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
             *excluded,
             *(why for why in location.findings.blocked if why.host not in excluded_hosts),
         ),
+        # List the excluded hosts first, and hide what other planners report about them.
         report_first=bool(excluded),
         suppresses=frozenset((ANY_CODE, host) for host in excluded_hosts),
         notices=(
@@ -91,7 +99,11 @@ def propose(inputs: Inputs) -> Proposal:
 def _locate_mons(
     cluster: CephCluster, views: Views, excluded: Collection[HostName | None]
 ) -> Location:
-    """Identify the cluster, and find its mons and its admin host, or why that is impossible."""
+    """Identify the cluster, and find its mons and its admin host, or why that is impossible.
+
+    Two confirmations come from the CephCluster's annotations: `tolerated_fsids` are other clusters
+    that may exist on the hosts, and `names_to_lose` are DNS names that a new certificate may drop.
+    """
     spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
@@ -177,6 +189,7 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'unreachable'}"
+            # `refusal` is the code for why the host gave no facts.
             yield Reason(code=host.refusal, host=host.name, message=text)
 
 
@@ -189,14 +202,14 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[DiskInventory, tuple[Re
     excluded_hosts = frozenset(reason.host for reason in excluded)
     candidates = host_choice.eligible_hosts(usable, DaemonType.MON)
     identity = identify(usable, [host for host in candidates if host.name not in excluded_hosts])
-    stored = facts.identity.fsid if facts.identity else None
-    fsid = stored if isinstance(identity, Unknown) else identity.fsid
-    others = (
+    stored_fsid = facts.identity.fsid if facts.identity else None
+    fsid = stored_fsid if isinstance(identity, Unknown) else identity.fsid
+    unreachable = (
         reason for reason in unreachable_host_reasons(usable) if reason.host not in excluded_hosts
     )
     excluded = (*excluded, *cluster_hosts.duplicate_machine_reasons(facts))
     resolved_spec = host_names.resolve_in_spec(spec, usable)
-    return DiskInventory(spec=resolved_spec, facts=usable, fsid=fsid), (*excluded, *others)
+    return DiskInventory(spec=resolved_spec, facts=usable, fsid=fsid), (*excluded, *unreachable)
 
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:

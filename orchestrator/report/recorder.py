@@ -26,6 +26,9 @@ class Recorder:
     Recording starts with `begin()` and stops with `end()`. The commands `plan` and `status`
     record nothing. The argument `known` is a function that returns the cluster's latest
     facts, or None.
+
+    In the record, `runs` lists the playbook runs, and `fills` has the utilization of each OSD, with
+    its forecast if the run moves data.
     """
 
     def __init__(
@@ -68,7 +71,10 @@ class Recorder:
         self._view.on_step(plan, step)
 
     def on_progress(self, progress: Progress) -> None:
-        """Pass an event on to the console. A playbook's first event also saves the record."""
+        """Pass an event on to the console. A playbook's first event also saves the record.
+
+        `progress.run` identifies the playbook run that the event comes from.
+        """
         record = self._record
         if record and not (record.runs and record.runs[-1].run == progress.run):
             self._record_playbook_run(record, progress)

@@ -57,7 +57,7 @@ class Interruption:
     """Remembers that Ctrl-C or SIGTERM arrived, so that the run can stop cleanly."""
 
     event: threading.Event = field(default_factory=threading.Event)
-    number: int = 0
+    number: int = 0  # the number of the signal, or 0 if none has arrived
 
     def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGINT and SIGTERM inside a `with` block."""
@@ -104,7 +104,7 @@ class Workstation:
             return self._report_operations(self._update_orch_backend(result))
 
     def _report_operations(self, result: one_round.Result) -> one_round.Result:
-        """Tell Prometheus which operations are open, if the hosts have one."""
+        """Tell the hosts' Prometheus, if there is one, which operations are still under way."""
         if result.facts is None or self.interruption.event.is_set():
             return result
         notices = metrics_files.store_operations(self.cluster, result.facts, self.world)
@@ -119,6 +119,7 @@ class Workstation:
         ):
             return result
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        # `survey` decides for each disk whether it becomes an OSD.
         devices = device_report.drop_redundant_volumes(
             planning.survey(self.cluster.spec, facts)[0].devices
         )
@@ -126,11 +127,11 @@ class Workstation:
             objects, membership.members(facts), devices, timestamp(self.world.now())
         )
         outcome = self._run_on_admin_host(plan, "snapshot.yml", snapshot_records=records)
-        notes = (
+        failure_notices = (
             Reason(code="OrchOutdated", message=f"`ceph orch` was not told of this run: {why}")
             for why in outcome.failures
         )
-        return replace(result, plan=replace(plan, notices=(*plan.notices, *notes)))
+        return replace(result, plan=replace(plan, notices=(*plan.notices, *failure_notices)))
 
     def _tolerate_write_errors(self) -> None:
         """Let the run continue if the state files on the workstation cannot be written.
@@ -153,11 +154,11 @@ class Workstation:
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
-            _, wanted = one_round.compute_plan(self.cluster, self.world, facts, all_steps=True)
-        if not wanted.steps:
-            return planning.locks.block_if_locked(wanted, facts), gathering
-        notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)
-        return replace(wanted, notices=notices), gathering
+            _, plan = one_round.compute_plan(self.cluster, self.world, facts, all_steps=True)
+        if not plan.steps:
+            return planning.locks.block_if_locked(plan, facts), gathering
+        notices = (*planning.locks.foreign_lock_reasons(facts), *plan.notices)
+        return replace(plan, notices=notices), gathering
 
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
@@ -174,7 +175,7 @@ class Workstation:
             return self._apply_unlocked(step_variables, check=check)
 
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
-        """Store and remove requests that consist only of a name. Otherwise like `request`."""
+        """Store and remove requests that consist only of a name. No cluster lock is taken."""
         self.world.cache.facts.clear()
         new: dict[str, object] = {name: {} for name in stored}
         with self.interruption.catch_signals():
@@ -182,9 +183,9 @@ class Workstation:
                 plan, "request.yml", requests_stored=new, requests_removed=list(removed)
             )
 
-    def _run_on_admin_host(self, plan: Plan, playbook: str, **given: object) -> Outcome:
+    def _run_on_admin_host(self, plan: Plan, playbook: str, **extra_variables: object) -> Outcome:
         host = plan.admin_host or HostName("")
-        extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **given}
+        extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **extra_variables}
         run_variables = variables.Variables(
             playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra
         )
@@ -231,6 +232,8 @@ class Workstation:
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
+        # `survey` has the decision for each disk, and `aside` a message for each skipped host.
+        # `unmatched` reports the names in the manifest that match no host or device.
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)
@@ -241,16 +244,19 @@ class Workstation:
     ) -> tuple[Credentials, Outcome | None]:
         """Read the credentials of a child resource, such as a CephClient.
 
+        `describe_access` returns an `Access`: the resource's user, and in `asked` the variables for
+        the playbook that reads its secrets.
+
         Returns the credentials and the outcome of the last Ansible run.
         """
         with self.interruption.catch_signals():
             facts, outcome = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
-            _, wanted = one_round.compute_plan(self.cluster, self.world, facts)
-            host = wanted.admin_host
+            _, plan = one_round.compute_plan(self.cluster, self.world, facts)
+            host = plan.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
-                reasons = "; ".join(reason.message for reason in wanted.blocked)
+                reasons = "; ".join(reason.message for reason in plan.blocked)
                 problem = f"the cluster does not answer{reasons and ': '}{reasons}"
                 return Credentials(access=Access(problem=problem)), outcome
             objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
@@ -279,8 +285,8 @@ class Workstation:
             while True:
                 self.world.cache.facts.pop(self.cluster.key, None)
                 outcome = one_round.refresh_status(self.cluster.key, self.world)
-                late = time.monotonic() >= deadline or self.interruption.event.is_set()
-                if late or self.health() == "HEALTH_OK":
+                must_stop = time.monotonic() >= deadline or self.interruption.event.is_set()
+                if must_stop or self.health() == "HEALTH_OK":
                     return outcome
                 self.interruption.sleep(1.0)
 
@@ -319,7 +325,8 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
 ) -> Workstation:
     """Build the Workstation for one cluster.
 
-    If an earlier run was killed, its leftover processes are terminated first.
+    If an earlier run was killed, its leftover processes are terminated first. `head_start` is an
+    Ansible process that was launched early, to save time.
     """
     Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
     cluster = files.with_generation(home, manifest.cluster)
@@ -338,7 +345,9 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
     )
 
     def on_step(plan: Plan, step: Step) -> None:
-        if isinstance(step, MoveStep) or plan.upgrade:  # a pause then needs no fact gathering
+        # Remember the admin host, so that a command that pauses this work from another terminal
+        # can reach the mons without gathering facts.
+        if isinstance(step, MoveStep) or plan.upgrade:
             files.add_hints(home, cluster.key, mon_host=step.admin_host)
         recorder.on_step(plan, step)
 

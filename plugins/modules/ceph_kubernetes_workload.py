@@ -109,7 +109,11 @@ if TYPE_CHECKING:
 
 
 class Workloads:
-    """Writes and removes COSI drivers and NVMe-oF gateways. Each method yields its changes."""
+    """Writes and removes COSI drivers and NVMe-oF gateways. Each method yields its changes.
+
+    `workload["object"]` is the custom resource that owns the workload. `live` is an object as it is
+    in the API server, or None.
+    """
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check
@@ -117,7 +121,7 @@ class Workloads:
 
     def write(self, workload: Mapping[str, Any]) -> Iterator[str]:
         is_driver = workload["object"]["kind"] == kubernetes_cosi.KIND
-        wanted = self._driver(workload) if is_driver else self._gateway(workload)
+        wanted = self._driver_objects(workload) if is_driver else self._gateway_objects(workload)
         existing = [self._api.get(body["kind"], body["metadata"]["name"]) for body in wanted]
         for body, live in zip(wanted, existing):
             if live and not _belongs_to(live, workload):
@@ -127,6 +131,7 @@ class Workloads:
                 )
         for body, live in zip(wanted, existing):
             if body["kind"] == "Deployment":
+                # Store the settings in an annotation, so that later plans can show what changed.
                 kubernetes_cluster.describe(body, live, own=workload.get("described"))
             yield from self._ensure(body, live)
 
@@ -150,12 +155,14 @@ class Workloads:
         if live and _is_headless(live) != _is_headless(wanted) and not self._check:
             self._api.delete(kind, name)  # Kubernetes cannot change the address of a Service
         if not self._check:
+            # Raise an error if a running pod would be replaced by one that cannot start.
             next_pod.require_update(self._api, live, wanted)
+        # `keep` lists the fields of the spec that an update must leave as they are.
         keep = kubernetes_api.SERVICE_KEEPS if kind == "Service" else ("selector",)
-        if done := self._api.ensure(wanted, keep=keep, check=self._check):
-            yield f"{kind} {name} {done}"
+        if outcome := self._api.ensure(wanted, keep=keep, check=self._check):
+            yield f"{kind} {name} {outcome}"
 
-    def _driver(self, workload: Mapping[str, Any]) -> list[Object]:
+    def _driver_objects(self, workload: Mapping[str, Any]) -> list[Object]:
         needed = self._cluster.operator_namespace
         if self._cluster.namespace != needed:
             raise KubernetesError(
@@ -163,7 +170,7 @@ class Workloads:
             )
         return kubernetes_cosi.objects(self._cluster, workload)
 
-    def _gateway(self, workload: Mapping[str, Any]) -> list[Object]:
+    def _gateway_objects(self, workload: Mapping[str, Any]) -> list[Object]:
         identity, __ = kubernetes_client_conf.load_and_write_conf(self._api)
         settings = workload["settings"]
         if (name := settings.get("config_map")) and not self._api.get("ConfigMap", name):
@@ -210,6 +217,7 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     for given in parameters["workloads"]:
         workload = {
             **given,
+            # `record` is a config hash; `descriptions` maps it to the settings that were hashed.
             "described": parameters.get("descriptions", {}).get(given.get("record")),
         }
         try:

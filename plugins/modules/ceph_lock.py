@@ -1,6 +1,6 @@
 """Makes sure that only one orchestrator at a time works on a cluster.
 
-A claim (`LockAttempt`) is the entry of one run that holds or requests the lock. `mine` is our own.
+A claim (`LockAttempt`) says that one run holds or requests the lock. `mine` is our own claim.
 """
 
 from __future__ import annotations
@@ -89,53 +89,52 @@ if TYPE_CHECKING:
 
 
 class Locks:
-    """The cluster lock: a file on this host, and optionally an entry in the config-key store."""
+    """The cluster lock: a file on this host, and optionally claims in Ceph's config-key store."""
 
     def __init__(self, own_claim: LockAttempt, store: lock_attempts.Store | None) -> None:
         self._host_store = locks.HostStore(locks.FILE)
-        self._store = store
+        self._ceph_store = store
         self.mine = own_claim
 
     def observe(self) -> dict[str, LockAttempt]:
-        """Return the lock entries from this host and from the config-key store, by id.
-
-        Each entry belongs to an orchestrator run that has acquired or requested the lock.
-        """
-        host_lock = self._host_store.claim()  # reads the file
-        stored = self._store.claims() if self._store else {}
-        return {**stored, **({host_lock.id: host_lock} if host_lock else {})}
+        """Return the claims from this host's file and from the config-key store, by id."""
+        host_claim = self._host_store.claim()  # reads the file
+        stored = self._ceph_store.claims() if self._ceph_store else {}
+        return {**stored, **({host_claim.id: host_claim} if host_claim else {})}
 
     def take(self) -> LockAttempt | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
         Return None on success. If another orchestrator run holds or requests one of the two locks,
-        return its lock entry. We then hold neither lock.
+        return its claim. We then hold neither lock.
         """
         with self._host_store.alone():  # no other process may use the lock file meanwhile
-            host_lock = self._host_store.claim()
-            holder = lock_attempts.find_competing_claim(
-                [host_lock] if host_lock else [], self.mine.id, time.time()
+            host_claim = self._host_store.claim()
+            competitor = lock_attempts.find_competing_claim(
+                [host_claim] if host_claim else [], self.mine.id, time.time()
             )
-            if holder:
-                return holder
+            if competitor:
+                return competitor
             self._host_store.put(replace(self.mine, expires=time.time() + self.mine.seconds))
-        if self._store:
-            holder = lock_attempts.acquire_lock(self._store, self.mine, time.time, time.sleep)
-        if holder:
+        if self._ceph_store:
+            competitor = lock_attempts.acquire_lock(
+                self._ceph_store, self.mine, time.time, time.sleep
+            )
+        if competitor:
             self._release_host_lock()
-        return holder
+        return competitor
 
     def release(self) -> None:
         self._release_host_lock()
-        if self._store:
-            self._store.remove(self.mine.id)
+        if self._ceph_store:
+            self._ceph_store.remove(self.mine.id)
 
     def _release_host_lock(self) -> None:
         if self._host_store.claim() is None:
             return
         with self._host_store.alone():
-            host_lock = self._host_store.claim()
-            if host_lock and host_lock.id == self.mine.id:
+            host_claim = self._host_store.claim()
+            if host_claim and host_claim.id == self.mine.id:
                 self._host_store.remove()
 
 
@@ -152,8 +151,8 @@ def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]
     mine = lock_attempts.LockAttempt(
         parameters["owner"], parameters["id"], parameters["seconds"], 0.0
     )
-    optional = check or parameters["state"] == "absent"
-    if not parameters["in_cluster"] or (optional and cluster.lacks_connection_files()):
+    may_skip_ceph = check or parameters["state"] == "absent"
+    if not parameters["in_cluster"] or (may_skip_ceph and cluster.lacks_connection_files()):
         yield Locks(mine, None)
         return
     with cluster.connect(parameters) as client:
@@ -179,29 +178,29 @@ def difference(
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted, now = module.params["state"], time.time()
+    state, now = module.params["state"], time.time()
     with open_locks(module.params, check=module.check_mode) as cluster_lock:
-        entries, mine = cluster_lock.observe(), cluster_lock.mine
-        diff = difference(entries, mine, wanted, now)
-        has_own_claim = mine.id in entries
-        holder = None
-        if wanted == "present":
-            holder = lock_attempts.find_competing_claim(entries.values(), mine.id, now)
+        claims, mine = cluster_lock.observe(), cluster_lock.mine
+        diff = difference(claims, mine, state, now)
+        has_own_claim = mine.id in claims
+        competitor = None
+        if state == "present":
+            competitor = lock_attempts.find_competing_claim(claims.values(), mine.id, now)
             may_take = has_own_claim or not module.params["renew"]  # `renew` only extends a lock
-            if may_take and not _has_acquired_lock(holder) and not module.check_mode:
-                holder = cluster_lock.take()
+            if may_take and not _has_acquired_lock(competitor) and not module.check_mode:
+                competitor = cluster_lock.take()
         elif has_own_claim and not module.check_mode:
             cluster_lock.release()
     return {
-        "changed": diff["before"] != diff["after"] and not holder,
-        "holder": lock_attempts.describe_claim(holder, now) if holder else None,
+        "changed": diff["before"] != diff["after"] and not competitor,
+        "holder": lock_attempts.describe_claim(competitor, now) if competitor else None,
         "diff": diff,
     }
 
 
-def _has_acquired_lock(holder: LockAttempt | None) -> bool:
-    """Return whether `holder` already holds the lock. A request for the lock is not enough."""
-    return holder is not None and holder.held
+def _has_acquired_lock(competitor: LockAttempt | None) -> bool:
+    """Return whether the competitor already holds the lock. A request for it is not enough."""
+    return competitor is not None and competitor.held
 
 
 def main() -> None:

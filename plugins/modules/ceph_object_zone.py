@@ -251,30 +251,35 @@ class _Task:
     """Applies the task's realms, zone groups and zones.
 
     If one entry fails, its error is saved and the other entries are still applied.
+
+    - `records`: our config-key entries, which tell which of these we have created or adopted
+    - `pools`: the names of the existing pools
+    - `done`: the log of the changes
+    - `missing`: the zones that are not part of their realm after a failure
     """
 
-    def __init__(self, given: Entry, records: SiteEntries, pools: Collection[str]) -> None:
-        self._given, self._records, self._pools = given, records, pools
+    def __init__(self, parameters: Entry, records: SiteEntries, pools: Collection[str]) -> None:
+        self._parameters, self._records, self._pools = parameters, records, pools
         self.done: list[str] = []
         self.failures: list[Failure] = []
         self.missing: list[str] = []
 
     def create(self) -> None:
-        for realm in self._given["realms"]:
-            with self._attempt(realm["name"]) as admin:
+        for realm in self._parameters["realms"]:
+            with self._admin_catching_errors(realm["name"]) as admin:
                 realms.ensure_realm(admin, self._records, realm, self._keys(realm))
-        for zonegroup in self._given["zonegroups"]:
-            with self._attempt(zonegroup["realm"], zonegroup["name"]) as admin:
+        for zonegroup in self._parameters["zonegroups"]:
+            with self._admin_catching_errors(zonegroup["realm"], zonegroup["name"]) as admin:
                 realms.ensure_group(admin, self._records, zonegroup)
-        for zone in self._given["zones"]:
+        for zone in self._parameters["zones"]:
             self._create_zone(zone)
 
     def _create_zone(self, zone: Entry) -> None:
         """Create or update a zone. If that fails and the zone is unusable, add it to `missing`."""
         failure_count, joined = len(self.failures), False
-        with self._attempt(zone["realm"], zone["zonegroup"], zone["name"]) as admin:
+        with self._admin_catching_errors(zone["realm"], zone["zonegroup"], zone["name"]) as admin:
             absent = [name for name in zone["pools"] if name not in self._pools]
-            if absent and not admin.check:
+            if absent and not admin.check:  # in check mode, the pools may not be created yet
                 raise HostError(f"the pools {', '.join(absent)} are not there")
             zones.ensure_zone(admin, self._records, zone, self._keys(zone))
         if len(self.failures) == failure_count:
@@ -287,11 +292,14 @@ class _Task:
     def remove(self) -> None:
         """Remove the zones first, then the zone groups, and then the realms."""
         entries = sorted(
-            self._given["removed"], key=lambda entry: (not entry["zone"], not entry["zonegroup"])
+            self._parameters["removed"],
+            key=lambda entry: (not entry["zone"], not entry["zonegroup"]),
         )
         removed_zones: list[str] = []
         for removed in entries:
-            with self._attempt(removed["realm"], removed["zonegroup"], removed["zone"]) as admin:
+            with self._admin_catching_errors(
+                removed["realm"], removed["zonegroup"], removed["zone"]
+            ) as admin:
                 if admin.zone:
                     removal.remove_zone(admin, self._records, removed)
                     removed_zones.append(admin.zone)
@@ -301,7 +309,9 @@ class _Task:
                     removal.remove_realm(admin, self._records, removed_zones)
 
     @contextmanager
-    def _attempt(self, realm: str, zonegroup: str = "", zone: str = "") -> Iterator[Admin]:
+    def _admin_catching_errors(
+        self, realm: str, zonegroup: str = "", zone: str = ""
+    ) -> Iterator[Admin]:
         """Yield a runner of radosgw-admin for these names, and save an error in `failures`."""
         try:
             yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
@@ -315,9 +325,10 @@ class _Task:
             self.failures.append(Failure(subject, error))
 
     def _keys(self, entry: Entry) -> Keys | None:
+        """Return the S3 keys from the Secret that `keys_from` names, or None if it names none."""
         if not entry["keys_from"]:
             return None
-        secret_data = self._given["secrets"].get(entry["keys_from"]) or {}
+        secret_data = self._parameters["secrets"].get(entry["keys_from"]) or {}
         access, secret = (
             str(secret_data.get(key) or "").strip() for key in ("access-key", "secret-key")
         )
@@ -327,37 +338,37 @@ class _Task:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
+    parameters = module.params
     if module.check_mode and cluster.lacks_connection_files():
-        return _without_root(module)
-    with cluster.connect(given) as client:
+        return _result_without_root_pool(module)
+    with cluster.connect(parameters) as client:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
-        root = pools.get(RGW_ROOT_POOL)
-        if root is None:
-            return _without_root(module)
-        task = _Task(given, SiteEntries(client, root, check=module.check_mode), pools)
+        root_pool_id = pools.get(RGW_ROOT_POOL)
+        if root_pool_id is None:
+            return _result_without_root_pool(module)
+        task = _Task(parameters, SiteEntries(client, root_pool_id, check=module.check_mode), pools)
         task.create()
         task.remove()
     return commands.result_or_fail(module, task.done, task.failures, missing=task.missing)
 
 
-def _without_root(module: AnsibleModule) -> dict[str, Any]:
+def _result_without_root_pool(module: AnsibleModule) -> dict[str, Any]:
     """Return the module's result for a cluster that does not have the pool `.rgw.root`.
 
     Without this pool, no realm, zone group or zone exists. `radosgw-admin` is not run,
     because it would create the pool with its own settings.
     """
     nouns = ("realm", "zonegroup", "zone")
-    new = [
+    creations = [
         f"{entry['name']}: {noun} create" for noun in nouns for entry in module.params[f"{noun}s"]
     ]
-    if new and not module.check_mode:
+    if creations and not module.check_mode:
         missing = [zone["name"] for zone in module.params["zones"]]
         failure = Failure(f"pool {RGW_ROOT_POOL}", "it is not there")
         return commands.result_or_fail(module, [], [failure], missing=missing)
-    return commands.result(new)
+    return commands.result(creations)
 
 
 def main() -> None:

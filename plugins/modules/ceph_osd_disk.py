@@ -102,7 +102,10 @@ _ZAP_SECONDS = 24 * 3600.0
 
 
 class WipeResult(NamedTuple):
-    """The result of wiping one device or OSD. The field `reason` explains a refusal."""
+    """The result of wiping one device or OSD. The field `reason` explains a refusal.
+
+    `path` is the path of the device, or the uuid of an OSD on logical volumes.
+    """
 
     path: str
     changed: bool = False
@@ -110,6 +113,10 @@ class WipeResult(NamedTuple):
 
 
 def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.WipeDecision]:
+    """Decide for each device whether to wipe it (`clear`), or why not (`refusal`).
+
+    A decision with neither means that the device is blank already.
+    """
     seen = blank.inspect_devices(devices)
     return [sanitize.decide_wipe(seen[path], owner) for path in dict.fromkeys(devices)]
 
@@ -132,7 +139,7 @@ def decide_lvm_removals(
     """Decide which of the OSDs on logical volumes may be removed.
 
     The LVM tags of an OSD must contain this cluster's fsid. A missing OSD counts as already
-    removed.
+    removed. Nothing is removed yet: in the results, `changed` marks the OSDs to remove.
     """
     by_uuid = {osd.uuid: osd for osd in lvm_osds}
     outcomes = []
@@ -189,8 +196,9 @@ def _zap_lvm_osd(
     The command gets the OSD's uuid, because two clusters may use the same OSD id. An encrypted
     OSD loses its keys, so its content can no longer be read.
 
-    With the uuid, ceph-volume also deletes each partition that the tags name. So if partitions
-    are `protected`, it gets the paths of the other devices.
+    With the uuid, ceph-volume also deletes each partition that the LVM tags name. `protected` has
+    the DB and WAL partitions that must be left alone. If there are any, the command gets the paths
+    of the OSD's other devices instead of the uuid.
     """
     paths = [path for path in (osd.wal, osd.db, osd.path) if path and path not in protected]
     targets = paths if protected else ["--osd-fsid", osd.uuid]
@@ -199,8 +207,9 @@ def _zap_lvm_osd(
         _raise_if_running(osd)
         if wipe_options.method == sanitize.COMPLETE and blank.inspect_device(osd.path).label:
             sanitize.clear(osd.path, sanitize.Owner(osd.fsid), wipe_options)
-        groups = [Path(path).parent.name for path in (osd.path, osd.db, osd.wal) if path]
-        with prepare_volumes.blanking_freed_disks(groups):
+        volume_groups = [Path(path).parent.name for path in (osd.path, osd.db, osd.wal) if path]
+        # LVM leaves metadata on the disks of a removed volume group. Wipe that afterwards.
+        with prepare_volumes.blanking_freed_disks(volume_groups):
             program.run(command, _ZAP_SECONDS)
     except HostError as error:
         return WipeResult(osd.uuid, reason=str(error))
@@ -226,30 +235,34 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     owner = owner_of(given["fsid"])
     decisions = observe(owner, given["devices"])
     lvm_osds = _list_lvm_osds(module) if given["osds"] else []
-    volumes = decide_lvm_removals(given["osds"], given["fsid"], lvm_osds)
-    uuids_to_zap = {volume.path for volume in volumes if volume.changed}  # `path` is the uuid here
+    lvm_results = decide_lvm_removals(given["osds"], given["fsid"], lvm_osds)
+    uuids_to_zap = {volume.path for volume in lvm_results if volume.changed}
     protected_by_osd = {
         osd: _partition_blockers(osd) for osd in lvm_osds if osd.uuid in uuids_to_zap
     }
     if module.check_mode:
-        done = [WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
+        results = [
+            WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions
+        ] + lvm_results
     else:
         wipe_options = sanitize.WipeOptions(
             given["method"], given["data_source"], given["iteration"]
         )
-        done = apply(decisions, owner, wipe_options) + [
-            volume for volume in volumes if not volume.changed
+        results = apply(decisions, owner, wipe_options) + [
+            volume for volume in lvm_results if not volume.changed
         ]
         for osd, protected in protected_by_osd.items():
-            done.append(_zap_lvm_osd(osd, wipe_options, protected))
+            results.append(_zap_lvm_osd(osd, wipe_options, protected))
         _rescan_devices([disk.device for disk in decisions if disk.clear])
     for protected in protected_by_osd.values():
-        done += [WipeResult(path, reason=why) for path, why in protected.items()]
+        results += [WipeResult(path, reason=why) for path, why in protected.items()]
     return {
-        "changed": any(outcome.changed for outcome in done),
-        "cleared": [outcome.path for outcome in done if outcome.changed],
+        "changed": any(outcome.changed for outcome in results),
+        "cleared": [outcome.path for outcome in results if outcome.changed],
         "refused": [
-            {"path": outcome.path, "reason": outcome.reason} for outcome in done if outcome.reason
+            {"path": outcome.path, "reason": outcome.reason}
+            for outcome in results
+            if outcome.reason
         ],
     }
 

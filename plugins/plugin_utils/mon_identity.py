@@ -20,7 +20,11 @@ def mon_identity(
 ) -> dict[str, Any]:
     """Return the fsid and keys to use, and the problems that must stop the role.
 
-    A value comes from the hosts or from the user (`given`). If neither has it, use the value that
+    `answers` has a report for each host that was asked; one without the key `mons` counts as no
+    answer. A report's `formed` says that a mon there has been in a quorum. `mons` are the wanted
+    mons. `new` says whether to create a new cluster; with None, the reports decide.
+
+    A value comes from the user (`given`) or from the hosts. If neither has it, use the value that
     the first host has generated (its `offer`).
 
     A cluster is new if none of its mons was ever in quorum. `despite` lists the fsids of other

@@ -86,7 +86,7 @@ On a bare host, the Ceph packages create these directories.
 """
 
 
-_DATA = "rook-data"
+_DATA = "rook-data"  # the name of the volume for the node's dataDirHostPath
 
 Object = dict[str, Any]
 
@@ -150,7 +150,11 @@ def _needs_privileges(cluster: Mapping[str, Any]) -> bool:
 def _pod(
     metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose, *, privileged: bool
 ) -> Object:
-    """Build the Job's pod spec. `privileged` only affects the init container."""
+    """Build the Job's pod spec. `privileged` only affects the init container.
+
+    `metadata` and `spec` are those of the CephCluster. `mon_folders.PLACE` is the path in the
+    containers at which the node's dataDirHostPath is mounted.
+    """
     host_data_dir = data_dir(spec)
     cluster_dir = f"{host_data_dir}/{metadata['namespace']}"
     network = spec.get("network") or {}

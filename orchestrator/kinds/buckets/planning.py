@@ -5,6 +5,9 @@ got access to an existing bucket. The binding is saved in the mons' config-key s
 has our entries there, or is None if they could not be read. A `Delivery` is the plan for giving
 applications the bucket's address and keys. `about(key, ...)` attributes changes or reasons to the
 resource with that key. A `dangling` reason is about a reference to something that does not exist.
+
+`platform.stores_objects` is true in Kubernetes, whose API server stores the claims. It has nothing
+to do with S3 objects.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -132,7 +135,10 @@ def file_variables(
 
 
 def _plan_claim(
-    claim: Claim, stores_by_name: Mapping[str, Store], usable: Mapping[str, Usability], facts: Facts
+    claim: Claim,
+    stores_by_name: Mapping[str, Store],
+    usability: Mapping[str, Usability],
+    facts: Facts,
 ) -> _ClaimPlan:
     before, storage_class = bindings.existing(claim, facts), claim.context.storage_class
     if before is None and storage_class is None:
@@ -146,7 +152,7 @@ def _plan_claim(
     claim_plan = _compare(claim, _updated(claim, binding, store, facts), before, facts)
     if not claim_plan.entry:  # nothing is to be done in the store, so its state does not matter
         return claim_plan
-    blockers = tuple(_store_blockers(claim, binding.store, store, usable, facts))
+    blockers = tuple(_store_blockers(claim, binding.store, store, usability, facts))
     return _ClaimPlan(claim=claim, blocked=blockers) if blockers else claim_plan
 
 
@@ -156,8 +162,8 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     In Kubernetes, the policy comes from the claim's ObjectBucket. Outside Kubernetes there is
     no ObjectBucket, so the policy comes from the StorageClass.
     """
-    present, storage_class = (binding.host, binding.port), claim.context.storage_class
-    host, port = endpoints.choose(store, present, facts) if store else present
+    current_endpoint, storage_class = (binding.host, binding.port), claim.context.storage_class
+    host, port = endpoints.choose(store, current_endpoint, facts) if store else current_endpoint
     retain = (
         binding.retain
         if facts.platform.stores_objects
@@ -192,6 +198,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
     )
     if not (changes or delivered.objects or any(delivered.files.values())):
         return _ClaimPlan(claim=claim, delivered=delivered)
+    # The binding of a deleted claim whose bucket of this name was kept, or None.
     retained = bindings.retained(claim, binding.store, binding.bucket, facts)
     entry = {
         **module_input(claim, binding),
@@ -219,6 +226,11 @@ def _changes(
     changed_keys: list[str],
     drifted: drift.Drift,
 ) -> Iterator[Change]:
+    """Yield the change that creates or updates the claim's bucket and user, if one is needed.
+
+    `changed_keys` are keys of `additionalConfig`. `lasting.effects` describes their permanent
+    effects, such as "object lock can never be turned off".
+    """
     subject, bucket = names.subject(claim), f"bucket {binding.bucket} in {binding.store}"
     if before is None or not before.ready:
         reason = (
@@ -265,6 +277,11 @@ def _is_object_bucket_deleted(claim: Claim) -> bool:
 
 
 def _validation_errors(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
+    """Yield errors for name conflicts, for edits of immutable fields, and for others' buckets.
+
+    `context.taken` lists the kinds, such as Secret, for which the name that the claim needs is used
+    by an object that does not belong to the claim.
+    """
     context = context_of(claim)
     yield from (_name_is_taken(claim, kind) for kind in context.taken)
     if before:
@@ -305,11 +322,11 @@ def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
     if spec.storage_class_name != before.storage_class:
         yield "storageClassName", before.storage_class
     elif storage_class and not claim.uid:  # a StorageClass is editable only in a manifest file
-        granted = before.bucket if before.granted else ""
+        original_class_bucket = before.bucket if before.granted else ""
         if storage_class.store != before.store:
             yield f"objectStoreName of StorageClass {storage_class.name}", before.store
-        if storage_class.bucket != granted:
-            yield f"bucketName of StorageClass {storage_class.name}", granted
+        if storage_class.bucket != original_class_bucket:
+            yield f"bucketName of StorageClass {storage_class.name}", original_class_bucket
     if not before.granted and spec.bucket_name not in {"", before.bucket}:
         yield "bucketName", before.bucket
     owner = "" if before.own_user else before.user
@@ -318,18 +335,25 @@ def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
 
 
 def _store_blockers(
-    claim: Claim, name: str, store: Store | None, usable: Mapping[str, Usability], facts: Facts
+    claim: Claim,
+    store_name: str,
+    store: Store | None,
+    usability: Mapping[str, Usability],
+    facts: Facts,
 ) -> Iterator[Reason]:
+    """Yield why the claim's store cannot be used now. `Usability.COMING` means that it will be."""
     if store is None:
-        text = f"no valid CephObjectStore describes its object store {name}"
+        text = f"no valid CephObjectStore describes its object store {store_name}"
         yield replace(_impossible(claim, text), dangling=True)
     elif foreign_gateways.is_realm_unknown(store, facts):
-        text = f"no adopted RGW of the zone {name} is found: bring the RGW's host back"
+        text = f"no adopted RGW of the zone {store_name} is found: bring the RGW's host back"
         yield _impossible(claim, text)
-    elif usable[name] is not Usability.USABLE:
+    elif usability[store_name] is not Usability.USABLE:
         text = stores.waiting_text(names.subject(claim), store, facts)
         yield Reason(
-            code="BucketClaimWaits", message=text, transient=usable[name] is Usability.COMING
+            code="BucketClaimWaits",
+            message=text,
+            transient=usability[store_name] is Usability.COMING,
         )
     else:
         placement, storage_class = (

@@ -10,6 +10,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Change, Reason
 
 Placed = tuple[Host, Daemon]
+"""An existing daemon with the host that it is on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,7 +20,8 @@ class DaemonSet:
     - `owner`: the resource, for messages, such as "object store s3"
     - `ids`: the wanted ids; empty if any `count` daemons will do
     - `present`: the daemons of the set that exist
-    - `describe`: returns a daemon as input for its role, with its config hash in `record`
+    - `describe`: takes a daemon's id, and returns the input for the Ansible role that sets it up.
+      The key `record` of that input has the hash of the daemon's configuration.
     - `reason`: what the plan says about a new daemon
     - `last`: the ids of daemons that restart after the others
     - `blocker`: returns why Ceph's maps do not show a daemon as working, or ""
@@ -38,7 +40,7 @@ class DaemonSet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DaemonChange:
-    """A change to one daemon. Its role runs on `host`, and gets `entry`."""
+    """A change to one daemon. The daemon's Ansible role runs on `host`, with `entry` as input."""
 
     change: Change
     host: HostName
@@ -77,19 +79,24 @@ class SetPlan:
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        return tuple(work.change for work in (*self.work, *self.surplus))
+        return tuple(daemon_change.change for daemon_change in (*self.work, *self.surplus))
 
 
 def host_variables(**lists: Iterable[DaemonChange]) -> dict[HostName, dict[str, Any]]:
     """Return the role variables of each host. Each keyword is the name of a variable."""
     variables: dict[HostName, dict[str, Any]] = {}
-    for name, listed in lists.items():
-        for work in listed:
-            variables.setdefault(work.host, {}).setdefault(name, []).append(dict(work.entry))
+    for variable, daemon_changes in lists.items():
+        for daemon_change in daemon_changes:
+            variables.setdefault(daemon_change.host, {}).setdefault(variable, []).append(
+                dict(daemon_change.entry)
+            )
     return variables
 
 
 @derived
 def by_resource(kind: DaemonType, separator: str, facts: Facts) -> Mapping[str, Sequence[Placed]]:
-    """Group the daemons of a type by their id without its last part: `files` for `files-a`."""
+    """Group the daemons of a type by their id without its last part: `files` for `files-a`.
+
+    `@derived` caches the result for as long as `facts` exists.
+    """
     return grouped(facts.daemons(kind), lambda placed: placed[1].id.rpartition(separator)[0])

@@ -1,4 +1,8 @@
-"""Lists the fields of a CephNFS that have an effect. Setting any other field causes a warning."""
+"""Lists the fields of a CephNFS that have an effect. Setting any other field causes a warning.
+
+The fields of `everywhere` work on hosts and in Kubernetes, those of `in_pods` only in Kubernetes.
+The values in `given` cause no warning, because they ask for what we do anyway.
+"""
 
 from orchestrator.model.manifest.support import FieldEffects
 

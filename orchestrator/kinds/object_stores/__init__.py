@@ -1,4 +1,16 @@
-"""Registers the resource kinds for object stores, their users and their accounts."""
+"""Registers the resource kinds for object stores, their users and their accounts.
+
+`Kind` describes all of its arguments. These are the less obvious ones:
+
+- `opened`: the paths in the spec where the API server keeps unknown fields
+- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
+- `effects`: the fields that have an effect; setting any other field causes a warning
+- `first_status`: default status fields; `reported` returns the status fields of this kind
+- `made`: lists the resources that we created; `called` returns a resource's name in Ceph
+- `needed_by`: the dependent kinds, each with its reference field, which `refers_to` reads
+- `context`: reads data for the planner from other resources
+- `access`: returns the connection details for `orchestrator credentials`
+"""
 
 from typing import Any
 

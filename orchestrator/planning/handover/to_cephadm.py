@@ -31,12 +31,19 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     """Propose the step that hands the cluster to cephadm, or report why that must wait.
 
     If we took the cluster from cephadm, `requests.cephadm` has its daemons of that time.
+    `requests.adoption` describes the cluster as it was when we adopted it; `as_found.build_record`
+    describes it in the same way now, and `as_found.CRASH` is the crash collector's Ceph user.
+
+    In `host.containers`, `services` maps each container to its service, `made_here` lists the
+    containers that have our start script, and `in_use` says that new daemons run in containers.
     """
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
         return NOTHING
-    if refused := [Reason(code="ReleaseWaits", message=text) for text in _blockers(facts, cluster)]:
-        return Proposal(blocked=tuple(refused))
+    if blockers := [
+        Reason(code="ReleaseWaits", message=text) for text in _blockers(facts, cluster)
+    ]:
+        return Proposal(blocked=tuple(blockers))
     hosts = [
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
     ]
@@ -49,7 +56,7 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     keeps_crash_user = runs_our_crash_collector or adoption.had_crash_user
     variables = {
         "cephadm_task": "hand_back",
-        "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
+        "cephadm_hosts": {host.hostname: _cephadm_host(host) for host in hosts},
         "cephadm_daemons": daemons,
         "cephadm_changed_services": {
             name: _rgw_spec_settings(name, hosts, cluster) for name in changed
@@ -76,7 +83,7 @@ def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
         daemon.name
         for host in hosts
         for daemon in host.daemons
-        if daemon.running and not daemon.unit
+        if daemon.running and not daemon.unit  # `unit` is set only for a container
     ]:
         yield (
             f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
@@ -117,7 +124,7 @@ def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
             yield name, service
 
 
-def _host(host: Host) -> dict[str, Any]:
+def _cephadm_host(host: Host) -> dict[str, Any]:
     labels = [name for name, value in host.labels.items() if value == "true"]
     if host.admin_keyring:
         labels.append("_admin")
@@ -172,9 +179,13 @@ def _rgw_spec_settings(service: str, hosts: list[Host], cluster: Cluster) -> dic
 def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterator[Change]:
     why = "it acts once it sees every daemon; a pause from before needs `ceph orch resume`"
     yield Change(action=Action.ENABLE, subject=from_cephadm.MODULE, reason=why)
-    present = {service for services in daemons.values() for service in services.values()}
-    for name in sorted({*changed, *(service for service in present if service.startswith("osd"))}):
-        if name in present:
+    services_with_daemons = {
+        service for services in daemons.values() for service in services.values()
+    }
+    for name in sorted(
+        {*changed, *(service for service in services_with_daemons if service.startswith("osd"))}
+    ):
+        if name in services_with_daemons:
             action = Action.SET
             why = (
                 f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "

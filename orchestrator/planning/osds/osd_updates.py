@@ -5,6 +5,9 @@ Such an update makes Ceph move data. So, as in Rook, the user must turn it on:
 - `storage.allowOsdCrushWeightUpdate` allows a higher weight after a device has grown.
 
 New OSDs need neither field. `initialWeight` applies only to new OSDs.
+
+The `moves` of a change are its edits of the CRUSH map, from which the forecast works out where data
+would go. Their key `edits.OF_OSDS` labels them as changes to the weights and classes of OSDs.
 """
 
 from collections.abc import Iterable, Iterator
@@ -30,7 +33,7 @@ given that id to another OSD.
 """
 
 
-DIGITS = 6
+DIGITS = 6  # the decimal places of a CRUSH weight
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +78,7 @@ class Updates:
         facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
         if not (facts.cluster and allowed) or decommissioning.are_requests_unknown(facts):
             return ()
+        # A request is a stored wish to remove or replace an OSD. The goal KEEP cancels it.
         requests = (request for request in decommissioning.osd_requests(facts) if not request.done)
         leaving = {request.id for request in requests if request.goal is not OsdGoal.KEEP}
         return tuple(osd for osd in facts.cluster.grown_osds if osd.id not in leaving)
@@ -139,8 +143,8 @@ class Updates:
 
         OSDs for which the manifest sets no class are skipped.
         """
-        for name, decisions in self.context.disk_inventory.decisions.items():
-            uuids = _uuids(self.context.view.hosts[name])
+        for host_name, decisions in self.context.disk_inventory.decisions.items():
+            uuids = _uuids(self.context.view.hosts[host_name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
         for group in pvc_groups.find(self.context):
             yield from _class_on_claim(group, self._osds_in_crush_map)
@@ -148,13 +152,17 @@ class Updates:
     @cached_property
     def _osds_in_crush_map(self) -> dict[OsdId, Osd]:
         """The OSDs in the CRUSH map by id. Empty while Ceph does not answer."""
-        known = self.context.known_osds or {}
-        return {number: osd for number, osd in known.items() if osd.host}
+        osds_in_ceph = self.context.known_osds or {}
+        return {number: osd for number, osd in osds_in_ceph.items() if osd.host}
 
 
 def _classes_on_host(
     decisions: Iterable[Decision], osds_by_id: dict[OsdId, Osd], uuids: set[str]
 ) -> Iterator[Class]:
+    """Yield the classes of the OSDs on a host's disks. `uuids` are those of the host's OSDs.
+
+    A `Decision` is the check result for one disk, with the class that the manifest gives that disk.
+    """
     for decision in decisions:
         if decision.code not in CERTAIN or not decision.device_class:
             continue

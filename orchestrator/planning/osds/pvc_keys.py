@@ -1,7 +1,9 @@
 """Decides which encrypted OSDs on PersistentVolumeClaims get a CronJob for key rotation.
 
-A `Group` is the set of PVCs of one OSD. The `record` of a CronJob is the hash of the settings that
-it was created with.
+A `Group` is the set of PVCs of one OSD, and `group.wanted` is their device set in the manifest.
+`group.claims[DATA].rotation` is the OSD's CronJob, or None. The `record` of a CronJob is the hash
+of the settings that it was created with. `osd.key_store` says where the encryption key is; it is
+set only if this orchestrator encrypted the OSD.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,11 +25,11 @@ WEEKLY = "@weekly"
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
-    deployed = {osd.osd_uuid for _, osd in context.view.daemons(DaemonType.OSD)}
+    deployed_uuids = {osd.osd_uuid for _, osd in context.view.daemons(DaemonType.OSD)}
     work = (
         changes
         for group, osd in _encrypted(groups)
-        for changes in _cron_job_changes(context, group, osd, deployed=osd.uuid in deployed)
+        for changes in _cron_job_changes(context, group, osd, deployed=osd.uuid in deployed_uuids)
     )
     yield from pvc_tasks.step(Phase.OSDS, work, context.fsid, context.admin_host)
 
@@ -39,7 +41,10 @@ def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
 def _cron_job_changes(
     context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
 ) -> Iterator[pvc_tasks.ClaimChanges]:
-    """Yield the change that creates, updates or removes the OSD's CronJob, if one is needed."""
+    """Yield the change that creates, updates or removes the OSD's CronJob, if one is needed.
+
+    The CronJob is created or updated only if the OSD has a Deployment (`deployed`).
+    """
     cron_job = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
         if cron_job:
@@ -75,8 +80,13 @@ def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[s
         "schedule": spec.security.key_rotation.schedule.strip() or WEEKLY,
         "tolerations": settings.get("scheduling", {}).get("tolerations", []),
     }
-    maps = (spec.labels, spec.annotations)
-    metadata = [by_component.get(key) for by_component in maps for key in ("all", "keyrotation")]
+    labels_and_annotations = (spec.labels, spec.annotations)
+    metadata = [
+        by_component.get(key)
+        for by_component in labels_and_annotations
+        for key in ("all", "keyrotation")
+    ]
+    # These settings are not in the request, but the CronJob must be updated if they change.
     shared = [spec.ceph_version.image, spec.priority_class_names, metadata]
     return {**request, "record": config_hash(shared=shared, **request)}
 

@@ -33,7 +33,10 @@ def image_tag(spec: CephClusterSpec) -> Tag:
 
 
 def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
-    """Return the image that the manifest's tag referred to when first pulled. Tags can move."""
+    """Return the image that the manifest's tag referred to when first pulled. Tags can move.
+
+    Images that hosts use (`image`) go before those that are only `pulled`, and mon hosts go first.
+    """
     hosts = sorted(facts.hosts.values(), key=lambda host: not host.daemons_of(DaemonType.MON))
     containers = [host.containers for host in hosts if host.runtime.has_containers]
     images = (
@@ -65,7 +68,8 @@ def is_managed(host: Host) -> bool:
     """Return whether we may change the version of the host's packages."""
     if host.runtime.has_containers:
         return True
-    if host.package_policy is Policy.UNSET:
+    if host.package_policy is Policy.UNSET:  # the inventory does not set `ceph_packages`
+        # Either we have installed packages here before, or the host has used containers so far.
         return host.packages.ours or host.containers.in_use
     return host.package_policy is Policy.MANAGED
 
@@ -74,11 +78,14 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     """Choose a Ceph version from the hosts' package repositories, or None if none fits.
 
     The version must match the tag `asked`, such as `v20`. We prefer the version that is available
-    on the largest number of hosts. In a tie, take the newest that is not above our default release.
+    on the largest number of hosts. In a tie, take the newest that is not above our default release,
+    or else the newest that we support.
     """
-    answers = (host.packages.offers for host in hosts if host.packages.offers)
+    offers_of_hosts = (host.packages.offers for host in hosts if host.packages.offers)
     offered = [
-        version for offers in answers for version in matching(asked, versions(offers.versions))
+        version
+        for offers in offers_of_hosts
+        for version in matching(asked, versions(offers.versions))
     ]
     limits = (known_versions.DEFAULT, known_versions.NEWEST)
     return max(
@@ -109,11 +116,12 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     }
     if running == matching(asked, running):
         return None
+    # `unfinished` is the version of a package installation that was interrupted.
     installed = versions(host.packages.unfinished or host.ceph_version for host in hosts)
     if not any(map(is_managed, hosts)):
         # The admins install the packages. Upgrade once all hosts have the same version.
-        by_hand = any(host.package_policy is Policy.UNMANAGED for host in hosts)
-        ready = by_hand and len(installed) == 1
+        admins_install_packages = any(host.package_policy is Policy.UNMANAGED for host in hosts)
+        ready = admins_install_packages and len(installed) == 1
         return max(matching(asked, installed), default=None) if ready else None
     version_in_progress = max(matching(asked, running) or matching(asked, installed), default=None)
     major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])  # `v20` becomes 20.2.0

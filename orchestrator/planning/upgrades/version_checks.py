@@ -27,8 +27,11 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         reason = _refuse_if_unhealthy(spec, cluster, running, wanted) if is_new_build else None
     elif cluster and running:
         reason = _refuse_downgrade(max(running), wanted)
-        begun = wanted in (releases.count_daemons_by_version(cluster, DaemonType.MON) or running)
-        if reason is None and not begun:
+        # Mons are upgraded first, so the upgrade has begun once a mon runs the wanted version.
+        upgrade_has_begun = wanted in (
+            releases.count_daemons_by_version(cluster, DaemonType.MON) or running
+        )
+        if reason is None and not upgrade_has_begun:
             running.discard(wanted)  # a gateway may be ahead of the mons
             reason = _refuse_new_upgrade(spec, facts, cluster, running, wanted)
     else:
@@ -47,7 +50,8 @@ def _refuse_new_upgrade(
         or _refuse_unsupported(spec, max(running), wanted)
         or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
     )
-    if reason is None and facts.platform.has_one_image:  # hosts: see upgrade_blockers.py
+    # `has_one_image` is true in Kubernetes. On hosts, upgrade_blockers.py checks the health.
+    if reason is None and facts.platform.has_one_image:
         return _refuse_if_unhealthy(spec, cluster, running, wanted)
     return reason
 
@@ -57,7 +61,8 @@ def _all_mons_need_new_image(facts: Facts) -> bool:
 
     This finds an upgrade between two builds of one version, such as 20.2.1-294 and 20.2.1-324.
     """
-    # For an outdated pod, `pod_settings` has the wanted settings and the previous ones.
+    # For an outdated pod, `pod_settings` has the wanted settings and the previous ones. So two
+    # different image names mean that the mon's image changes.
     pods = [mon.pod_settings for _, mon in facts.daemons(DaemonType.MON)]
     images = [{str(variant.get("image", [""])[0]) for variant in settings} for settings in pods]
     return bool(images) and all(len(names) > 1 for names in images)
@@ -68,6 +73,7 @@ def _refuse_by_mon_versions(facts: Facts, wanted: Version) -> Reason | None:
 
     This is the fallback if Ceph does not report its versions.
     """
+    # A mon whose monmap has epoch 0 was never in quorum.
     mons = (mon for _, mon in facts.daemons(DaemonType.MON) if mon.monmap_epoch > 0)
     oldest = min(filter(None, (releases.parse_version(mon.version) for mon in mons)), default=None)
     return _refuse_too_large_jump(oldest, wanted) if oldest else None
@@ -87,12 +93,12 @@ def _refuse_downgrade(newest: Version, wanted: Version) -> Reason | None:
 def _refuse_too_large_jump(oldest: Version, wanted: Version) -> Reason | None:
     if wanted[0] - oldest[0] <= LONGEST_JUMP:
         return None
-    stops = list(_advised_path(oldest[0], wanted[0]))
-    path = " -> ".join(map(str, (oldest[0], *stops)))
+    upgrade_steps = list(_advised_path(oldest[0], wanted[0]))
+    path = " -> ".join(map(str, (oldest[0], *upgrade_steps)))
     text = (
         "Ceph does not support an upgrade from "
         f"{format_version(oldest)} to {format_release(wanted[0])}; first "
-        f"name an image of {format_release(stops[0])} "
+        f"name an image of {format_release(upgrade_steps[0])} "
         f"in spec.cephVersion.image (the path is {path})"
     )
     return Reason(code="UpgradeTooFar", message=text)
@@ -121,6 +127,7 @@ def _refuse_unsupported(spec: CephClusterSpec, newest: Version, wanted: Version)
 def _refuse_if_previous_unfinished(
     cluster: Cluster, running: Collection[Version], wanted: Version
 ) -> Reason | None:
+    """Refuse an upgrade to another release while the upgrade to the newest one is unfinished."""
     oldest, newest = min(running), max(running)
     required = releases.major_version(cluster.required_osd_release) or oldest[0]
     if wanted[0] == newest[0]:
@@ -166,7 +173,8 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     )
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()
-        # A Deployment counts as one daemon, although Ceph lists each of its replicas.
+        # In Kubernetes (`places_daemons`), a Deployment counts as one daemon, although Ceph lists
+        # each of its replicas.
         are_replicas = facts.platform.places_daemons and ours[name]
         has_others = listed > ours[name] and not are_replicas
         if has_others and name not in {"overall", *releases.ALWAYS_UPGRADED}:

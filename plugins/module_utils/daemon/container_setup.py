@@ -1,6 +1,9 @@
 """Creates the folders, systemd units and start scripts for containerized daemons.
 
 A `Place` identifies a daemon and gives its paths. Its `fsid` is set only for a container.
+
+`host_image.record()` reads the host's state file. There, `image` is the Ceph image chosen for
+the host, `aliases` are other names of it, and `packages` is true if the host uses packages instead.
 """
 
 from __future__ import annotations
@@ -50,6 +53,7 @@ def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> P
 
 
 def _is_set_up(packaged: Place) -> bool:
+    """Return whether the daemon is set up from packages: enabled, running, or configured by us."""
     unit = systemctl.show([packaged.unit])[packaged.unit]
     return unit.enabled or unit.running or records.path_of(packaged.type, packaged.id).exists()
 
@@ -149,6 +153,7 @@ def mask_packaged_rule() -> None:
 
 
 def rule_masks() -> list[Path]:
+    """Return the path of the udev rule's mask if we wrote it: it then has only our marker line."""
     return [_RULE_MASK] if layout.text_of(_RULE_MASK).strip() == container_unit.MARK.strip() else []
 
 
@@ -174,7 +179,8 @@ def unit_paths(fsid: str) -> list[Path]:
 def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
     """List the paths that the cluster's containers share, if they can be deleted.
 
-    Return [] if any container remains, not counting those whose folders are in `without`.
+    Return [] if any container remains, not counting those whose folders are in `without`. A
+    container's folder has a name such as `osd.3`.
     """
     home = layout.DATA / fsid
     remaining_containers = (

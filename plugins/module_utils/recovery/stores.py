@@ -22,12 +22,16 @@ ceph.conf may name a network that is gone, and the mon could not write to a log 
 """
 
 
-def edit(folder: Path, *words: str) -> None:
-    program.run(["ceph-kvstore-tool", "rocksdb", str(folder / "store.db"), *words], SECONDS)
+def edit(folder: Path, *arguments: str) -> None:
+    """Run a `ceph-kvstore-tool` command, such as `get` or `set`, on the mon store in `folder`."""
+    program.run(["ceph-kvstore-tool", "rocksdb", str(folder / "store.db"), *arguments], SECONDS)
 
 
 def read(folder: Path, service: str, key: object) -> bytes:
-    """Return one value of a store. No mon may have the store open."""
+    """Return one value of a store. No mon may have the store open.
+
+    `service` is the key's prefix, such as `monmap`, `auth` or `paxos`.
+    """
     with tempfile.NamedTemporaryFile() as file:
         edit(folder, "get", service, str(key), "out", file.name)
         return file.read()
@@ -38,6 +42,7 @@ def version(folder: Path, service: str, key: str = "last_committed") -> int:
 
 
 def _commit(folder: Path, service: str, number: int, content: bytes) -> None:
+    """Store `content` as version `number` of a service, and make it the last committed version."""
     with tempfile.NamedTemporaryFile(buffering=0) as file:
         file.write(content)
         edit(folder, "set", service, str(number), "in", file.name)
@@ -62,9 +67,9 @@ def extract_monmap(folder: Path, file: str) -> monmap.MonView:
     return monmap.parse_monmaptool_output(program.run(["monmaptool", "--print", file], SECONDS))
 
 
-def _run_mon(folder: Path, task: str) -> None:
+def _run_mon(folder: Path, task_option: str) -> None:
     mon_options = ("--admin-socket=", "--id=any", f"--mon-data={folder}")
-    program.run(["ceph-mon", *OFFLINE, monmap.NO_COMPACTION, *mon_options, task], SECONDS)
+    program.run(["ceph-mon", *OFFLINE, monmap.NO_COMPACTION, *mon_options, task_option], SECONDS)
 
 
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
@@ -87,8 +92,8 @@ def _skip_client_ids(folder: Path) -> None:
     """Advance the clients' global ids beyond any id that a lost mon may have assigned.
 
     With a reused id, an OSD could mistake a new write for a repeated request in its log, and drop
-    it. The bytes encode an `AuthMonitor::Incremental` of the type GLOBAL_ID, after its versions and
-    length.
+    it. The bytes encode an `AuthMonitor::Incremental`: three version bytes, the length (12), the
+    type (0, GLOBAL_ID), and the new highest id, for which we take the time in milliseconds.
     """
     increment = struct.pack("<BBBIIQ", 1, 2, 2, 12, 0, int(time.time() * 1000))
     _commit(folder, "auth", version(folder, "auth") + 1, increment)

@@ -30,18 +30,22 @@ def value(source: Raw, namespace: str, secrets: Raw) -> str:
 
 
 def read(user: Raw, secrets: Raw) -> dict[str, str]:
-    """Map each access key that the manifest gives the user to its secret key."""
+    """Map each access key that the manifest gives the user to its secret key.
 
-    def key(source: Raw) -> str:
+    Each entry of `user["keys_from"]` has two references to Secrets, `access` and `secret`.
+    """
+
+    def read_key(source: Raw) -> str:
         text = value(source, user["namespace"], secrets)
         if text.split() != [text]:
             place = f"{source['key']} of the Secret {source['name']}"
             raise HostError(f"{place} has a space or a line break, which clients drop; remove it")
         return text
 
-    return {key(pair["access"]): key(pair["secret"]) for pair in user["keys_from"]}
+    return {read_key(pair["access"]): read_key(pair["secret"]) for pair in user["keys_from"]}
 
 
 def of_user(info: Raw) -> dict[str, str]:
+    """Map each active access key in RGW's description of a user (`info`) to its secret key."""
     active = (key for key in info.get("keys") or () if key.get("active", True))
     return {key["access_key"]: key["secret_key"] for key in active}

@@ -8,6 +8,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         state: begun
         generation: "{{ keys_generation }}"
+        # The group of users whose rotation is tracked together, such as `osd`.
         group: "{{ keys_group }}"
         users: "{{ keys_users }}"
         # The OSDs and MDS daemons that receive their new key at runtime, without a restart.
@@ -19,6 +20,7 @@
         restarted: "{{ keys_awaited }}"
         # Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
         osds_need_consent: "{{ keys_osds_need_consent }}"
+        # The hosts of this play, if other hosts can get the key only later. The rotation then remains unfinished.
         only_hosts: "{{ keys_only_hosts }}"
         wait: 60
       register: _keys_begun
@@ -50,8 +52,10 @@
     live: "{{ keys_live }}"
     commit_first: "{{ keys_commit_first }}"
     restarted: "{{ keys_awaited }}"
+    # The ids of the daemon's processes before the restart, by which the module detects that it has restarted.
     instances: "{{ _keys_begun.instances }}"
     only_hosts: "{{ keys_only_hosts }}"
+    # All users of each group. A group reaches the new generation when all its users have reached it.
     groups: "{{ keys_groups }}"
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true

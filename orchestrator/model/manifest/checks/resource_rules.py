@@ -22,17 +22,17 @@ MIB = 1024**2
 
 
 def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
-    for kind, resources in spec.resources.items():
-        path = ("resources", kind)
+    for resources_key, resources in spec.resources.items():
+        path = ("resources", resources_key)
         yield from _check_minimum_memory(
-            path, daemon_types.find_by_resources_key(kind), resources.limits
+            path, daemon_types.find_by_resources_key(resources_key), resources.limits
         )
         yield from _check_limits_vs_requests(path, resources, Resources())
-    common = spec.resources.get("osd", Resources())
+    cluster_wide_osd = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
         node_path: Path = ("storage", "nodes", index, "resources")
         yield from _check_minimum_memory(node_path, DaemonType.OSD.about, node.resources.limits)
-        yield from _check_limits_vs_requests(node_path, node.resources, common)
+        yield from _check_limits_vs_requests(node_path, node.resources, cluster_wide_osd)
 
 
 def check_daemon_resources(
@@ -51,12 +51,17 @@ def check_limits(path: Path, resources: Resources) -> Iterator[Finding]:
 def _check_minimum_memory(
     path: Path, daemon: Description | None, limits: Amounts
 ) -> Iterator[Finding]:
+    """Refuse a memory limit below the minimum of this daemon type.
+
+    `daemon` (`DaemonType.about`) has the type's constants: `least_memory` is the minimum, and
+    `enough_memory` is the limit that we suggest, both in MiB.
+    """
     limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
-        unit = ", because m means a thousandth of a byte" if str(limit).endswith("m") else ""
+        unit_hint = ", because m means a thousandth of a byte" if str(limit).endswith("m") else ""
         yield Finding(
             (*path, "limits", "memory"),
-            f"is less than {daemon.singular} needs{unit}",
+            f"is less than {daemon.singular} needs{unit_hint}",
             f"use {daemon.enough_memory}Mi or more, or remove the limit",
             limit,
         )

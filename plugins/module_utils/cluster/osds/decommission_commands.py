@@ -9,6 +9,13 @@ A request's `goal` is `remove`, `replace` or `keep` (cancel the removal) for an 
 `maintenance`, `return` or `drain` for a host. `_old_osd` is the OSD that the request names, or None
 once it is destroyed. The module's argument `order` has the request's `key` and the details of the
 step.
+
+Other fields of a request:
+
+- `id`: the OSD's id; `was_in`: whether the OSD was marked `in` when the request was made
+- `bucket`: the host's CRUSH bucket; `noout`: whether we have set `noout` on that bucket
+- `source`: the origin of the request; `node gone` means that the OSD's node was deleted
+- `wiped`: the OSD's disks are wiped; `done`: the request has been carried out
 """
 
 from __future__ import annotations
@@ -30,14 +37,15 @@ _DESTROYING = ("remove", "replace")
 class DecommissionCommand:
     """One step of a stored request for an OSD or a host, such as marking the OSD out.
 
-    `done` lists the Ceph commands that were sent.
+    The attribute `done` lists the Ceph commands that were sent. In check mode (`check`),
+    they are only listed.
     """
 
     def __init__(self, client: CephClient, order: RetirementOrder, *, check: bool) -> None:
         self._client, self._order, self._check = client, order, check
         self._key = order["key"]
         self._users: list[str] = order.get("users") or []
-        requests = intents.read_all(client)
+        requests = intents.read_all(client)  # all stored requests, by key
         self._checks = decommission_checks.Checks(client, requests, client.command("osd dump"))
         self._request = requests.get(self._key, {})
         self._old_osd = self._checks.old_osd(self._request)
@@ -133,8 +141,8 @@ class DecommissionCommand:
 
     def finish_replacement(self) -> None:
         """Once the new OSD is up, set its weight and mark the request as done."""
-        new = self._checks.osds.get(self._request.get("id"))
-        if new and new["up"] and not self._old_osd and not self._request["done"]:
+        new_osd = self._checks.osds.get(self._request.get("id"))
+        if new_osd and new_osd["up"] and not self._old_osd and not self._request["done"]:
             self._set_weight()
             self._set_request_field("done")
 

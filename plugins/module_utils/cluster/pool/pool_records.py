@@ -2,6 +2,11 @@
 
 A pool's owner tag disappears when the pool is deleted. So only this entry ("record") shows whether
 a missing pool was deleted or has never existed.
+
+`Records` maps a name such as `pool/rbd` to a record such as
+`{"id": 2, "values": {"size": {"before": "2", "ours": ["3"]}}}`. `before` is the setting's original
+value, and `ours` has the values that we have set. `stored` has the records as they are now,
+`wanted` the pools of the manifest, and `existing` the pools in Ceph, by name.
 """
 
 from __future__ import annotations
