@@ -1,7 +1,14 @@
 """Describes the monitoring add-ons: node-exporter, Prometheus, Alertmanager and the probe exporter.
 
 Annotations of the CephCluster enable them. node-exporter runs on all hosts of the cluster, and the
-others on the hosts that the user names.
+others on the hosts that the user names. The probe exporter tests whether S3, NFS and CephFS answer.
+
+Fields of `Addon` whose names do not explain them:
+
+- `probe`: a URL at which the add-on must respond; it is unrelated to the probe exporter
+- `shown`: settings that a plan names when they change. An installed add-on has them in `described`.
+- `given_files`: files whose content comes from Secrets
+- `peers`: the addresses of the hosts in its configuration, by host name
 """
 
 import re
@@ -30,6 +37,7 @@ EXPORTER, PROMETHEUS, ALERTMANAGER = "node-exporter", "prometheus", "alertmanage
 PROBE = "probe"
 PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093, PROBE: probe.PORT}
 ROUTES = SecretKey(name="ceph-alertmanager", key="alertmanager.yaml")
+"""The Secret and the key in which the user may supply Alertmanager's configuration file."""
 _GOSSIP_PORT = 9094
 _WITHOUT_COUNTERS = 18
 """From this Ceph release on, the mgr no longer exports the daemons' perf counters by default."""
@@ -73,6 +81,7 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
 
 
 def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]:
+    """Yield the mgr options that the add-ons need, as (name, value)."""
     running = [mon.version for _, mon in facts.daemons(DaemonType.MON)]
     installed = (host.ceph_version for host in facts.hosts.values())
     versions = map(releases.parse_version, running or installed)
@@ -121,6 +130,7 @@ def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
 
 
 def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]:
+    """Map host names to addresses. Add the unreachable hosts that the add-on `name` has now."""
     known = (
         (host.name, addresses.of_host(host)) for host in hosts if host.reachable or host.address
     )
@@ -150,12 +160,17 @@ def _redundancy_notices(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
 
 
 def _monitored_hosts(cluster: CephCluster, facts: Facts) -> list[Host]:
-    without_daemons = {host.name for host in _prometheus_hosts(cluster, facts)}
-    without_daemons |= decommissioning.hosts_awaiting_disks(facts)
-    return [host for host in facts.hosts.values() if host.daemons or host.name in without_daemons]
+    included_even_without_daemons = {host.name for host in _prometheus_hosts(cluster, facts)}
+    included_even_without_daemons |= decommissioning.hosts_awaiting_disks(facts)
+    return [
+        host
+        for host in facts.hosts.values()
+        if host.daemons or host.name in included_even_without_daemons
+    ]
 
 
 def _has_foreign_exporter(host: Host) -> bool:
+    """Return whether a node-exporter that we did not install already listens on our port."""
     is_ours = any(addon.name == EXPORTER for addon in host.addons)
     return not is_ours and any(
         held_port.port == PORTS[EXPORTER] and "node" in held_port.program
@@ -183,6 +198,7 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
 
 
 def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
+    """Return the fields that node-exporter, Prometheus and Alertmanager have in common."""
     program = name if name == PROMETHEUS else f"prometheus-{name}"
     command = (f"/usr/bin/{program}", f"--web.listen-address=:{PORTS[name]}", *flags)
     stateful_settings = (f"StateDirectory=ceph-{name}", "ExecReload=/bin/kill -HUP $MAINPID")
@@ -248,6 +264,7 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
         addon.described.get("targets", "") for addon in installed if addon.name == PROBE
     ]
     probed = probe_targets.find(objects, facts, stored_texts)
+    # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
     folder, program = wanted.folder(PROBE), probe.program_files()
     files = {**program, probe.TARGETS: probe.targets_file(probed, mgr_urls)}

@@ -1,7 +1,9 @@
 """Formats the forecast of a change: how much data moves, for how long, and the capacity left.
 
-`forecast.asked` lists the edits that it was computed for, and `harms` has the keys of those that
-would do harm. `pace` is the cluster's measured recovery speed, in bytes per second.
+An edit is a change that moves data, such as marking an OSD out. `forecast.asked` lists the edits
+that the forecast was computed for. Edits are judged in groups, and `edit["key"]` names the group.
+`forecast.harms` has the keys of the harmful groups; these are blocked unless they are `forced`.
+`forecast.pace` is the cluster's measured recovery speed, in bytes per second.
 """
 
 from collections.abc import Iterator
@@ -33,6 +35,7 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
 
 
 def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
+    """Yield the rows of the summary, as (label, text)."""
     totals = document(forecast)
     yield (
         "moves",
@@ -49,6 +52,7 @@ def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
             yield "flags", f"{flags}: data can wait until you unset that"
     if osd := forecast.fullest:
         now = "new" if osd.now is None else f"now {osd.now:.0%}"
+        # `place` lists the OSD's CRUSH buckets from the root down.
         yield "fullest OSD", f"osd.{osd.id} in {osd.place[-1]}, {osd.after:.0%} afterwards ({now})"
 
 

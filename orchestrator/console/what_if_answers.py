@@ -1,8 +1,14 @@
 """Shows the answers of `orchestrator what-if`.
 
-A `LossResult` says what happens if some OSDs, hosts or racks fail. Its `damage` has the PGs that
-stop or are lost. Its `healing` says whether Ceph can restore the redundancy; `held_by` there says
-what keeps Ceph from starting by itself. `pace` is the recovery speed in bytes per second.
+A `LossResult` says what happens if some OSDs, hosts or racks fail.
+
+- `damage` has the PGs that stop or are lost. `may_lose` lists the pools for which data loss cannot
+  be ruled out. If it cannot be ruled out for any pool, `doubt` says why.
+- `healing` says whether Ceph can restore the redundancy. `held_by` says what keeps Ceph from
+  starting by itself. `short_pgs` counts, by pool, the PGs that would still lack replicas.
+- `unknown` has texts about missing information, and about damage that cannot be ruled out.
+
+The argument `pace` is the recovery speed in bytes per second.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,12 +24,12 @@ _MOST_POOLS = 3
 
 def headline(answer: LossResult) -> str:
     if answer.pools_losing_data:
-        end = "DATA IS LOST"
+        verdict = "DATA IS LOST"
     elif answer.survives:
-        end = "clients are served"
+        verdict = "clients are served"
     else:
-        end = "CLIENTS STOP" if answer.stops else "CANNOT TELL"
-    return f"without {', '.join(map(str, answer.lost))}: {end}"
+        verdict = "CLIENTS STOP" if answer.stops else "CANNOT TELL"
+    return f"without {', '.join(map(str, answer.lost))}: {verdict}"
 
 
 def text(answer: LossResult, pace: float) -> str:
@@ -58,8 +64,10 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
 def _data(answer: LossResult) -> str:
     damage = answer.damage
     if answer.pools_losing_data:
-        groups = _pg_counts_text({pool: damage.lost_pgs[pool] for pool in answer.pools_losing_data})
-        return f"NO REPLICA of {format_bytes(damage.lost_bytes)} in {groups}"
+        lost_pgs_text = _pg_counts_text(
+            {pool: damage.lost_pgs[pool] for pool in answer.pools_losing_data}
+        )
+        return f"NO REPLICA of {format_bytes(damage.lost_bytes)} in {lost_pgs_text}"
     if damage.may_lose or damage.doubt or damage.recovering_pgs:
         return "none is known to be lost"
     empty = f"; no replica is left of these empty PGs: {_pg_counts_text(damage.lost_pgs)}"

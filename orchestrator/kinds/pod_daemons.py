@@ -84,7 +84,11 @@ def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host,
 
 
 def directive(view: View, host: Host, daemon: Daemon) -> Directive:
-    """Return the daemon's directive. It is pinned until mons, mgrs and OSDs have the image."""
+    """Return what an upgrade, a conversion or a maintenance requires of the daemon.
+
+    While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is `held`:
+    it keeps its version, because it must not be upgraded before them.
+    """
     given = view.directive(host, daemon)
     return replace(given, held=True) if directives.is_image_ahead(view) else given
 
@@ -94,7 +98,8 @@ def plan_change(
 ) -> Iterator[Change]:
     """Yield a change if the daemon is missing or differs from its desired configuration.
 
-    `reason` is the text that the plan shows for a new daemon.
+    `wanted` is a result of `describe_daemon`. `reason` is the text that the plan shows for a new
+    daemon.
     """
     placed = existing_daemons(kind, view).get(wanted["id"])
     if placed is None:
@@ -103,11 +108,14 @@ def plan_change(
     host, daemon = placed
     repair = needed_repair(
         host,
+        # If the daemon's Ceph user was removed, this marks the daemon as needing a repair.
         caps.with_lost_user(daemon, view.cluster),
         directive(view, host, daemon),
         record=wanted["record"],
         fsid=view.cluster.fsid if view.cluster else None,
         mons=mon_members.members(view),
     )
+    # `conf_only` means that only the host's ceph.conf is outdated. The change names no host,
+    # because Kubernetes chooses the node.
     if repair and not repair.conf_only:
         yield replace(repair.change, host=None)

@@ -23,14 +23,20 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 
 def choose_playbooks(plan: Plan, inputs: Inputs) -> Plan:
     """Return the plan with the same changes, in as few and as short playbooks as possible."""
+    # In this view of the facts, hosts that hold another cluster count as unreachable.
     view = inputs.views.usable
     steps = merge_creation_steps(_merge_host_services(plan.steps), view)
+    # Mark the steps that only restart daemons, and so need a shorter playbook. Also note in each
+    # step which of its daemons get another runtime or image.
     marked = conversions.mark_redeployments(upgrade_restarts.mark_plain_restarts(steps, view), view)
     return replace(plan, steps=tuple(marked))
 
 
 def _merge_host_services(steps: Sequence[Step]) -> Sequence[Step]:
-    """Let a step that creates OSDs also set up the host services, if these come next."""
+    """Let a step that creates OSDs also set up the host services, if these come next.
+
+    Host services are the helpers beside Ceph's daemons, such as the crash collector.
+    """
     for index, (osds, services) in enumerate(pairwise(steps)):
         creates_osds = isinstance(osds, OsdStep) and any(host.devices for host in osds.hosts)
         if creates_osds and services.phase is Phase.HOST_SERVICES:
@@ -46,11 +52,11 @@ def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...
     In Kubernetes, nothing is merged. There, the disks are examined while the mons are
     created. So the OSDs can be planned only after the step for the mons.
     """
-    first = sum(step.phase < Phase.MONS for step in steps)
-    parts = () if facts.platform.examines_disks_late else _joinable_steps(steps[first:])
+    mon_step_index = sum(step.phase < Phase.MONS for step in steps)
+    parts = () if facts.platform.examines_disks_late else _joinable_steps(steps[mon_step_index:])
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
-    return (*steps[:first], _creation(parts), *steps[first + len(parts) :])
+    return (*steps[:mon_step_index], _creation(parts), *steps[mon_step_index + len(parts) :])
 
 
 def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
@@ -86,6 +92,7 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
         return False
     if isinstance(step, MgrStep):
         return step.dashboard is None
+    # `next.waiting` lists the OSDs that must still restart.
     return not step.next.waiting and not any(host.restarts for host in step.hosts)
 
 

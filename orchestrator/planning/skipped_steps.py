@@ -44,18 +44,25 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     """
     if not given_up:
         return plan
+    # A step lists in `prepared_by` the steps that must run before it. `expand` lists those as steps
+    # of their own, and empties `prepared_by`. So that field is emptied for the comparison below.
     all_steps = preparations.expand(plan.steps)
     failed = tuple(step for step in all_steps if given_up.keys() >= set(change_keys(step)))
     has_mon_step_failed = any(changes_mons(step) for step in failed)
     steps = tuple(
-        replace(step, prepared_by=tuple(first for first in step.prepared_by if first not in failed))
+        replace(
+            step,
+            prepared_by=tuple(
+                preparation for preparation in step.prepared_by if preparation not in failed
+            ),
+        )
         for step in plan.steps
         if replace(step, prepared_by=()) not in failed
         and not (has_mon_step_failed and changes_mons(step))
     )
     if any(isinstance(step, KeyStep) for step in failed):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))
-    # Without the throttle of the failed move, new OSDs would start backfilling at full speed.
+    # A MoveStep throttles backfill. Without it, new OSDs would start backfilling at full speed.
     if any(isinstance(step, MoveStep) for step in failed):
         steps = tuple(step for step in steps if not makes_osds(step))
     return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(failed, given_up)))
@@ -64,7 +71,8 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
 def changes_mons(step: Step) -> bool:
     """Return whether the step changes mons.
 
-    Such steps must run in their order, so that a majority of the mons is always left.
+    Such steps must run in their order, so that a majority of the mons is always left. An AbsentStep
+    removes daemons; `unmapped` lists the mons that it removes from the monmap.
     """
     return isinstance(step, MonStep | CreationStep) or (
         isinstance(step, AbsentStep) and bool(step.unmapped)

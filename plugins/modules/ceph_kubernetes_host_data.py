@@ -80,7 +80,9 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 _SHARED = ("log", "crash", "orchestrator")
+"""The folders whose content cannot be assigned to one cluster."""
 _OSD = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}_.+")
+"""The name of an OSD's folder: the cluster's fsid, an underscore, and a suffix."""
 _MON = re.compile(r"mon-[a-z]+")
 
 
@@ -167,6 +169,7 @@ def _remove_tree(path: Path) -> None:
     try:
         path.rmdir()
     except OSError:
+        # Tolerate the error if only empty folders are left, such as mount points.
         if not all(child.is_dir() for child in path.rglob("*")):
             raise
 

@@ -49,18 +49,20 @@ def recover(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.common import kubernetes
     from orchestrator.cli.recovery import recover_hosts
 
+    # `patience` is the value of --timeout, in seconds.
     if (file is None) != (identity is None):
         raise click.UsageError("name the backup with --from, and its private key with --identity")
     try:
-        saved = contents.read(age.decrypt(file, identity)) if file and identity else None
+        backup = contents.read(age.decrypt(file, identity)) if file and identity else None
         if kubernetes.is_targeted(target):
             kubernetes.import_operator()
             from orchestrator.cli.recovery import recover_kubernetes
 
+            # This call ends the process, so the code after it runs only for a cluster on hosts.
             recover_kubernetes.recover(
-                target, saved, check=check, yes=yes, lost=lost, patience=patience
+                target, backup, check=check, yes=yes, lost=lost, patience=patience
             )
-        command = recover_hosts.Command(target, saved, lost, patience, lock_seconds)
+        command = recover_hosts.Command(target, backup, lost, patience, lock_seconds)
         command.recover(check=check, yes=yes)
     except BackupError as error:
         ending.print_to_stderr(f"Error: {file}: {error}")

@@ -12,6 +12,7 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
     """Yield an error message for each setting of the claim that its bucket cannot accept."""
     config = claim.spec.additional_config
+    # OF_PLACE has the keys `bucketPlacement` and `bucketStorageClass`.
     for key, present in zip(OF_PLACE, (bucket.placement, bucket.storage_class), strict=True):
         if config.get(key, "") not in {"", present}:
             yield (
@@ -25,6 +26,7 @@ def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
             "write Enabled"
         )
     elif BUCKET_LOCK in config and not bucket.object_lock and versioning != ENABLED:
+        # List the first Ceph versions that can turn on object lock for an existing bucket.
         since = ", ".join(map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts))
         yield (
             f"bucket {name} exists, so {BUCKET_LOCK} needs {BUCKET_VERSIONING}: Enabled, "
@@ -43,6 +45,7 @@ def effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
         elif key == BUCKET_LOCK:
             yield "object lock can never be turned off"
     if BUCKET_RETENTION in changed:
+        # The value is a retention mode and a period, separated by a space.
         mode, _, period = config.get(BUCKET_RETENTION, "").partition(" ")
         if mode == "COMPLIANCE":
             yield f"no S3 user can delete a new version for {period}"

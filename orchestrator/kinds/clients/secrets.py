@@ -31,6 +31,9 @@ def plan_secret(
         return user_secrets.plan_removal(client, facts)
     entity = access.ceph_user_name(client)
     user = entity.removeprefix("client.")
+    # The Secret has the cephx key in the field `userKey`, and also in a field named after the user
+    # if Kubernetes allows that name. `keys` maps each such field to the Ceph user, and the Ansible
+    # role fills in that user's key. `texts` are the fields that are not confidential.
     names = ("userKey", user) if _KEY.fullmatch(user) else ("userKey",)
     wanted = Wanted(
         name=secret_name(client),
@@ -38,6 +41,7 @@ def plan_secret(
         keys=dict.fromkeys(names, entity),
         digests={entity: existing_user.key_digest} if existing_user else {},
     )
+    # With `renewed`, the Secret is written even if it seems up to date: a new user has a new key.
     return user_secrets.plan_secret(client, wanted, facts, renewed=existing_user is None)
 
 
@@ -54,6 +58,7 @@ def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only CephClients have."""
     name = secret_name(client)
     exists = any(secret.name == name for secret in user_secrets.owned_secrets(client, facts))
+    # The mons store details of the cephx key, such as its generation. They go into `status.cephx`.
     key = rotation.record(client, facts)
     cephx = {"cephx": dict(key.document)} if key else {}
     return {"info": {"secretName": name} if exists else {}, **cephx}

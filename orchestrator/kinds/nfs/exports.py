@@ -2,6 +2,9 @@
 
 When we create an export from a manifest, we store its config hash in the mons. We change an
 export only if it has such a hash, or if it is in the manifest.
+
+The stored text is called a record, and has the form `<config hash>-<id of the pool .nfs>`. It
+begins with `taken-` (`TAKEN_PREFIX`) if somebody else created the export and we took it over.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -44,7 +47,7 @@ def to_write(
     """Yield the changes for new, edited and damaged exports.
 
     Exports are skipped unless their filesystem is one of the usable `filesystems`. `serving` is the
-    number of servers that must load them.
+    number of NFS servers that must load the exports.
     """
     name = child.key.name
     stored, in_ceph = records(name, facts), NfsState(name, facts)
@@ -53,21 +56,25 @@ def to_write(
             continue
         entry = _entry(name, export)
         settings_hash, stored_hash = config_hash(**entry), stored.get(export.pseudo_path, "")
+        # The record is current if neither the settings nor the id of the pool `.nfs` have changed.
         is_current = stored_hash.removeprefix(TAKEN_PREFIX) == shared_pool.record(
             settings_hash, facts
         )
+        # Even then, Ceph may differ from the manifest. An empty reason means that it does not.
         reason = in_ceph.difference(export, serving) if is_current else _content(export)
         if not reason:
             continue
         is_missing = in_ceph.lacks(export)
         if not stored_hash and not is_missing:
             reason += f"; {takeover.if_exists_message(child)}"
+        # An export is below another if its pseudo path is: `/a/b` is below `/a`.
         if in_ceph.would_hide_others(export):
             reason += "; the servers restart afterwards, for the exports below it"
         action = Action.UPDATE if stored_hash and not is_missing else Action.CREATE
         change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
         if is_current and in_ceph.has_lost_directory(export):
             loss_text = f"its directory {export.path} was removed or renamed"
+            # Mark the change as one that creates again, empty, what Ceph has lost.
             change = losses.mark(change, loss_text)
         extra_options = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
         entry |= {option: value for option, value in extra_options.items() if value}
@@ -122,7 +129,9 @@ def without_filesystem(
             yield Reason(
                 code="NfsExportWaits",
                 message=text,
+                # In Kubernetes, the CephFilesystem may simply be applied a moment later.
                 transient=facts.platform.objects_may_follow,
+                # The manifests refer to a resource that they do not define.
                 dangling=True,
             )
 
@@ -132,6 +141,7 @@ def _subject(name: str, pseudo_path: str) -> Subject:
 
 
 def _entry(name: str, export: Export) -> dict[str, Any]:
+    """Return an export's settings for `ceph_nfs_export`. `name` is the name of the CephNFS."""
     return {
         "cluster": name,
         "pseudo_path": export.pseudo_path,

@@ -58,7 +58,9 @@ def wanted_pools(
 
     If `root` is true, include the pool `.rgw.root`.
     """
+    # With shared pools, the zone gets no pools of its own.
     described = {} if shared_pools.metadata_pool(spec.shared_pools) else dict(pools_in_spec(spec))
+    # The tag marks a pool as this resource's, and says whether it stays when that is deleted.
     owner_tag = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
     *metadata_names, data_name = pool_names(zone)
     if root:
@@ -71,6 +73,7 @@ def wanted_pools(
 
 
 def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
+    """Return a metadata pool. Such pools are small, so `pg_num_min` is low by default."""
     parameters = {"pg_num_min": LEAST_PGS, **spec.parameters}
     small = spec.model_copy(update={"parameters": parameters})
     return WantedPool(name=name, application=APPLICATION, spec=small, owner=owner)
@@ -80,7 +83,8 @@ def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
 def has_root(facts: Facts) -> bool:
     """Return whether the shared pool `.rgw.root` exists.
 
-    The plan does not change an existing `.rgw.root`, because other stores may use it.
+    The plan does not change an existing `.rgw.root`, because other stores may use it. A pool whose
+    creation was interrupted does not count, so that the plan completes it.
     """
     cluster = facts.cluster
     return cluster is not None and any(
@@ -94,8 +98,9 @@ def has_root(facts: Facts) -> bool:
 def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
     """Return the settings for the pool `.rgw.root`.
 
-    Use the first `metadataPool` of a zone or store, or its shared pool for metadata. If there is
-    neither, use Ceph's default pool size.
+    Use the first `metadataPool` of a zone or store, or the placement of its shared pool for
+    metadata. If there is neither, use Ceph's default pool size. `wanted.of(kind)` lists the
+    manifests of a kind.
     """
     for child in (*wanted.of(sites.ZONE), *wanted.of("CephObjectStore")):
         if described := dict(pools_in_spec(child.spec)).get("metadataPool"):

@@ -6,6 +6,12 @@ from enum import StrEnum
 
 
 class Sync(StrEnum):
+    """The state of the sync from one source zone, according to `radosgw-admin sync status`.
+
+    - `OTHER_PERIOD`: our zone and the master zone are on different periods
+    - `UNUSED`: there is nothing to sync: our zone is the master, or does not sync from that zone
+    """
+
     CAUGHT_UP = "caught up"
     BEHIND = "behind"
     RETRYING = "retrying"
@@ -36,6 +42,7 @@ class Source:
 class Zone:
     """A zone that exists in this cluster and is in the period of its realm.
 
+    - `checked`: the time at which the sync status was read
     - `other_keys`: the zone's system keys differ from those that we last stored for the realm
     - `lacks_user`: this is the master zone, and no RGW user has the zone's system keys
     - `storage_classes`: their names, for each placement

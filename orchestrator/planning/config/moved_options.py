@@ -46,6 +46,7 @@ class Stale:
 def steps(context: Context) -> Iterator[AdoptionStep]:
     """Yield the step that moves lines out of ceph.conf, and updates moved options in daemons."""
     cluster = context.view.cluster
+    # `unanswered` lists the queries that failed. Here it means that the database is unknown.
     if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
         return
     settings = tuple(_settings_to_move(context))
@@ -96,14 +97,15 @@ def still_active_notices(context: Context) -> Iterator[Reason]:
     """
     wanted = _wanted(context)
     for host in context.view.hosts.values():
+        # `adoption.moved` has the options that we have moved from this host's file, by section.
         moved = {name for options in host.adoption.moved.values() for name in options}
-        running = {
+        still_active = {
             name
             for options in host.running_options.values()
             for name in options.keys() & moved
             if options[name].source == "file" and not file_options.values_by_section(host, name)
         }
-        if names := ", ".join(sorted(running - wanted.keys())):
+        if names := ", ".join(sorted(still_active - wanted.keys())):
             text = (
                 f"{names}: not in the manifest, but daemons keep the old value until they restart"
             )
@@ -113,9 +115,9 @@ def still_active_notices(context: Context) -> Iterator[Reason]:
 def _wanted(context: Context) -> dict[str, dict[str, str]]:
     """Return the values in `cephConfig`, by name and section."""
     values: dict[str, dict[str, str]] = {}
-    for given, options in context.spec.ceph_config.items():
-        for written, value in options.items():
-            section, name = option_key(given, written)
+    for given_section, options in context.spec.ceph_config.items():
+        for given_name, value in options.items():
+            section, name = option_key(given_section, given_name)
             values.setdefault(name, {})[section] = value
     return values
 
@@ -124,19 +126,25 @@ def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
     """Yield the settings of each movable option whose lines all agree with `cephConfig`."""
     wanted = _wanted(context)
     for option in file_options.options_in_files(context.view) if wanted else ():
-        given = wanted.get(option.name, {})
+        manifest_values = wanted.get(option.name, {})
+        # `obstacle` says why an option cannot move. `option.values` has its lines, by section.
         if not option.obstacle and all(
-            section in given and option_values.are_equivalent(value, given[section])
+            section in manifest_values
+            and option_values.are_equivalent(value, manifest_values[section])
             for section, value in option.values.items()
         ):
             for section in option.values:
-                yield ConfigSetting(section=section, name=option.name, value=given[section])
+                yield ConfigSetting(
+                    section=section, name=option.name, value=manifest_values[section]
+                )
 
 
 def _host_changes(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
     """Return the ceph.conf lines to remove (`options`), and the values to set live (`running`)."""
     options: dict[str, dict[str, str]] = {}
     running: dict[str, dict[str, str]] = {}
+    # Change a host only if its adoption has begun (`recorded`: its original ceph.conf is saved), or
+    # if it is still as the other tool left it.
     if host.reachable and host.daemons and (host.adoption.recorded or as_found.is_untouched(host)):
         for setting in moving:
             for section, value in file_options.values_by_section(host, setting.name).items():
@@ -159,10 +167,12 @@ def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
         running = host.running_options.get(daemon.name, {})
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected_value(context, daemon, name, wanted[name])
-            line = file_options.value_for(daemon, file_options.values_by_section(host, name), {})
+            value_in_file = file_options.value_for(
+                daemon, file_options.values_by_section(host, name), {}
+            )
             if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
-            if line is None or option_values.are_equivalent(line, value):
+            if value_in_file is None or option_values.are_equivalent(value_in_file, value):
                 yield Stale(
                     daemon=daemon.name,
                     name=name,
@@ -186,6 +196,8 @@ def _expected_value(
     config = context.view.cluster.config if context.view.cluster else ()
     stored = {entry.who: entry.value for entry in config if entry.name == name}
     future_values = {**stored, **given}
+    # `value_for` takes the values of ceph.conf and those of the database, each by section, and
+    # returns the one that applies to the daemon. Here, ceph.conf is left out.
     value = file_options.value_for(daemon, {}, given)
     has_metavariable = "$" in (value or "")
     has_mask = any("/" in who for who in future_values)

@@ -50,7 +50,9 @@ class RequestChange:
     def blocker(self, plan: Plan) -> str:
         """Return why the data of these OSDs cannot move, or "" if it can.
 
-        `plan` must be the plan for the result of `predict_facts`.
+        `plan` must be the plan for the result of `predict_facts`. Its forecast has judged the edits
+        in `forecast.asked`: changes that move data, such as marking an OSD out. Edits with the same
+        `key` are judged together. A `forced` edit is made even if it does harm.
         """
         if not (forecast := plan.forecast):
             return ""
@@ -70,8 +72,11 @@ class RequestChange:
 
         Return None if there is nothing to change.
         """
-        known = (*decommissioning.osd_requests(facts), *decommissioning.host_requests(facts))
-        new = [request for request in self.stored if request not in known]
+        existing_requests = (
+            *decommissioning.osd_requests(facts),
+            *decommissioning.host_requests(facts),
+        )
+        new = [request for request in self.stored if request not in existing_requests]
         osds = [
             osd for osd in leaving_osd.find_all(self.predict_facts(facts)) if osd.request in new
         ]
@@ -89,6 +94,7 @@ class RequestChange:
         if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
             return False
         move, keys = cluster.move, {request.key for request in self.stored}
+        # `move` is the progress of a throttled backfill. `due` means that it has work for us now.
         is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
         requests = (*self.stored, *self.forgotten)
         if is_moving and any(isinstance(request, OsdRequest) for request in requests):
@@ -105,11 +111,13 @@ class RequestChange:
 
         For example, a later command may have turned an OSD's drain into a removal.
         """
+        # Keeping an OSD and returning a host only end an earlier operation, so they are left out.
         long_running = (
             request
             for request in self.stored
             if request.goal not in {OsdGoal.KEEP, HostGoal.RETURN}
         )
+        # `has_goal_of` checks that the cluster still stores the request, with the same goal.
         return facts.requests.are_known and not all(map(facts.requests.has_goal_of, long_running))
 
 
@@ -117,13 +125,17 @@ def _has_nothing_left_to_do(osd: LeavingOsd, plan: Plan) -> bool:
     request = osd.request
     if request.goal is OsdGoal.DRAIN:
         return not osd.is_moving
+    # The OSD is being replaced. Unless a new disk is there, only the user can go on.
     if osd.awaits_disk:
         return not any(_is_new_disk(decision, request) for decision in plan.devices)
+    # `osd.host` is None if the host does not answer. Then its disk cannot be wiped.
     return request.done and not (request.needs_wipe and osd.host)
 
 
 def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     """Return whether the disk gets the new OSD, or only its metadata device prevents that."""
+    # `wanted` has the OSD settings of a selected disk. `mistaken` means that the manifest asks for
+    # something that is impossible.
     if decision.wanted:
         return request.id in decision.wanted.osd_ids
     is_blocked = decision.mistaken and decision.code.startswith("Metadata")

@@ -1,6 +1,7 @@
 """Lists the edits of steps, and removes the work for given edits from the steps.
 
 An edit is a change to the OSD map or the CRUSH map that moves data, such as marking an OSD out.
+A step, and each of its `changes`, lists its edits in the field `moves`.
 """
 
 from collections.abc import Collection, Iterable
@@ -13,6 +14,7 @@ from orchestrator.model.subjects import Subject
 
 
 def has_data(cluster: Cluster) -> bool:
+    """Return whether any pool stores data, apart from the mgr's own pool."""
     return any(pool.stored and pool.name != ".mgr" for pool in cluster.pools or ())
 
 
@@ -33,11 +35,13 @@ def _without(step: Step, dropped: Collection[Edit]) -> Step:
     if not removed:
         return step
     if isinstance(step, OsdStep):
+        # The step then prepares no disk at all. Its other work, such as restarts, stays.
         changes = tuple(change for change in step.changes if change.action is not Action.PREPARE)
         hosts = tuple(replace(host, devices=()) for host in step.hosts)
         return replace(step, changes=changes, hosts=hosts)
     if isinstance(step, ConfigStep):
         osds = {edit["osd"] for change in removed for edit in change.moves}
+        # A change's subject is a part of an OSD, such as its weight. `subject.of` is that OSD.
         names = {Subject(DaemonType.OSD, osd) for osd in osds}
         classes = step.device_classes.items()
         return replace(

@@ -94,6 +94,7 @@ def in_maintenance(facts: Facts) -> set[str]:
 
 
 def is_new(facts: Facts) -> bool:
+    """Return whether the cluster is yet to be created: no mon answers, and no daemon exists."""
     return facts.cluster is None and not any(host.daemons for host in facts.hosts.values())
 
 
@@ -121,6 +122,8 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
     """
     host, cluster_tag, upgrade = fresh_install.host, fresh_install.tag, view.upgrade
     installed = releases.parse_version(host.ceph_version)
+    # An interrupted installation is completed, unless the manifest now asks for another patch
+    # version of that release.
     if unfinished := releases.parse_version(host.packages.unfinished):  # it was interrupted
         tag = requested_tag if _is_other_patch(requested_tag, unfinished) else unfinished
         return replace(fresh_install, tag=tag)
@@ -138,6 +141,7 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
         return fresh_install  # the host has missed an upgrade
     if not upgrade and view.cluster and _may_be_fixed_by_patch(host, requested_tag):
         return replace(fresh_install, tag=requested_tag)
+    # The version stays. Install only if the host lacks one of the programs.
     return (
         replace(fresh_install, tag=installed)
         if needs.lacking(host, fresh_install.programs)
@@ -155,8 +159,8 @@ def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
     Installing earlier is unsafe: a daemon could crash and restart with a newer version than
     the mons.
     """
-    first = min((ORDER.index(daemon.type) for daemon in host.daemons), default=1)
-    return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
+    earliest_turn = min((ORDER.index(daemon.type) for daemon in host.daemons), default=1)
+    return not upgrade.obstacles and earliest_turn <= ORDER.index(upgrade.current)
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
@@ -167,8 +171,8 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     - A daemon on the host is down, and the new patch version may fix it.
     """
     cluster = view.cluster
-    lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
-    if lost and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
+    has_mon_out_of_quorum = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
+    if has_mon_out_of_quorum and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
     paused = not all(blocker.transient for blocker in upgrade.obstacles)
     return not paused and _may_be_fixed_by_patch(
@@ -177,6 +181,7 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
 
 
 def mons_are_upgraded(view: View) -> bool:
+    """Return whether an upgrade is in progress, and no mon is left at the old version."""
     parts = view.upgrade.parts if view.upgrade else ()
     return any(part.type is DaemonType.MON and not part.left for part in parts)
 

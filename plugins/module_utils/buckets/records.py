@@ -1,7 +1,8 @@
 """Stores the bucket and the S3 user of each ObjectBucketClaim in Ceph's config-key store.
 
-The stored value is called a `binding`. Its field `granted` means that the claim does not own the
-bucket, and only has access to it.
+The stored value is called a `binding`. It has the names of the `store`, the `bucket` and the
+`user`. Its field `granted` means that the claim does not own the bucket, and only has access to it.
+A `claim` is named as `<namespace>/<name>`.
 """
 
 from __future__ import annotations

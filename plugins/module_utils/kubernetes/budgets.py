@@ -2,6 +2,15 @@
 
 Also builds Rook's drain state ConfigMap, which says which failure domain is being drained.
 
+The argument `drain_settings` has these keys:
+
+- `draining`: the failure domain that is being drained, or ""
+- `level`: the CRUSH type of the failure domains, such as `host`
+- `domains`: the failure domains to protect during the drain
+- `most`: how many OSDs may be unavailable while no domain is being drained
+- `noout`: whether the drain needs Ceph's flag `noout`
+- `mons_away`: the mons in maintenance
+
 The functions in this file do no I/O.
 """
 
@@ -24,6 +33,8 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 NAME = "budgets"
+"""The name under which the facts report these objects."""
+
 DEFAULT = "rook-ceph-osd"
 _DRAINING, _SINCE, _NOOUT = (
     "draining-failure-domain",
@@ -41,7 +52,7 @@ def budgets(cluster: Cluster, version: str, drain_settings: Mapping[str, Any]) -
     Normally one budget covers all OSDs. During a drain, there is one budget per failure domain
     instead, and these budgets forbid evictions. Only the domain that is being drained has none.
     """
-    # `level` is a CRUSH type such as `host`. `domains` lists the failure domains to protect.
+    # `disruption_budget` is in the mons' module, but serves any daemon type.
     if not drain_settings.get("draining"):
         max_unavailable = int(drain_settings.get("most") or 0)
         return [kubernetes_mon.disruption_budget(cluster, version, "osd", max_unavailable)]
@@ -162,6 +173,7 @@ def report_state(
     )
     if of_mons and OF_MONS in budgets and _mons_excluded_by(budgets[OF_MONS]) != mons_away(live):
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
+    # Only a ConfigMap that we wrote has our annotation with the hash of the settings.
     is_written_by_us = bool(kubernetes_cluster.record(live))
     drifted = complaints if is_written_by_us else []
     drain_facts = {

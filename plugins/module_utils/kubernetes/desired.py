@@ -1,5 +1,11 @@
 """Builds a daemon's Kubernetes objects from the description that an Ansible role provides.
 
+Such a description (`daemon`) has a `type` and an `id`, and may have these keys:
+
+- `object`: the custom resource that owns the daemon, such as the CephFilesystem of an MDS
+- `claim`: set if an OSD is on a PersistentVolumeClaim instead of a node's disk
+- `about`: the details of an OSD's disk, such as its uuid
+
 The functions in this file do no I/O.
 """
 
@@ -47,11 +53,13 @@ class Daemons:
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
+        # OF_OBJECTS are the daemon types that belong to a resource other than the CephCluster.
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
             built = self._deployment_of_resource(self.cluster.for_daemon(daemon), daemon)
             supporting_objects = [
                 f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)
             ]
+            # This annotation lists the other objects that the daemon needs.
             built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(
                 supporting_objects
             )
@@ -131,6 +139,7 @@ class Daemons:
 
 
 WATCHER = "watch-active"
+"""The key in `Daemons.programs` of the script that the sidecar of a mgr runs."""
 
 
 def _unknown_type_error(daemon: Mapping[str, Any]) -> HostError:

@@ -26,7 +26,9 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 _LINKS = {"block": "path", "block.db": "metadata_device", "block.wal": "wal_device"}
+"""Maps each symlink in an OSD's data folder to the key in `osd` that has its device."""
 _MAPPED = "ceph-recovery-"
+"""The name prefix of the dm-crypt devices that a recovery opens."""
 
 
 def status(number: int, sockets: Path) -> Mapping[str, Any]:
@@ -40,7 +42,8 @@ def status(number: int, sockets: Path) -> Mapping[str, Any]:
 def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN) -> dict[str, Any]:
     """Return an OSD's state and its newest map epoch, or why it cannot be read.
 
-    `osd` is an entry of `osd_listing.osds`.
+    `osd` is an entry of `osd_listing.osds`. In the result, `locked` means that the OSD is encrypted
+    and `passphrase` does not open it.
     """
     locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
     info = status(osd["id"], sockets)
@@ -58,7 +61,7 @@ def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN
 def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
     try:
         output = program.run([*tool, "--op=dump-super"], stores.SECONDS)
-    except program.ProgramError as error:  # after a success, its exit code is a count of bytes
+    except program.ProgramError as error:  # even on success, the tool exits with a count of bytes
         output = error.output
         if not output.startswith("{"):
             raise
@@ -79,7 +82,9 @@ def newest_epoch(info: Mapping[str, Any]) -> int:
 def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path) -> None:
     """Write the maps of a stopped OSD to an archive. The archive contains no cephx keys."""
     with _objectstore_tool_for(osd, passphrase) as tool:
-        for _pass in range(2):  # after the first time, the store claims all maps from epoch 1
+        # Run the tool twice: after the first run, the mon store wrongly claims to have all maps
+        # from epoch 1.
+        for _pass in range(2):
             program.run([*tool, "--op=update-mon-db", f"--mon-store-path={folder}"], stores.SECONDS)
     stores.edit(folder, "rm-prefix", "auth")  # entries without a key
     with tarfile.open(archive, "w") as packed:
@@ -117,7 +122,8 @@ def _decrypt(stack: ExitStack, device: str, passphrase: str) -> str:
         name = _MAPPED + kernel_name
         if not _cryptsetup(passphrase, device, name):
             raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
-    if name.startswith(_MAPPED):  # even if a killed run opened it, or the OSD cannot start
+    # Close it even if a killed recovery opened it. While it is open, the OSD cannot start.
+    if name.startswith(_MAPPED):
         stack.callback(program.run, ["cryptsetup", "close", name], stores.SECONDS)
     return f"/dev/mapper/{name}"
 

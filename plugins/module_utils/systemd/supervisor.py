@@ -19,8 +19,11 @@ if TYPE_CHECKING:
 MGR_MODULES = "usr/share/ceph/mgr"
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _NICE = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)
+"""Finds the version in the source of the `ceph` script."""
 _PRINTED = re.compile(r"ceph version (\S+)")
+"""Finds the version in the output of `--version`."""
 _HEAD = 8192
+"""How many bytes at the start of the `ceph` script are searched."""
 _SECONDS = 5.0
 
 

@@ -11,12 +11,19 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_WITH_CLIENTS = ("nfs", "haproxy", "iscsi", "nvmeof", "smb")
+_CLIENT_FACING_DAEMON_TYPES = ("nfs", "haproxy", "iscsi", "nvmeof", "smb")
 _RUNNING = 1
 
 
 class Hosts:
-    """The hosts of a report. `found` has the facts of each, in the form of ceph_host_info."""
+    """The hosts of a report. `found` has the facts of each, in the form of ceph_host_info.
+
+    `answers` has the output of each Ceph command, such as `report` or `orch ps`. In a host's facts:
+
+    - `pods` is true if any of its daemons runs in Kubernetes.
+    - `containers["services"]` maps a daemon's name to the name of its cephadm service.
+    - `containers["others"]` lists cephadm's other daemons that serve clients, such as NFS.
+    """
 
     def __init__(self, answers: Json) -> None:
         self._answers, self._report = answers, answers["report"]
@@ -27,11 +34,11 @@ class Hosts:
         self._add_mons()
         self._add_mds()
         for mgr in answers.get("mgr metadata", ()):
-            self._add(mgr.get("hostname", ""), "mgr", mgr["name"], mgr)
+            self._add_daemon(mgr.get("hostname", ""), "mgr", mgr["name"], mgr)
         self._add_services()
 
-    def _host(self, name: str) -> dict[str, Any]:
-        """Return the facts of a host, which daemons may report with or without its domain."""
+    def _get_or_create_host(self, name: str) -> dict[str, Any]:
+        """Return a host's facts; add the host if it is new. `name` may be short or qualified."""
         short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
         exact_matches = (candidate for candidate in (name, short) if candidate in self.found)
         qualified_matches = (
@@ -41,10 +48,11 @@ class Hosts:
         empty = {"hostname": name, "daemons": [], "containers": {"services": {}, "others": []}}
         return self.found.setdefault(name, empty)
 
-    def _add(self, name: str, kind: str, daemon_id: object, daemon_metadata: Json) -> None:
+    def _add_daemon(self, name: str, kind: str, daemon_id: object, daemon_metadata: Json) -> None:
+        """Add a daemon to the host `name`, as a running one. Do nothing if `name` is empty."""
         if not name:
             return
-        host = self._host(name)
+        host = self._get_or_create_host(name)
         host["pods"] = host.get("pods", False) or "pod_name" in daemon_metadata
         if "mem_total_kb" in daemon_metadata and not host["pods"]:
             host["memory_bytes"] = int(daemon_metadata["mem_total_kb"]) << 10
@@ -62,6 +70,7 @@ class Hosts:
         for number in described:
             self._add_osd(osds[number], metadata[number]["hostname"], metadata[number])
         buckets = self._report["crushmap"]["buckets"]
+        # A name with `~` is a shadow bucket of a device class, such as `host1~ssd`.
         hosts = (
             host for host in buckets if host["type_name"] == "host" and "~" not in host["name"]
         )
@@ -75,8 +84,9 @@ class Hosts:
             self._add_osd(osd, at_same_address or crush_hosts[number], {})
 
     def _add_osd(self, osd: Json, host: str, daemon_metadata: Json) -> None:
-        self._add(host, "osd", osd["osd"], daemon_metadata)
+        self._add_daemon(host, "osd", osd["osd"], daemon_metadata)
         for address in (monmap.ip_of(osd[field]) for field in ("public_addr", "cluster_addr")):
+            # The address of an OSD that is down may be outdated, so it replaces no known one.
             if osd["up"] or address not in self._host_by_address:
                 self._host_by_address[address] = host
 
@@ -85,8 +95,8 @@ class Hosts:
             metadata = gateway["metadata"]
             hostname, rgw_id = metadata["hostname"], metadata["id"]
             self._host_by_address.setdefault(monmap.ip_of(gateway["addr"]), hostname)
-            self._add(hostname, "rgw", rgw_id, metadata)
-            services = self._host(hostname)["containers"]["services"]
+            self._add_daemon(hostname, "rgw", rgw_id, metadata)
+            services = self._get_or_create_host(hostname)["containers"]["services"]
             services[f"rgw.{rgw_id}"] = f"rgw.{rgw_id.partition('.')[0]}"
 
     def _add_mons(self) -> None:
@@ -94,7 +104,7 @@ class Hosts:
         for mon in monmap.parse_status(dict(self._report)).members:
             daemon_metadata = metadata.get(mon.name, {})
             name = daemon_metadata.get("hostname") or self._host_at(mon.address, mon.name)
-            self._add(name, "mon", mon.name, daemon_metadata)
+            self._add_daemon(name, "mon", mon.name, daemon_metadata)
 
     def _add_mds(self) -> None:
         metadata = {entry["name"]: entry for entry in self._answers.get("mds metadata", ())}
@@ -114,17 +124,17 @@ class Hosts:
             # In Kubernetes, an MDS can restart on any node. So if its host is unknown, any host
             # will do.
             name = name or next(iter(self.found), "")
-            self._add(name, "mds", mds["name"], daemon_metadata)
+            self._add_daemon(name, "mds", mds["name"], daemon_metadata)
             if name and fs_id in names:
-                self._host(name)["containers"]["services"][f"mds.{mds['name']}"] = (
+                self._get_or_create_host(name)["containers"]["services"][f"mds.{mds['name']}"] = (
                     f"mds.{names[fs_id]}"
                 )
 
     def _host_at(self, address: str, guess: str) -> str:
         """Return the name of the host that has an address.
 
-        An unknown address counts as a separate host. Kubernetes is the exception, because there the
-        address may belong to a Service.
+        An unknown address counts as a separate host, named `guess` or else by the address. In
+        Kubernetes the result is "" instead, because there the address may belong to a Service.
         """
         in_kubernetes = any(host["pods"] for host in self.found.values())
         if address not in self._host_by_address and not in_kubernetes:
@@ -133,10 +143,10 @@ class Hosts:
 
     def _add_services(self) -> None:
         for daemon in self._answers.get("orch ps", ()):
-            if daemon["daemon_type"] in _WITH_CLIENTS:
+            if daemon["daemon_type"] in _CLIENT_FACING_DAEMON_TYPES:
                 name = f"{daemon['daemon_type']}.{daemon['daemon_id']}"
                 state = "active" if daemon.get("status") == _RUNNING else "failed"
-                containers = self._host(daemon["hostname"])["containers"]
+                containers = self._get_or_create_host(daemon["hostname"])["containers"]
                 containers["others"].append({"name": name, "unit": "", "active": state})
                 containers["services"][name] = daemon.get("service_name", "")
 

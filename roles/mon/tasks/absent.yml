@@ -1,5 +1,9 @@
 ---
-# `absent_mons` and `filled` turn the lists into entries with `state: absent`.
+# `mon_unmapped` has the names of the mons to remove from the monmap. The filter `absent_mons` turns each name into an
+# entry with `state: absent`.
+# `mon_removed` lists the mons to remove from this host. For each of them, the filter `filled` fills in the template
+# `_mon_absent`.
+# `mon_keys_removed` is true if this host no longer has a mon.
 
 # The monmap changes before a mon is stopped. A stopped mon that is still in the map counts against the majority.
 - name: Remove the mons from the monmap

@@ -40,6 +40,7 @@ class Gateways:
     ids: tuple[str, ...] = ()
     """The ids of adopted gateways."""
     site: Site | None = None
+    """The realm, zone group and zone of a multisite store."""
     settings: tuple[tuple[str, str, str], ...] = ()
     """The gateways' options for the mon config database.
 
@@ -52,6 +53,7 @@ class Gateways:
 
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
+        """The store's existing gateways, each with its host."""
         return tuple(existing_gateways(self.store, self.view))
 
     @property
@@ -62,6 +64,7 @@ class Gateways:
     def _sync_override(self) -> dict[str, str]:
         """The option that overrides `rgw_run_sync_thread=false`, if Rook left that in the mons."""
         config = self.view.cluster.config if self.site and self.view.cluster else ()
+        # `RGW.about.entity(id)` is a gateway's Ceph user and config section: `client.rgw.<id>`.
         return {
             setting.name: "true"
             for setting in config
@@ -71,6 +74,7 @@ class Gateways:
 
     @property
     def _may_add_gateways(self) -> bool:
+        """Always true here. The subclass `AdoptedGateways` may forbid new gateways."""
         return True
 
     @property
@@ -79,12 +83,14 @@ class Gateways:
         return [HeldPort(port=port, address=address) for port, address, _ in endpoints if port]
 
     def _port_field(self, port: int) -> str:
+        """Return the option or the field of the manifest that sets this port."""
         if options.custom_frontends(self.spec):
             return options.FRONTENDS
         return "spec.gateway.port" if port == self.spec.gateway.port else "spec.gateway.securePort"
 
     @cached_property
     def on_hosts(self) -> HostSet:
+        """The input for the generic planner that places, updates and removes daemons on hosts."""
         wanted = DaemonSet(
             type=RGW,
             owner=f"object store {self.store}",
@@ -111,6 +117,7 @@ class Gateways:
     def plan(self) -> SetPlan:
         """The plan for the daemons. Each removal lists the options to delete from ceph.conf."""
         plan, settings = self.on_hosts.plan, self._conf_options
+        # `plan.surplus` lists the gateways to remove. `entry` is the input for the Ansible role.
         surplus = (
             replace(work, entry={"id": work.id, "settings": settings}) for work in plan.surplus
         )
@@ -123,6 +130,7 @@ class Gateways:
 
     @property
     def all_ids(self) -> set[str]:
+        """The ids of all gateways that have a cephx key, exist, or are planned."""
         return {*self._ids_with_keys, *(daemon.id for _, daemon in self.present), *self.plan.new}
 
     @property
@@ -137,6 +145,7 @@ class Gateways:
         return [f"{self.store}.{letter}" for letter in letters]
 
     def _changed_options(self, host: Host, daemon: Daemon) -> list[str]:
+        """Return the options in the gateway's section of ceph.conf that must change."""
         old, new = host.conf.sections.get(RGW.about.entity(daemon.id), {}), self._conf_options
         names = sorted({*old, *new}) if old else []
         return [
@@ -168,6 +177,7 @@ class Gateways:
     def record(self, name: str) -> str:
         """Return a gateway's config hash, with the settings that a plan shows when it changes."""
         limits = resources.config_hash_fields(self._limits)
+        # `describe` returns a `Description`: a hash string that also carries the hashed `settings`.
         record = describe(
             type=str(RGW),
             id=name,
@@ -219,6 +229,7 @@ def belongs_to_store(store: str, gateway_id: str) -> bool:
 
 
 def existing_gateways(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    """Yield the store's gateways that have a data directory, run, or have a stored config hash."""
     for host, daemon in by_resource(RGW, ".", facts).get(store, ()):
         if belongs_to_store(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
             yield host, daemon

@@ -30,12 +30,13 @@ def query(client: CephClient, answers: Mapping[str, Any], seconds: float) -> dic
     try:
         return _FactGatherer(client, answers, seconds).section()
     except (KeyError, TypeError, AttributeError):
-        return {}  # the sections of these answers report the problem
+        return {}  # an earlier answer is missing or malformed; its own section reports that
 
 
 class _FactGatherer:
     def __init__(self, client: CephClient, answers: Mapping[str, Any], seconds: float) -> None:
         self._client, self._answers = client, answers
+        # These config-key entries mark what we manage. Their keys look like `CephNFS/<name>`.
         self._records = made_objects.parse_records(answers["made objects"])
         is_outage = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
         self._until = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
@@ -83,6 +84,7 @@ class _FactGatherer:
 
 
 def _is_active(mdsmap: Mapping[str, Any]) -> bool:
+    """Return whether each rank of the filesystem has an MDS that serves and is not laggy."""
     serving = sum(
         mds["state"] in ("up:active", "up:stopping") and "laggy_since" not in mds
         for mds in mdsmap["info"].values()
@@ -98,6 +100,7 @@ def _read_nfs_clusters(
     clusters = {}
     for name in names:
         objects = rados_objects.Namespace(connection, name, check=True)
+        # `blocks` has the text of each export. `is_whole` is false if a RADOS object is missing.
         blocks, is_whole = objects.export_blocks()
         clusters[name] = {
             "exports": exports.describe(exports.parse(blocks, users)),
@@ -108,7 +111,11 @@ def _read_nfs_clusters(
 
 
 def _needed_directories(clusters: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield the filesystem and the path of each exported directory and each mount point."""
+    """Yield the filesystem and the path of each exported directory and each mount point.
+
+    An export whose pseudo path lies below that of another export (`parent`) needs a directory in
+    the parent's filesystem as its mount point.
+    """
     for listed in (cluster["exports"] for cluster in clusters.values()):
         for export in listed.values():
             yield export["filesystem"], export["path"]

@@ -77,6 +77,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
     resources = kubernetes_pod.resources(cluster, "rgw")
+    # These pod fields are empty unless the gateway uses the host network.
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
@@ -99,6 +100,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         str(daemon["id"]),
         # With host networking, two gateways on one node would need the same port.
         pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "rgw", required=bool(network)),
+        # `record` is the hash of the settings, by which a later plan detects changes.
         record=str(daemon.get("record") or ""),
     )
     built["spec"]["replicas"] = int(gateway["instances"])
@@ -229,6 +231,7 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
 
     As in Rook, there is no liveness probe, because it could restart a gateway that is only busy.
     """
+    # `path` is a URL path that needs no authentication. It is "" if the gateway has none.
     path = str(gateway.get("path", "/"))
     if not path or not ports:
         return {}
@@ -290,6 +293,7 @@ def mime_types(cluster: Cluster) -> Object:
     As in Rook, it is created once and never updated, so users can edit it.
     """
     endings: dict[str, list[str]] = {}
+    # `types_map[1]` is Python's table of the standard types, by file extension.
     for ending, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):
         endings.setdefault(kind, []).append(ending.lstrip("."))
     lines = [f"{kind} {' '.join(names)}" for kind, names in sorted(endings.items())]
