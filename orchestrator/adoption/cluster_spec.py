@@ -23,6 +23,7 @@ DAY_SECONDS = 24 * 60 * 60
 
 def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     """Return the spec. With `take_options`, `cephConfig` also gets the options of ceph.conf."""
+    # `cluster.config` is the mons' config database. `as_found.DEFAULTS` has Ceph's defaults.
     stored = {entry.name: entry.value for entry in cluster.config if entry.who == "mgr"}
     options = {**as_found.DEFAULTS, **stored}
     mutes = {mute.code: {"policy": "mute"} for mute in cluster.mutes if mute.sticky}
@@ -102,11 +103,12 @@ def _options_to_preserve(
     implied = {(setting.section, setting.name): setting.value for setting in wanted}
     stored = {(entry.who, entry.name): entry.value for entry in cluster.config}
     for (section, name), value in implied.items():
-        common = _common_value(facts, cluster, name) if section == "global" else ""
-        present = common or stored.get((section, name), value)
-        if not option_values.are_equivalent(present, value):
-            yield section, name, present
+        value_of_all_daemons = _common_value(facts, cluster, name) if section == "global" else ""
+        current_value = value_of_all_daemons or stored.get((section, name), value)
+        if not option_values.are_equivalent(current_value, value):
+            yield section, name, current_value
     for (section, name), value in stored.items():
+        # `cluster.owned.settings` has the options that an earlier manifest has set, by section.
         if name in cluster.owned.settings.get(section, {}) and (section, name) not in implied:
             yield section, name, value
 
@@ -157,6 +159,7 @@ def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     )
     # A collector that we did not set up counts too.
     is_enabled |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
+    # `daysToRetain` takes only whole days, so it is left out for any other interval.
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not is_enabled, **without_empty(daysToRetain=0 if rest else days)}
 
@@ -176,6 +179,7 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
         encryption=without_empty(enabled=secure),
         compression=without_empty(enabled=value("ms_osd_compress_mode") == "force"),
     )
+    # `requireMsgr2` would take the v1 port from the mons, so `connections` needs all without one.
     has_v1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in cluster.mons)
     return without_empty(
         addressRanges=without_empty(**ranges),

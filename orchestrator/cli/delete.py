@@ -57,6 +57,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     view = reading.progress_view(output)
     kinds = [object_deletion.parse_kind(argument) for argument in objects]
     parsed = reading.manifest(manifest, name)
+    # A run removes the cluster if `deleting` is set. With named objects, only those are removed.
     cluster = replace(parsed.cluster, deleting=not objects)
     parsed = replace(parsed, cluster=cluster)
     entered_passwords = passwords.prompt_for_passwords(asked)
@@ -65,6 +66,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     )
     if objects:
         with view.showing(check=True):
+            # This also marks the objects for deletion in `workstation`, for the run below.
             plan = object_deletion.plan(workstation, dict(zip(objects, kinds, strict=True)))
         target_text, consequences = " ".join(objects), object_deletion.LOST
     else:
@@ -79,7 +81,8 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         echo(consequences, err=output == "json")
         _confirm_deletion(target_text, yes=yes)
     elif not yes:
-        # `patience` is --timeout. After a wait, the plan could have steps that nobody confirmed.
+        # `patience` is --timeout. The user has confirmed nothing, so the run must not wait: after a
+        # wait, it could find steps that delete something.
         patience = 0
     with view.showing():
         result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)

@@ -75,6 +75,8 @@ CustomResourceDefinition.
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN)
 
+# What the informers watch for ObjectBucketClaims (OBCs): the Secret and the ConfigMap that each
+# claim gets (`DELIVERED`), and the ObjectBuckets and StorageClasses (`WITHOUT_NAMESPACE`).
 _OBJECTS_OF_OBCS = tuple(
     Subject(
         kind=kind,
@@ -103,6 +105,10 @@ MakeManagedCluster = Callable[[Raw], ManagedCluster]
 class ManagerInputs:
     """The dependencies and settings of a Manager. All Managers of a process share them.
 
+    - `managed`: creates the operator's state for one CephCluster
+    - `make_pass`, `make_object_pass`: run one pass over a CephCluster, or over its child resources
+    - `make_budget_loop`: creates the loop that updates a cluster's PodDisruptionBudgets
+    - `namespace_guard`: manages the finalizers that protect PVCs and the Secrets with disk keys
     - `namespace`: the Manager handles only CephClusters in this namespace. Empty means all.
     - `operator_namespace`: the namespace with the reports of the disk discovery daemons
     - `settings_changed`: a callback for changes of the operator's ConfigMap
@@ -192,6 +198,7 @@ class Manager:
         Returns whether all threads ended before their timeout.
         """
         self._stopped.set()
+        # Wake the thread that updates the discovery daemons' Role, so that it sees the stop.
         self.discovery_role.due.set()
         self.queue.close()
         with self._lock:
@@ -247,11 +254,15 @@ class Manager:
         if guard:  # the pass may have created PVCs
             guard.protect(managed)
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
+        # `current` is the daemon type whose turn it is. `about.kept` is true for the types that the
+        # CephCluster's own plan upgrades: mons, mgrs and OSDs.
         if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
             self._wake_child_reconcilers(managed.key.namespace)
         return pass_result
 
     def _informers(self) -> list[Informer]:
+        # A `Subject` says what an informer watches. Its `view` selects the fields in which a
+        # difference counts as a change.
         clusters = Subject(
             kind=CEPH_CLUSTER,
             view=object_changes.cluster_view,
@@ -294,6 +305,7 @@ class Manager:
             namespace=self.inputs.operator_namespace or self.inputs.namespace,
             metadata_only=True,
         )
+        # `PROTECTED` selects the PVCs of mons and OSDs, and the Secrets with disk keys.
         volumes = [
             Subject(
                 kind=kind,
@@ -325,6 +337,7 @@ class Manager:
                     replace(subject, namespace=""), partial(self._on_child_anywhere, kind)
                 )
                 for kind, subject in zip(CHILDREN, children, strict=True)
+                # Resources of such a kind may be in another namespace than their CephCluster.
                 if kind.cluster_namespace
             ),
             *(
@@ -347,11 +360,13 @@ class Manager:
             self._release_orphans(key.namespace)
         elif change is ChangeType.ADDED:
             self._start_managing(key, raw)
-        elif (known := self.managed_clusters.get(key)) and known.uid == uid:
-            if known.edited(raw):
+        elif (managed := self.managed_clusters.get(key)) and managed.uid == uid:
+            if managed.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
+            # Reset the backoff, because the change may have fixed the failure.
             self.worker.backoff.succeeded(key)
             self._wake_budget_loop(key)
+            # An annotation can ask that each pass reads all resources, instead of a sample.
             if is_thorough(raw):
                 self._wake_child_reconcilers(key.namespace)
         if change is not ChangeType.CHANGED:
@@ -365,11 +380,11 @@ class Manager:
         self.budget_loops[key] = self.inputs.make_budget_loop(managed)
         self.budget_loops[key].start()
         with self._lock:
-            before = self.managed_clusters.get(key)
+            replaced = self.managed_clusters.get(key)
             self.managed_clusters[key] = managed
-        if before:
-            before.stop("another CephCluster has its name")
-            self.resource_threads.pop(before.uid).wake()
+        if replaced:
+            replaced.stop("another CephCluster has its name")
+            self.resource_threads.pop(replaced.uid).wake()
         monitor = Monitor(
             managed=managed,
             intervals=lambda: self._intervals(managed),
@@ -378,20 +393,20 @@ class Manager:
             metrics=self.inputs.metrics,
         )
         monitor.start()
-        tell = self.budget_loops[key].tell
-        PodChecks(managed=managed, connection=self.inputs.connection, tell=tell).start()
+        write_event = self.budget_loops[key].tell
+        PodChecks(managed=managed, connection=self.inputs.connection, tell=write_event).start()
         resource_thread = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
 
     def _stop_managing(self, key: ClusterKey, uid: str) -> None:
         with self._lock:
-            known = self.managed_clusters.get(key)
-            if known is None or known.uid != uid:
+            managed = self.managed_clusters.get(key)
+            if managed is None or managed.uid != uid:
                 return
             del self.managed_clusters[key]
         log.info("a CephCluster is gone", cluster=str(key), uid=uid)
-        known.stop("the CephCluster is gone")
+        managed.stop("the CephCluster is gone")
         self.resource_threads.pop(uid).wake()
         del self.budget_loops[key]
         self.queue.forget(key)
@@ -410,9 +425,11 @@ class Manager:
 
     def _on_node(self, change: ChangeType, raw: Raw) -> None:
         if change is not ChangeType.CHANGED:
+            # The Role of the discovery daemons names one ConfigMap for each node, so update it.
             self.discovery_role.due.set()
         for key, managed in tuple(self.managed_clusters.items()):
             if change is ChangeType.CHANGED and raw.get("spec", {}).get("unschedulable"):
+                # This cancels a step that restarts a pod on the node.
                 managed.cordoned(raw["metadata"]["name"])
             self.queue.wake(key, NODE_SECONDS)
             self._wake_budget_loop(key)
@@ -458,9 +475,11 @@ class Manager:
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
             self.queue.nudge(owner)
+            # `WATCHED` has the name prefixes of the budgets and of the OSDs' Deployments.
             if raw["metadata"]["name"].startswith(WATCHED):
                 self._wake_budget_loop(owner)
         elif object_changes.is_owned_by(raw, affected_claims.UNRELATED_KINDS):
+            # The owner, such as a CephBlockPool, affects no OBC, so the pass need not read any.
             self._wake_child_reconcilers(key_of(raw).namespace, frozenset())
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):
             self._wake_child_reconcilers(key_of(raw).namespace)

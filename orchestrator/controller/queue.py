@@ -31,9 +31,9 @@ class WorkQueue:
     clock: Callable[[], float] = time.monotonic
     _due: dict[ClusterKey, float] = field(default_factory=dict)
     _heap: list[tuple[float, ClusterKey]] = field(default_factory=list)
-    _at_work: set[ClusterKey] = field(default_factory=set)
-    _added: set[ClusterKey] = field(default_factory=set)
-    _nudged: set[ClusterKey] = field(default_factory=set)
+    _running: set[ClusterKey] = field(default_factory=set)
+    _rerun_at_once: set[ClusterKey] = field(default_factory=set)
+    _rerun_after_nudge: set[ClusterKey] = field(default_factory=set)
     _in_backoff: set[ClusterKey] = field(default_factory=set)
     _changed: threading.Condition = field(default_factory=threading.Condition)
     _closed: bool = False
@@ -41,24 +41,24 @@ class WorkQueue:
     def add(self, key: ClusterKey) -> None:
         """Request a reconcile pass now, or right after the running pass ends."""
         with self._changed:
-            if key in self._at_work:
-                self._added.add(key)
+            if key in self._running:
+                self._rerun_at_once.add(key)
             else:
                 self._schedule(key, self.clock())
 
     def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
         """Request a reconcile pass after the given delay, but do not shorten a failure backoff."""
         with self._changed:
-            if key in self._at_work:
-                self._nudged.add(key)
+            if key in self._running:
+                self._rerun_after_nudge.add(key)
             elif key not in self._in_backoff:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
         """Request a reconcile pass after the given delay, even during a failure backoff."""
         with self._changed:
-            if key in self._at_work:
-                self._added.add(key)
+            if key in self._running:
+                self._rerun_at_once.add(key)
             else:
                 self._schedule(key, self.clock() + seconds)
 
@@ -87,8 +87,8 @@ class WorkQueue:
         - `hold`: if True, the delay is a failure backoff, which `nudge` does not shorten
         """
         with self._changed:
-            added, nudged = key in self._added, key in self._nudged
-            for keys in (self._at_work, self._added, self._nudged):
+            added, nudged = key in self._rerun_at_once, key in self._rerun_after_nudge
+            for keys in (self._running, self._rerun_at_once, self._rerun_after_nudge):
                 keys.discard(key)
             now = self.clock()
             if again is not None:
@@ -104,7 +104,7 @@ class WorkQueue:
         """Remove a deleted cluster from the queue."""
         with self._changed:
             self._due.pop(key, None)
-            for keys in (self._added, self._nudged, self._in_backoff):
+            for keys in (self._rerun_at_once, self._rerun_after_nudge, self._in_backoff):
                 keys.discard(key)
 
     def close(self) -> None:
@@ -136,7 +136,7 @@ class WorkQueue:
             if self._due.get(key) == due:
                 del self._due[key]
                 self._in_backoff.discard(key)
-                self._at_work.add(key)
+                self._running.add(key)
                 return key
         return None
 

@@ -16,7 +16,10 @@ from orchestrator.planning.osds import osd_reasons
 
 
 def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
-    """Yield the blockers and notices that a plan would have if the selected hosts had disks."""
+    """Yield the blockers and notices that a plan would have if the selected hosts had disks.
+
+    A host is selected if `spec.storage` has a disk selector for it.
+    """
     disk_inventory = DiskInventory(
         spec=host_names.resolve_in_spec(objects.cluster.spec, facts), facts=facts, fsid=None
     )
@@ -38,26 +41,31 @@ def _failure_domains(objects: Objects, facts: Facts, disk_inventory: DiskInvento
     pool is certainly impossible only if even all hosts of the inventory are too few. Other blockers
     are marked as `dangling`, which turns them into warnings.
     """
-    pools = [(key, _of_any_class(pool)) for key, pool in first_pools.described(objects)]
+    # `first_pools.described` yields each pool of the manifest with the key of its resource.
+    pools = [(key, _without_device_class(pool)) for key, pool in first_pools.described(objects)]
     pools = [(key, pool) for key, pool in pools if not _spreads_over_osds(pool)]
     all_hosts = list(facts.hosts.values())
     selected = [host for host in all_hosts if disk_inventory.selector(host)] or all_hosts
     planned = _check_with_one_osd_per_host(pools, objects, facts, selected)
+    # Find the pools that are certainly impossible. Check only those with the failure domain `host`,
+    # and assume an OSD on every host, all below the cluster's CRUSH root.
     root = {"crush_root": crush_roots.of_cluster(objects)}
-    over_hosts = [
+    pools_with_host_domain = [
         (key, replace(pool, spec=pool.spec.model_copy(update=root)))
         for key, pool in pools
         if pool.spec.failure_domain == feasible.HOST
     ]
     impossible_pools = {
         why.object
-        for why in _check_with_one_osd_per_host(over_hosts, objects, facts, all_hosts).blocked
+        for why in _check_with_one_osd_per_host(
+            pools_with_host_domain, objects, facts, all_hosts
+        ).blocked
     }
     blocked = (replace(why, dangling=why.object not in impossible_pools) for why in planned.blocked)
     return replace(planned, blocked=tuple(blocked))
 
 
-def _of_any_class(pool: WantedPool) -> WantedPool:
+def _without_device_class(pool: WantedPool) -> WantedPool:
     replicated = pool.spec.replicated.model_copy(update={"hybrid_storage": None})
     spec = pool.spec.model_copy(update={"device_class": "", "replicated": replicated})
     return replace(pool, spec=spec)

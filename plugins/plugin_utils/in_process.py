@@ -24,15 +24,19 @@ from ansible.plugins.action.normal import ActionModule as Normal
 from ..module_utils.shared.well_known import IN_PROCESS
 
 SWITCH = "CEPH_ORCHESTRATOR_PLAIN_ANSIBLE"
+"""The environment variable that turns off our patches of Ansible, including this plugin."""
 TESTED = ("2.19.", "2.22.")
 """The releases of Ansible that the tests run. This plugin uses private names of them."""
 
 _MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
-_PROFILE = "legacy"
+_SERIALIZATION_PROFILE = "legacy"
 
 
 def action(name: str) -> type[InProcess]:
-    """Return the base class for a module's own action plugin, which Ansible loads before a fork."""
+    """Import the module `name`, and return the base class for the module's action plugin.
+
+    Ansible loads action plugins before it forks, so each worker inherits the imported module.
+    """
     InProcess.load(name)
     return InProcess
 
@@ -63,7 +67,7 @@ class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
         arguments = dict(options.get("module_args") or self._task.args)
         self._update_module_args(self._task.action, arguments, options.get("task_vars") or {})
         answer = {"stdout": self._run_in_process(arguments), "stderr": ""}
-        result: Any = self._parse_returned_data(answer, _PROFILE)
+        result: Any = self._parse_returned_data(answer, _SERIALIZATION_PROFILE)
         if hasattr(result, "as_result_dict"):  # since Ansible 2.21
             result = result.as_result_dict(for_round_trip=True)
         return dict(result)
@@ -75,9 +79,12 @@ class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
         """
         from ansible.module_utils.common import json as profiles  # noqa: PLC0415 - may be missing
 
-        encoder = profiles.get_module_encoder(_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE)
+        encoder = profiles.get_module_encoder(
+            _SERIALIZATION_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE
+        )
         text = json.dumps({"ANSIBLE_MODULE_ARGS": arguments}, cls=encoder)
-        vars(basic).update(_ANSIBLE_ARGS=text.encode(), _ANSIBLE_PROFILE=_PROFILE)
+        # `AnsibleModule` reads its arguments from these globals of Ansible's `basic` module.
+        vars(basic).update(_ANSIBLE_ARGS=text.encode(), _ANSIBLE_PROFILE=_SERIALIZATION_PROFILE)
         stdout = io.StringIO()
         with contextlib.redirect_stdout(stdout), contextlib.suppress(SystemExit):
             self.load(self._task.action).main()

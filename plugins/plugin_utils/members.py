@@ -3,7 +3,10 @@
 Existing daemons keep their names, and a daemon on a new host gets an unused name. The order of the
 inventory matters only among new hosts.
 
-`answers` are the results of a loop over hosts with the module `ceph_members_info`.
+`answers` are the results of a loop over hosts with the module `ceph_members_info`. Each result is a
+host's report. It has the host's `addresses`, and the `mons` and `mgrs` with data on it. It has a
+`monmap` if the host knows one, and `mgr_users` (the ids of the mgrs that have a Ceph user) only if
+the host reaches a quorum.
 """
 
 from __future__ import annotations
@@ -50,7 +53,8 @@ def placed_mons(
         names_in_monmap = [mon["name"] for mon in monmap_mons if mon["host"] == host]
         if had_quorum and names_in_monmap:
             continue  # the host has its mon already
-        known_names = names_in_monmap or _ids(report, "mons")  # the latter are mons with data there
+        # Prefer the name that the monmap has reserved, then that of a mon with data on the host.
+        known_names = names_in_monmap or _ids(report, "mons")
         name = next(iter(known_names), "") or next(free_names)
         if name in mons:
             raise AnsibleFilterError(

@@ -25,14 +25,15 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
     ]
     if not changes:
         return {}
+    # The target version is the one that is installed on the host of the first daemon.
     version = facts.hosts[changes[0].host or step.admin_host].ceph_version
     version_and_type = f"{version}/{changes[0].subject.noun}"
-    times = facts.requests.upgrade_times.get(version_and_type)
+    earlier_durations = facts.requests.upgrade_times.get(version_and_type)
     return {
         "upgrade_daemons": [str(change.subject) for change in changes],
         "upgrade_version": version,
         "upgrade_times_name": StoredRequests.upgrade_times.key(version_and_type),
-        "upgrade_times": dict(times.document) if times else {},
+        "upgrade_times": dict(earlier_durations.document) if earlier_durations else {},
         **(_restart_variables(step, facts) if step.only_restarts else {}),
     }
 
@@ -66,6 +67,7 @@ def _variables_after_last_mon_or_mgr(step: Step, facts: Facts) -> dict[str, Any]
     """
     kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
     version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version
+    # The facts are from before the step, so the daemon that it upgrades still counts as outdated.
     if len(_outdated(kind, version, facts)) > 1:
         return {}
     mgrs = _outdated(DaemonType.MGR, version, facts) if kind is DaemonType.MON else ()

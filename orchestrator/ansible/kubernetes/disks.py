@@ -21,7 +21,10 @@ from orchestrator.stores import StoreError
 
 SCAN_CONFIG_MAP = "ceph-orchestrator-devices-{}"
 SCANNED_FIELDS = ("devices", "osds_lvm", "unfinished")
-"""The fields of a node's report that only a disk scan on the node itself can provide."""
+"""The fields of a node's report that only a disk scan on the node itself can provide.
+
+They list the devices, the OSDs on logical volumes, and the interrupted preparations of OSDs.
+"""
 
 START_SECONDS = 180.0
 IMAGE_SECONDS = 900.0
@@ -46,6 +49,9 @@ def disk_fields(report: Raw) -> dict[str, Any]:
 
 class Disks:
     """Starts Jobs that access the disks of a cluster's nodes, and caches the disk scans.
+
+    A pod that scans a node's disks also searches the node for mon data, in its first container.
+    `purpose` is the type of Job to start. The default, `jobs.PREPARE`, scans and prepares disks.
 
     The callback `discovery()` returns the API client that reads the discovery daemon's reports.
     """
@@ -127,8 +133,8 @@ class Disks:
 
     def _reuse_or_start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
-        known = [name for name in names if name in self._retained_pods]
-        reused = self._reusable_pods(known, purpose) if known else {}
+        nodes_with_pod = [name for name in names if name in self._retained_pods]
+        reused = self._reusable_pods(nodes_with_pod, purpose) if nodes_with_pod else {}
         if not reused:
             return self._start_pods(names, purpose)
         remaining = [name for name in names if name not in reused]
@@ -205,8 +211,8 @@ class Disks:
         """
         began = time.monotonic()
         while True:
-            owned = job_pods.by_owner(self._pods())
-            pods = {node: owned[watch.uid] for node, watch in watches.items()}
+            pods_by_job = job_pods.by_owner(self._pods())
+            pods = {node: pods_by_job[watch.uid] for node, watch in watches.items()}
             ready = _ready_pods(pods)
             self.why_stuck |= {node: watches[node].why_stuck(pods[node]) for node in watches}
             awaited = {node for node in watches if node not in ready and not self.why_stuck[node]}
@@ -220,6 +226,7 @@ class Disks:
     def _is_any_node_ready(self, names: set[HostName]) -> bool:
         """Return whether at least one of the nodes is Ready, so that its pod may still start."""
         all_nodes = nodes.read(self._api().nodes(), self._settings)
+        # `member.name` is the node's host name for Ceph. `trouble` says why the node is unusable.
         ready = {node.member.name for node in all_nodes if not node.trouble}
         return not ready.isdisjoint(names)
 
@@ -244,7 +251,11 @@ class Disks:
         return scans
 
     def note(self, node: HostName, basis: NodeState, report: Raw) -> None:
-        """Cache the result of a node's disk scan in a ConfigMap."""
+        """Cache the result of a node's disk scan in a ConfigMap.
+
+        `basis` is the node's state before the scan, which later shows whether the scan is outdated.
+        Its `signature` is a hash of the node's properties and of the manifest's disk selection.
+        """
         metadata = self._cluster()["metadata"]
         scanned_fields = disk_fields(report)
         self._api().put_config_map(
@@ -274,6 +285,7 @@ class Disks:
         """
         for node, scan in self.notes().items():
             state = current_states.get(node, scan.basis)
+            # `stale(state)` is true if the change needs a new scan.
             if state != scan.basis and not scan.basis.stale(state):
                 self.note(node, state, scan.report)
 

@@ -38,7 +38,7 @@ class Artifacts:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
-        self._last: deque[str] = deque(maxlen=_KEPT_LINES)
+        self._last_output: deque[str] = deque(maxlen=_KEPT_LINES)
         self.problem = ""
 
     def begin(self, command: Iterable[str]) -> None:
@@ -57,7 +57,7 @@ class Artifacts:
         event = _without_digests(event)
         text = str(event.get("stdout") or "")
         if text:
-            self._last.append(text)
+            self._last_output.append(text)
             self._write("stdout", f"{text}\n")
         name = f"job_events/{event.get('counter', 0)}-{event.get('uuid', '')}.json"
         self._write(name, json.dumps(dict(event)))
@@ -68,7 +68,7 @@ class Artifacts:
 
     def output(self) -> str:
         """Return the last lines that Ansible printed."""
-        return "\n".join(self._last)
+        return "\n".join(self._last_output)
 
     def _write(self, name: str, text: str) -> None:
         """Append text to a file of the run. After a write has failed, nothing more is written."""

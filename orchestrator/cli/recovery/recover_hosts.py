@@ -41,7 +41,7 @@ class Command:
         workstation = workstations.build_workstation(self.target, view, warn=False)
         if workstation.cluster.deleting:
             raise click.UsageError(f"{self.target.manifest}: {reading.TO_BE_DELETED}")
-        recover = Recover(
+        procedure = Recover(
             workstation=workstation,
             backup=self.backup,
             lost=self.lost,
@@ -49,34 +49,44 @@ class Command:
             say=echo,
         )
         try:
-            plan = self._restore_quorum(recover, check=check, yes=yes)
+            plan = self._restore_quorum(procedure, check=check, yes=yes)
+            # A normal run follows. `review` sees each of its plans, and here turns the steps that
+            # would need another confirmation into blockers.
             workstation.world.review = confirmation.block_unconfirmed_steps
             with view.showing():
                 result = workstation.run(
                     patience_seconds=self.patience, lock_seconds=self.lock_seconds
                 )
-            ending.finish(workstation, recover.end(plan, result))
+            ending.finish(workstation, procedure.end(plan, result))
         except RefusedError as error:
             echo(recoveries.plan_text(workstation.cluster.key, Recovery(blocked=(error.reason,))))
             sys.exit(ending.BLOCKED)
 
-    def _restore_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
-        home, key = recover.workstation.home, recover.workstation.cluster.key
+    def _restore_quorum(self, procedure: Recover, *, check: bool, yes: bool) -> Recovery:
+        """Show the recovery plan and carry it out. Exit if it is blocked, or with `check`."""
+        # `home` is the workstation's state directory, and `key` the cluster's namespace and name.
+        home, key = procedure.workstation.home, procedure.workstation.cluster.key
         with nullcontext() if check else files.FileLock(home).hold(key):
-            plan = recover.propose()
+            plan = procedure.propose()
             echo(recoveries.plan_text(key, plan))
             if plan.blocked or check:
                 sys.exit(ending.BLOCKED if plan.blocked else ending.PENDING)
             if not yes:
-                self._ask(recover, plan)
+                self._ask(procedure, plan)
+            # `owner` identifies this workstation in the cluster's lock, which expires after
+            # `seconds`.
             owner = replace(files.ensure_lock_owner(home, key), seconds=self.lock_seconds)
-            recover.carry_out(plan, owner)
+            procedure.carry_out(plan, owner)
         return plan
 
-    def _ask(self, recover: Recover, plan: Recovery) -> None:
+    def _ask(self, procedure: Recover, plan: Recovery) -> None:
+        """Make the user type the cluster's name. Refuse if the plan has changed meanwhile."""
         prompted_at = time.monotonic()
-        confirmation.require_name(self.target, recover.workstation.cluster.key.name)
-        if time.monotonic() - prompted_at > FRESH_SECONDS and recover.propose().steps != plan.steps:
+        confirmation.require_name(self.target, procedure.workstation.cluster.key.name)
+        if (
+            time.monotonic() - prompted_at > FRESH_SECONDS
+            and procedure.propose().steps != plan.steps
+        ):
             raise RefusedError(
                 "the hosts have changed since this plan was made; run the command again"
             )

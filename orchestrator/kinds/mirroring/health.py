@@ -4,8 +4,14 @@
 reports now. Each check yields a `_Result`, and the worst result is reported.
 
 An `ImageGroup` stands for all images with the same pair of mirror states: `here` in this cluster,
-and `there` in the peer. `Copies` is one cluster's answer about its copies. Its `problem` says why
-the answer is unusable, and `copied` is the time of the last copy.
+and `there` in the peer. The state `down` means that this side's rbd-mirror reports nothing.
+
+`Copies` is one cluster's answer about its copies. Its `problem` says why the answer is unusable,
+for example `refused` if the peer rejects our key, or `silent` if no answer came. For a group or a
+directory, `copied` is the time of the last copy.
+
+`owner` is the resource that asks for the mirroring. `target.thing` is how messages name the pool,
+RADOS namespace or filesystem.
 """
 
 from collections.abc import Iterable, Iterator
@@ -62,6 +68,7 @@ def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[
         # cannot reach the peer.
         if not (answer.problem == "unreachable" and peer_reports):
             yield _answer_health(answer)
+    # The key is `pool/<pool>` or `pool/<pool>/<namespace>`, and `rbd` takes the part after `pool/`.
     details = f"See `rbd mirror pool status {target.key.partition('/')[2]} --verbose`"
     for group in sorted(state.copies.groups, key=lambda group: (not group.error, group.name)):
         yield _group_health(group, details, peer_reports=peer_reports)
@@ -133,7 +140,9 @@ def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[
 def _directory_copy_health(path: str, peer: Copies, checked: str, *, fails: bool) -> _Result:
     """Return the health of one directory at one peer. `checked` is the time of the query.
 
-    `copy.waiting` is the time since which a snapshot waits to be copied.
+    `copy.waiting` is the time since which a snapshot waits to be copied, and `copy.written` is when
+    the copy last changed. `fails` is true if cephfs-mirror has failures with this peer from which
+    it has not recovered.
     """
     copy = next((copy for copy in peer.directories if copy.path == path), None)
     if copy is None:

@@ -28,32 +28,39 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     """Return the plan that removes the store, its gateways, and the pools we created for it."""
     store, spec = child.key.name, child.spec
     site = served_site(child, cluster)
+    # `kind_with_name` looks for a realm, zone group or zone resource with the store's name.
     if not site and sites.kind_with_name(store, cluster):
         return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
     created = () if site else owners.created_pools(planning.KIND, store, cluster)
-    names = [pool.name for pool in created if pool.name != RGW_ROOT_POOL]  # all stores share it
-    pools = [] if spec.preserve_pools_on_delete else names
+    own_pool_names = [
+        pool.name for pool in created if pool.name != RGW_ROOT_POOL
+    ]  # all stores share it
+    pools_to_delete = [] if spec.preserve_pools_on_delete else own_pool_names
     gateway_hosts = {
         daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)
     }
     ids = sorted({*gateway_hosts, *_gateway_ids_with_keys(store, cluster)})
     shared_pool = sites.shared_pool(store, cluster)
-    if not (pools or ids or shared_pool or sites.of_store(store, cluster)):
+    # `sites.of_store` finds our stored entry that ties the store to a CephObjectZone.
+    if not (pools_to_delete or ids or shared_pool or sites.of_store(store, cluster)):
         return ObjectPlan()
     data_stays_text = (
         f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
     )
-    reason = removal.data_loss_message(pools, cluster) if pools else data_stays_text
+    reason = (
+        removal.data_loss_message(pools_to_delete, cluster) if pools_to_delete else data_stays_text
+    )
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {
         "name": store,
-        "pools": pools,
+        "pools": pools_to_delete,
         "gateways": [{"id": gateway_id, "settings": settings} for gateway_id in ids],
         **(site.as_input if site else {}),
         **({"shared_pool": shared_pool} if shared_pool else {}),
     }
     return ObjectPlan(
+        # `roles` has the variables of the Ansible role, and `hosts` the hosts on which it must run.
         changes=(change, *_gateway_removals(store, gateway_hosts)),
         roles={planning.ROLE: {"object_stores_removed": [entry]}},
         hosts={host: {} for host in gateway_hosts.values()},
@@ -73,6 +80,7 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
 
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
     """Yield the ids of gateways that have a key in Ceph."""
+    # The prefix of the Ceph users of all gateways: `client.rgw.`
     prefix = RGW.about.entity("")
     for entity in known.users(f"{prefix}{store}.", cluster):
         name = entity.removeprefix(prefix)
@@ -93,16 +101,20 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """
     if facts.cluster is None:
         return
+    # Such an entry is `<realm>/<zone group>/<zone>`, and `words` has these three parts.
     stores_in_zones = sites.records(ZONE_STORE, facts.cluster)
     for name, record in stores_in_zones.items():
         key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
+    # A store with `sharedPools` has a layout entry. `taken` means that we only adopted the store.
     layouts = sites.records(STORE_LAYOUT, facts.cluster)
     on_shared_pools = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
     created = (name for name in on_shared_pools if not layouts[name].taken)
     for name in (*created, *known.records(EXTERNAL_STORE, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
-    pool = PoolSpec(replicated=Replicated(size=1))
+    # The remaining stores have pools of their own. The removal ignores the settings of the pools,
+    # so a placeholder is enough.
+    placeholder_pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):
         managed_pools = owners.managed_pools(planning.KIND, name, facts.cluster)
         was_taken_over = any(map(owners.was_taken_over, managed_pools))
@@ -110,7 +122,9 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
             continue
         preserve = owners.must_preserve(owners.created_pools(planning.KIND, name, facts.cluster))
         spec = ObjectStoreSpec(
-            metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=preserve
+            metadata_pool=placeholder_pool,
+            data_pool=placeholder_pool,
+            preserve_pools_on_delete=preserve,
         )
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
         if plan(child, facts, facts.cluster).changes:

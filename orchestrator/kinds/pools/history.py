@@ -29,7 +29,10 @@ _TEXT_PARAMETERS = (
 
 
 def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
-    """Mark a pool's creation as a data loss if the pool existed before."""
+    """Mark a pool's creation as a data loss if the pool existed before.
+
+    A stored id shows that it existed. If another pool has this id now, the pool was renamed.
+    """
     pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).pool_id
     if pool_id is None and name not in _lost_unlisted_pools(cluster):
         return creation
@@ -40,10 +43,13 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 
 @derived
 def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
-    """Return the names of lost pools, if the cluster's release stored no pool ids yet.
+    """Return the names of lost pools, in a cluster for which we have stored no pool ids yet.
 
-    We recognize a lost pool by the unused CRUSH rule of the same name.
+    Older releases of the orchestrator stored none. We then recognize a lost pool by the unused
+    CRUSH rule of the same name. An entry `NewPool/<name>` in the mons means that the creation of
+    the pool was only interrupted, so that pool is not lost.
     """
+    # `requests` is what we keep in the config-key store. `are_known` is true if it could be read.
     requests = cluster.requests
     stores_pool_ids = any(scope.startswith(_SCOPE) for scope in requests.earlier_values)
     if not requests.are_known or stores_pool_ids:
@@ -59,6 +65,7 @@ def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
 def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     """Return the quotas and parameters that we have set, and that the spec no longer has."""
     record = earlier_values.record(f"{_SCOPE}{pool.name}", cluster)
+    # Values with another pool id belong to a deleted pool of the same name.
     if not record.values or record.pool_id not in {None, pool.id}:
         return earlier_values.NOTHING
     quotas = {"max_bytes": changes.quota_bytes(spec), "max_objects": spec.quotas.max_objects}

@@ -32,7 +32,9 @@ _QUANTITY = re.compile(
     r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+))?"
 )
 _LONGEST_QUANTITY = 100
-_RE2_LACKS = "write it without look-around, back-references and possessive repetition"
+_UNSUPPORTED_SYNTAX_REMEDY = (
+    "write it without look-around, back-references and possessive repetition"
+)
 
 
 class Section(BaseModel):
@@ -97,9 +99,9 @@ class Matching:
     def __get_pydantic_core_schema__(
         self, source: object, handler: GetCoreSchemaHandler
     ) -> CoreSchema:
-        text = core_schema.no_info_after_validator_function(self._check, handler(source))
+        checked_string = core_schema.no_info_after_validator_function(self._check, handler(source))
         return core_schema.no_info_before_validator_function(
-            check_unquoted_values(self._check), text
+            check_unquoted_values(self._check), checked_string
         )
 
     def __get_pydantic_json_schema__(
@@ -127,8 +129,10 @@ def _validate_regex(value: str) -> str:
     try:
         patterns.check(value)
     except patterns.PatternError as error:
-        foreign = any(word in str(error) for word in ("perl operator", "escape", "repetition"))
-        remedy = _RE2_LACKS if foreign else "correct the pattern"
+        is_unsupported_syntax = any(
+            word in str(error) for word in ("perl operator", "escape", "repetition")
+        )
+        remedy = _UNSUPPORTED_SYNTAX_REMEDY if is_unsupported_syntax else "correct the pattern"
         message = f"is not a regular expression of Rook's engine (RE2): {error}"
         raise refuse(message, remedy) from None
     return value

@@ -33,6 +33,7 @@ def step(
         for host, daemon in facts.daemons(DaemonType.MON)
         if host.name == mon.host and daemon.id == mon.name and host.reachable
     ]
+    # `DataPolicy.ASIDE` renames the data folder.
     removal = daemon_removal.step(
         Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
     )
@@ -41,6 +42,7 @@ def step(
     change = Change(
         action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
     )
+    # `unmapped` lists the mons to remove from the monmap.
     return replace(removal, changes=(change,), unmapped=(mon.name,))
 
 
@@ -88,4 +90,5 @@ def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool
     known = (*mons.wanted, *mons.removed)
     if any(other.name == mon.id and other.host in (host.name, None) for other in known):
         return False
+    # A mon of another cluster is not ours to remove.
     return not mon.fsid or mon.fsid == fsid

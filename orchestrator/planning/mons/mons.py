@@ -3,6 +3,11 @@
 The mons of a new cluster are created in one step. Each starts with the full monmap, so they find
 each other and get a quorum immediately. In an existing cluster, mons are added one at a time, and
 running mons are restarted one at a time. So a majority is always left.
+
+`Mons` holds the decisions that these steps carry out. `placed` are the mons that exist, `wanted`
+adds those that will be created, and `moves` are the additions to and removals from the monmap. A
+`View` is the facts, plus what an upgrade or a maintenance requires of each daemon (`directive`).
+The `record` of a daemon is the hash of its configuration.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -68,23 +73,31 @@ def steps(
         yield from _new_cluster_steps(view, fsid, mons, initial_settings)
         return
     with_current_ports = mon_messengers.with_present_ports(view, mons.wanted)
-    deferred = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
+    deferred_conf_changes = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
     batches = _repairs(view, fsid, mons)
-    earlier: list[MonStep | AbsentStep] = [
+    main_steps: list[MonStep | AbsentStep] = [
         _repair_step(view, fsid, mons, batch) for batch in batches.first
     ]
+    # `view.cluster` is what Ceph reports, so it is missing without a quorum.
     if view.cluster:
-        earlier += _steps_needing_quorum(view, fsid, mons)
+        main_steps += _steps_needing_quorum(view, fsid, mons)
     else:
-        earlier += _restarts_of_deadlocked(view, fsid, mons)
+        main_steps += _restarts_of_deadlocked(view, fsid, mons)
     hosts_with_new_conf: set[str] = set()
-    if deferred:  # a mon does not listen on msgr2 yet, so these steps write its old ports
-        yield from (replace(step, mons=with_current_ports) for step in earlier)
+    if (
+        deferred_conf_changes
+    ):  # a mon does not listen on msgr2 yet, so these steps write its old ports
+        yield from (replace(step, mons=with_current_ports) for step in main_steps)
     else:
-        yield from earlier
-        hosts_with_new_conf = {target.host for step in earlier for target in _targets(step)}
-    conf_batches = [deferred] if deferred and mons.readdressed else batches.last
+        yield from main_steps
+        hosts_with_new_conf = {target.host for step in main_steps for target in _targets(step)}
+    # Last, update ceph.conf on the hosts where no earlier step has written it. If mons get their
+    # msgr2 port in this plan (`readdressed`), this adds the v2 addresses.
+    conf_batches = (
+        [deferred_conf_changes] if deferred_conf_changes and mons.readdressed else batches.last
+    )
     for batch in conf_batches:
+        # `rejected_mon` is a running mon that the other mons keep out of the quorum.
         if mons.rejected_mon is not None:
             return  # first all mons must be in quorum
         unwritten = [(change, mon) for change, mon in batch if mon.host not in hosts_with_new_conf]
@@ -134,13 +147,13 @@ def _new_cluster_steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, initial_settings: InitialSettings
 ) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
-    created = {mon.name for mon in mons.placed}
+    begun = {mon.name for mon in mons.placed}
     creates = tuple(
         Change(
             action=Action.CREATE,
             subject=Subject(DaemonType.MON, mon.name),
             host=mon.host,
-            reason=f"{'begun earlier, never in quorum' if mon.name in created else 'new cluster'}, "
+            reason=f"{'begun earlier, never in quorum' if mon.name in begun else 'new cluster'}, "
             f"{_format_address(mon)}",
         )
         for mon in ordered
@@ -208,10 +221,10 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def postponed_changes(view: View, mons: Mons) -> Iterator[Reason]:
-    """Report the suspended mons that differ from the manifest."""
-    records = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.placed}
+    """Report the mons that differ from the manifest, but are suspended, as for a maintenance."""
+    wanted_hashes = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.placed}
     return postponed_edits.of_suspended(
-        view, DaemonType.MON, lambda _host, mon: records.get(mon.id, mon.record)
+        view, DaemonType.MON, lambda _host, mon: wanted_hashes.get(mon.id, mon.record)
     )
 
 
@@ -286,6 +299,8 @@ def _monmap_change_step(
         return mon_removal_steps.step(
             facts, fsid, mons, move, admin_host(facts, mons.admin_candidates)
         )
+    # `move.seats` is the monmap at this point of the plan. Its `faults` say why members must be
+    # replaced.
     count, wanted = len(move.seats.members), len(mons.wanted)
     why = next(iter(move.seats.faults.values()), "")
     reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
@@ -299,6 +314,7 @@ def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Mo
     For example, mon.a seems to keep mon.c out of quorum, so mon.a is restarted. The next
     reconcile pass checks whether the restart has helped.
     """
+    # `certain` means that the mon has had enough time to join. `peers` are the suspected mons.
     if mons.rejected_mon is not None and mons.rejected_mon.certain:
         why = f"mon.{mons.rejected_mon.mon.name} is kept out"
         if peers := _restartable(facts, mons.rejected_mon.peers):
@@ -306,6 +322,7 @@ def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Mo
 
 
 def _restartable(facts: Facts, mons: Sequence[PlacedMon]) -> list[PlacedMon]:
+    """Leave out the mons whose PVC is deleted or has no volume: their new pod could not start."""
     return [mon for mon in mons if not mon_pvcs.forbids_new_pod(facts, mon.name)]
 
 
@@ -342,6 +359,7 @@ def _format_address(mon: PlacedMon) -> str:
     claim = f", on a PVC for {mon.claim}" if mon.claim else ""
     if not mon.address:
         return f"with an address of its own{claim}"
+    # `BOTH` is the default: the ports of messenger v2 and v1. `addrs` is the address with ports.
     return (mon.address if mon.ports == BOTH else mon.addrs) + claim
 
 

@@ -23,10 +23,16 @@ from orchestrator.stores.kubernetes.connection import connect
 from orchestrator.workstation import shells
 
 _WITH_CONF = 'CEPH_CONF="$CEPH_ORCHESTRATOR_TOOLS_DIR/$0/$0.config" exec "$@"'
+"""A script that runs its arguments with a cluster's ceph.conf. `$0` is the cluster's namespace."""
 
 
 @dataclass
 class PodShell:
+    """Builds the commands for one cluster. `words` is always a program with its arguments.
+
+    A `Row` describes one Ceph daemon in a listing. A `Process` may also be another program.
+    """
+
     kubeconfig: Path | None
     operator_namespace: str
     namespace: str
@@ -101,6 +107,8 @@ class PodShell:
                 row,
                 host=pod["spec"].get("nodeName"),
                 state=state,
+                # Ceph's view covers all pods of one name. With several, each pod's readiness
+                # counts.
                 serves=bool(ready) if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
@@ -129,6 +137,7 @@ class PodShell:
 
     @cached_property
     def _daemon_pods(self) -> Sequence[Raw]:
+        # The pods that have these three labels are those of the daemons' Deployments.
         return self._api.pods("app,ceph_daemon_id,pod-template-hash")
 
     def _node_names(self, host: HostName) -> set[str]:
@@ -155,11 +164,13 @@ class PodShell:
         return self._api.nodes()
 
     def _pods_of(self, daemon: Row) -> list[Raw]:
-        name = daemon.type.about.names.deployment(daemon.id)
+        # A ReplicaSet names its pods `<Deployment>-<template hash>-<random suffix>`.
+        deployment_name = daemon.type.about.names.deployment(daemon.id)
         return [
             pod
             for pod in self._daemon_pods
-            if pod["metadata"].get("generateName") == f"{name}-{_labels(pod)['pod-template-hash']}-"
+            if pod["metadata"].get("generateName")
+            == f"{deployment_name}-{_labels(pod)['pod-template-hash']}-"
         ]
 
     def _kubectl(self, *words: str) -> list[str]:

@@ -31,9 +31,9 @@ _FOLDERS_TO_PRESERVE = ("/etc/ceph", "/usr/local/bin")
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    `forget` lists the files that describe our setup and the host's original state. These files
-    are deleted last, because `orchestrator release` needs them to continue after an
-    interruption.
+    `stop` lists the units to stop and disable. `forget` lists the files that describe our setup
+    and the host's original state. These files are deleted last, because `orchestrator release`
+    needs them to continue after an interruption.
     """
 
     files: list[managed_file.ManagedFile]
@@ -58,8 +58,13 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     Its ceph.conf and its keyrings then stay unchanged.
     """
     original_state = as_found.read()
-    osds = adoption.dependent_osds(original_state or as_found.HostAsFound())
-    files, remove = [], [*container_setup.shortcuts(), *_unit_files(osds), *_service_files()]
+    # These OSDs cannot start without our drop-in. The `shortcuts` are our symlinks, such as
+    # /usr/local/bin/ceph, that run Ceph's commands in the container image.
+    dependent_osds = adoption.dependent_osds(original_state or as_found.HostAsFound())
+    files, remove = (
+        [],
+        [*container_setup.shortcuts(), *_unit_files(dependent_osds), *_service_files()],
+    )
     if original_state:
         new_daemons = adoption.daemons().keys() - original_state.daemons.keys()
         files = managed_file.outdated_files(
@@ -69,12 +74,17 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
             *_added_keyrings(original_state, new_daemons),
             *_added_links(original_state, new_daemons),
         ]
-    # Undo our additions to the start scripts of cephadm's containers.
-    for place in layout.containers():
-        if (script := container_unit.script_of(place)) and not container_unit.is_ours(place):
-            original = container_unit.file(place, "run", container_unit.without_hook(script))
+    # Undo our additions to the start scripts (`unit.run`) of cephadm's containers: mainly a hook
+    # that sources our settings from `unit.more`. `is_ours` means that we wrote `unit.run`.
+    for container in layout.containers():
+        if (script := container_unit.script_of(container)) and not container_unit.is_ours(
+            container
+        ):
+            original = container_unit.file(container, "run", container_unit.without_hook(script))
             files += managed_file.outdated_files([original])
-            remove.append(place.folder / "unit.more")
+            remove.append(container.folder / "unit.more")
+    # The copy of ceph.conf from the adoption is empty if the host had none. Remove ours then,
+    # unless the admin keyring stays.
     had_no_conf = as_found.conf_path().exists() and not layout.text_of(as_found.conf_path())
     if layout.containers() and original_state and had_no_conf:
         admin_keyring = Path(cluster.ADMIN_KEYRING)
@@ -128,7 +138,7 @@ def _restored_conf(
             name: value
             for name, value in options.items()
             if section in sections
-            or name in returning.get(section, {})  # somebody has written it again
+            or name in returning.get(section, {})  # it is in the file already: keep that value
             or (mons_changed and name in ("mon_host", "public_addrv"))
         }
         for section, options in ceph_conf.parse(text).items()
@@ -157,11 +167,13 @@ def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
 
 
 def _service_files() -> Iterator[Path]:
+    """Return the files that we wrote for log rotation."""
     return map(Path, records.read("service", "logrotate").files)
 
 
 def _services_started_by_us() -> Iterator[str]:
     yield from (path.name for path in _service_files() if path.suffix == ".timer" and path.exists())
+    # `was_on` says whether the unit was enabled or active before our setup. None means unknown.
     if records.read("service", "crash").was_on is False and not layout.containers():
         yield "ceph-crash.service"
 

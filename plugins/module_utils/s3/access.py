@@ -20,8 +20,10 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0
+_WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0  # seconds
+# Matches the listeners in `rgw_frontends`, such as `port=80` or `ssl_endpoint=192.0.2.1:443`.
 _LISTENS = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")
+# Matches the IP in a daemon's address, such as `v2:192.0.2.1:0/1234`.
 _ADDRESS = re.compile(r"(?:[a-z]\w+:)?(\[\S+\]|[\d.]+):\d+/")
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
 _EVERY_ADDRESS = ("", "0.0.0.0", "[::]")  # noqa: S104 - compared, not bound
@@ -35,6 +37,7 @@ def user_keys(store: Mapping[str, Any], user: str) -> signing.Keys:
 def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
     """Return the first active key pair in the output of `radosgw-admin user info` or `create`."""
     for key in user_info.get("keys") or ():
+        # A name with a colon is a subuser's.
         if key.get("active", True) and ":" not in key.get("user", ""):
             return signing.Keys(key["access_key"], key["secret_key"])
     raise S3Error(f"user {user_info.get('user_id')} has no S3 keys")

@@ -46,11 +46,11 @@ class Pools:
         elapsed time.
         """
         limit = float(self._connection.conf_get("rados_osd_op_timeout"))
-        names, answered = [], time.monotonic()
+        names, last_answer_time = [], time.monotonic()
         for entry in self._open(place).list_objects():
             names.append(entry.key)
-            answered = time.monotonic()
-        if limit and time.monotonic() - answered > limit - _TIMER_SLACK:
+            last_answer_time = time.monotonic()
+        if limit and time.monotonic() - last_answer_time > limit - _TIMER_SLACK:
             raise TimeoutError(errno.ETIMEDOUT, f"the pool {place[0]} could not be listed")
         return names
 
@@ -105,8 +105,8 @@ class ZoneReader:
         data = self._read("users", name)
         return metadata.user(data) if data else None
 
-    def account(self, number: str) -> dict[str, Any] | None:
-        data = self._read("accounts", number)
+    def account(self, account_id: str) -> dict[str, Any] | None:
+        data = self._read("accounts", account_id)
         return metadata.account(data) if data else None
 
     def topic(self, name: str) -> dict[str, Any] | None:
@@ -116,17 +116,20 @@ class ZoneReader:
     def bucket(self, name: str) -> dict[str, Any] | None:
         if not (entry := self._read("buckets", name)):
             return None
-        marker, number = metadata.bucket_ids(entry)
-        instance = f".bucket.meta.{name}:{number}"
+        marker, instance_id = metadata.bucket_ids(entry)
+        instance = f".bucket.meta.{name}:{instance_id}"
         attributes = self._pools.attributes(self._places["buckets"], instance)
         lifecycle = attributes.get("user.rgw.lc")
-        events = attributes.get("user.rgw.bucket-notification")
-        events = events or self._pools.read(self._places["log"], f"pubsub..bucket.{name}/{marker}")
+        notifications = attributes.get("user.rgw.bucket-notification")
+        # Older releases of Ceph keep a bucket's notifications in an object of the log pool.
+        notifications = notifications or self._pools.read(
+            self._places["log"], f"pubsub..bucket.{name}/{marker}"
+        )
         return {
             **metadata.bucket(self._read("buckets", instance) or b""),
             "policy": attributes.get("user.rgw.iam-policy", b"").decode("utf-8", "replace"),
             "lifecycle": hashlib.sha256(lifecycle).hexdigest()[:16] if lifecycle else "",
-            "notifications": metadata.notifications(events) if events else [],
+            "notifications": metadata.notifications(notifications) if notifications else [],
         }
 
     @cached_property

@@ -24,10 +24,12 @@ VOLATILE_KEYS = (
 
 # Intents.
 EARLIER_VALUES = "earlier/"
+"""The prefix of the intents with the values that settings had before we changed them."""
 AUTOSCALER_INTENT = "upgrade/autoscaler"
 """The intent that shows that an upgrade has set the flag `noautoscale`."""
 CEPHADM_INTENT = "adoption/cephadm"
 MOVE_INTENT = "move/current"
+"""The intent with the progress of throttled rebalancing."""
 MOVE_REQUEST = "move/wish"
 """An admin's request to `pause` or `undo` throttled rebalancing.
 
@@ -67,6 +69,7 @@ FS_MIRROR_USER = "client.mirror"
 RBD_PEER_USER = "client.rbd-mirror-peer"
 """The Ceph user in the peer token. Other clusters use this token to mirror pools."""
 OSD_CLEANER = "client.ceph-orchestrator-osd"
+"""The Ceph user that cleans up after failed attempts to create OSDs."""
 OBC_USER_PREFIXES = ("obc-", "ceph-user-")
 """The name prefixes of the S3 users of bucket claims. Old releases of Rook use the second."""
 

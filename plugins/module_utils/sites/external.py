@@ -45,10 +45,18 @@ def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]
 def save_connection(
     ceph: CephClient, store: Mapping[str, Any], secrets: Mapping[str, Any], *, check: bool
 ) -> None:
-    """Store the addresses and keys of an external store, after testing that they work."""
-    given = {use: given_keys.value(source, "", secrets) for use, source in store["login"].items()}
-    trusted = "\n".join(access.CERTIFICATE.findall(given.get("trusted", "")))
-    connection = {**given, "trusted": trusted, "urls": store["urls"]}
+    """Store the addresses and keys of an external store, after testing that they work.
+
+    `store["login"]` says which Secret and key hold each value: `access` and `secret` are the S3
+    keys, and the optional `trusted` has the TLS certificates to trust. `store["record"]` is a hash
+    of these settings, by which the planner sees that they are stored.
+    """
+    credentials = {
+        use: given_keys.value(source, "", secrets) for use, source in store["login"].items()
+    }
+    # Keep only the certificates, because the value may also contain a private key.
+    trusted = "\n".join(access.CERTIFICATE.findall(credentials.get("trusted", "")))
+    connection = {**credentials, "trusted": trusted, "urls": store["urls"]}
     _working_client(connection)
     if not check:
         config_keys.put(ceph, f"{_PREFIX}{store['name']}", connection)
@@ -62,6 +70,7 @@ def forget(ceph: CephClient, store: str) -> None:
 
 @cache
 def gateway(store: str) -> client.Client:
+    """Return a client for a working gateway of the store, from its saved addresses and keys."""
     with connect({"fsid": "", "timeout": cluster.ARGUMENTS["timeout"]["default"]}) as ceph:
         connection = config_keys.get(ceph, f"{_PREFIX}{store}")
     if not connection:
@@ -75,6 +84,7 @@ def _working_client(connection: Mapping[str, Any]) -> client.Client:
         endpoint = replace(master_zone.parse_url(url), trusted=connection["trusted"])
         trial = client.Client(endpoint, keys, _TRIAL_SECONDS)
         try:
+            # `bucket` sends a request to any path. This one lists a user through the admin API.
             trial.bucket("GET", "admin/user", {"list": "", "max-entries": "1"})
         except client.S3Error as error:
             problems.append(str(error))

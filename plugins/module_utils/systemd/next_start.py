@@ -25,27 +25,36 @@ _SECONDS = 30.0
 
 
 def lasting_obstacle(unit: str, properties: Mapping[str, str]) -> str:
-    """Return a cause that no run repairs, with its remedy, or "". This starts no program.
+    """Return why the unit could not start and how to fix that, or "". This starts no program.
+
+    It reports only causes that `orchestrator run` cannot repair.
 
     `properties` are the unit's LoadState, UnitFileState and ExecStart, from `systemctl show`.
     """
-    return next(chain(_of_unit(unit, properties), _of_filesystems(unit)), "")
+    return next(chain(_unit_obstacles(unit, properties), _filesystem_obstacles(unit)), "")
 
 
 def obstacle(unit: str, properties: Mapping[str, str]) -> str:
-    """Like `lasting_obstacle`, but also for the keyring and the image, which a run may bring."""
+    """Like `lasting_obstacle`, but also report a missing keyring or image.
+
+    `orchestrator run` may restore these two.
+    """
     place = _place(unit)
     return lasting_obstacle(unit, properties) or (place and _missing_keyring_or_image(place)) or ""
 
 
 def _place(unit: str) -> layout.Place | None:
+    """Return the type, id and paths of the unit's daemon, or None if it is no Ceph daemon.
+
+    `place.fsid` is set only if the daemon runs in a container. `place.folder` has its data.
+    """
     identity = layout.parse_unit_name(unit)
     if identity is None:
         return None
     return layout.of(*identity) if layout.is_container_unit(unit) else layout.Place(*identity)
 
 
-def _of_unit(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
+def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
     load_state = properties.get("LoadState", "loaded")
     if load_state == "masked" or properties.get("UnitFileState", "").startswith("masked"):
         yield f"{unit} is masked; end that with `systemctl unmask {unit}`"
@@ -56,7 +65,7 @@ def _of_unit(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
             yield f"its program {path} is missing or not executable; install its package again"
 
 
-def _of_filesystems(unit: str) -> Iterator[str]:
+def _filesystem_obstacles(unit: str) -> Iterator[str]:
     place = _place(unit)
     if place and place.fsid:
         yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), 0)

@@ -27,12 +27,17 @@ def _name(user: User) -> str:
 
 @derived
 def _owners(cluster: Cluster | None) -> Mapping[str, str]:
-    """Return the tenant of each user that we manage; "" stands for the cluster's namespace."""
+    """Return the tenant of each user that we manage; "" stands for the cluster's namespace.
+
+    The keys are `<store>/<user>`. The mons' config-key store has one entry for each such user, and
+    a second one, of the kind `UserNamespace`, if the user belongs to a tenant.
+    """
     tenants = known.records("UserNamespace", cluster)
     return {
         name: tenants.get(name, "")
         for name, text, _ in sites.records_in_stores(KIND, cluster)
-        if text != NEW_MARK or name not in tenants  # if unfinished, anybody may own it now
+        # `NEW_MARK` means that the creation is unfinished. That reserves no name for a tenant.
+        if text != NEW_MARK or name not in tenants
     }
 
 
@@ -57,15 +62,19 @@ def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts
     The namespace that already owns the name keeps it. Otherwise the store's own namespace wins,
     then a user that already has its Secret, and then the first namespace by name.
     """
+    # Only Kubernetes has tenants.
     if facts.platform.has_tenants and _name(user) in _owners(facts.cluster):
         return is_owner(user, facts.cluster)
-    named = wanted.named(KIND, user.key.name)
+    users_of_this_name = wanted.named(KIND, user.key.name)
     competitors = [
-        rival for rival in named if _name(rival) == _name(user) and _is_allowed(rival, store)
+        rival
+        for rival in users_of_this_name
+        if _name(rival) == _name(user) and _is_allowed(rival, store)
     ]
 
     def rank(rival: User) -> tuple[bool, bool, str]:
         namespace = rival.key.namespace
+        # The lowest rank wins. `delivered` has the Secret that we wrote for the user.
         return namespace != store.key.namespace, not user_context.of(rival).delivered, namespace
 
     return min(competitors, key=rank, default=user).key == user.key
@@ -89,6 +98,7 @@ def blockers(
 
 
 def _extra_rights(user: User) -> Iterator[str]:
+    """Yield the parts of the user's manifest that a restricted tenant may not have."""
     name = user.key.name
     if name in RESERVED or name.startswith(OBC_USER_PREFIXES) or name.endswith("-system-user"):
         yield "this name"

@@ -7,7 +7,7 @@ no device, and the cluster would get no OSDs.
 import re
 
 _VARIABLE = re.compile(r"\$\{[^{}]*\}|\$\([A-Z_][A-Z0-9_]*\)|\$[A-Z_][A-Z0-9_]+")
-_NOT_CEPHS = re.compile(r"\$\{[^{}A-Z]*[A-Z][^{}]*\}")
+_NON_CEPH_VARIABLE = re.compile(r"\$\{[^{}A-Z]*[A-Z][^{}]*\}")
 """Finds variables that another tool should have replaced, such as `${NAME}`.
 
 Variables in lower case, such as `$host`, do not match, because Ceph replaces them itself.
@@ -30,7 +30,7 @@ def find_option_placeholder(text: str) -> Words | None:
 
     Return an error message and its remedy. Return None if there is no placeholder.
     """
-    return _placeholder_message(text, _NOT_CEPHS)
+    return _placeholder_message(text, _NON_CEPH_VARIABLE)
 
 
 def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:

@@ -29,19 +29,20 @@ _MIN_QUORUM_AGE_SECONDS = 45
 
 def evict(client: CephClient, clusters: Collection[str], *, check: bool) -> list[str]:
     """Evict the dead sessions of these NFS clusters, and return the commands."""
-    sessions = dict(_sessions(client, clusters))
-    done = []
-    for number in sorted(_disconnected_clients(client, set(sessions))):
+    mds_by_session = dict(_sessions(client, clusters))
+    commands = []
+    for session_id in sorted(_disconnected_clients(client, set(mds_by_session))):
         if not check:
-            _tell(client, sessions[number], "client evict", filters=[f"id={number}"])
-        done.append(f"tell {sessions[number]} client evict id={number}")
-    return done
+            _tell(client, mds_by_session[session_id], "client evict", filters=[f"id={session_id}"])
+        commands.append(f"tell {mds_by_session[session_id]} client evict id={session_id}")
+    return commands
 
 
 def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[int, str]]:
     """Yield the id and the MDS of each Ganesha session. Evicting at rank 0 affects all ranks."""
     users = tuple(f"nfs.{name}." for name in clusters)
     for filesystem in client.command("fs dump")["filesystems"]:
+        # `ranks` has the rank and the state of each MDS. Only an active rank 0 is asked.
         ranks = {(mds["rank"], mds["state"]) for mds in filesystem["mdsmap"]["info"].values()}
         mds = f"mds.{filesystem['mdsmap']['fs_name']}:0"
         if (0, "up:active") not in ranks:
@@ -64,7 +65,9 @@ def _disconnected_clients(client: CephClient, ids: set[int]) -> set[int]:
     if not missing:
         return set()
     if len(mons) < len(quorum["monmap"]["mons"]):
+        # The missing clients could be connected to that mon.
         raise CephError(errno.EAGAIN, "a mon is out of quorum")
+    # Give a running client the time to reconnect, which takes longer if the quorum is new.
     time.sleep(max(_HUNT_SECONDS, _MIN_QUORUM_AGE_SECONDS - quorum["quorum_age"]))
     missing -= _connected(client, mons)
     if client.command("quorum_status")["election_epoch"] != quorum["election_epoch"]:
@@ -86,7 +89,7 @@ def _send(connection: Any, rank: str, command: str) -> Any:  # noqa: ANN401 - ra
     import cephfs  # noqa: PLC0415 - only in the child process
 
     libcephfs = cephfs.LibCephFS(rados_inst=connection)
-    libcephfs.init()  # a mount could wait for the dead session
+    libcephfs.init()  # do not mount: a mount could hang until the dead session is gone
     try:
         code, output, message = libcephfs.mds_command(rank, command, b"")
     finally:

@@ -41,7 +41,8 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     """Return the Deployment of an NFS server.
 
     The argument `cluster` must come from `Cluster.for_daemon(daemon)`. It then has the name and
-    the pod settings of the CephNFS.
+    the pod settings of the CephNFS. `daemon["object"]["server"]` has the server's settings, and
+    `daemon["record"]` is the hash of its configuration.
     """
     server_id, server = str(daemon["id"]), daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
@@ -58,6 +59,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     }
     pod = kubernetes_nfs_security.added(cluster, pod, server.get("security") or {})
     # The server reads these values only at its start. Their hash in the pod template restarts it.
+    # `remount` changes if the server must restart, for example when its filesystem was re-created.
     read_at_start = f"{_config(daemon)}{server.get('principal') or ''}{server.get('remount', '')}"
     return kubernetes_pod.deployment(
         cluster,
@@ -74,14 +76,14 @@ def _config(daemon: Mapping[str, Any]) -> str:
 
 
 def _volumes(server_id: str) -> list[Object]:
-    names = daemon_types.by_name("nfs")
+    nfs_type = daemon_types.by_name("nfs")
     items = [{"key": "config", "path": "ganesha.conf"}]
     return [
         *({"name": mount["name"], "emptyDir": {}} for mount in (_CEPH, _DBUS, _RUN)),
-        {"name": _KEYRING["name"], "secret": {"secretName": names.secret(server_id)}},
+        {"name": _KEYRING["name"], "secret": {"secretName": nfs_type.secret(server_id)}},
         {
             "name": _CONFIG["name"],
-            "configMap": {"name": names.deployment(server_id), "items": items},
+            "configMap": {"name": nfs_type.deployment(server_id), "items": items},
         },
     ]
 
@@ -110,8 +112,11 @@ def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: 
 def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
     name, port = kubernetes_cluster.container_name("nfs"), int(server["port"])
     pid = f"{_RUN['mountPath']}/ganesha.pid"
-    # After a power cut, an MDS refuses the first mount. The signal makes the server try again.
-    started = {"command": ["bash", "-c", f": </dev/tcp/127.0.0.1/{port} && kill -HUP $(<{pid})"]}
+    # After a power cut, an MDS refuses the first mount. So once the port is open, the startup
+    # probe sends SIGHUP, which makes the server try the mount again.
+    startup_check = {
+        "command": ["bash", "-c", f": </dev/tcp/127.0.0.1/{port} && kill -HUP $(<{pid})"]
+    }
     return {
         **_container(cluster, server, name, _CEPH, _KEYRING, _CONFIG, _DBUS, _RUN),
         "command": ["ganesha.nfsd"],
@@ -119,7 +124,7 @@ def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
         # With host networking, this makes the scheduler avoid nodes where the port is in use.
         "ports": [{"name": "nfs", "containerPort": port}],
         "startupProbe": {
-            "exec": started,
+            "exec": startup_check,
             "periodSeconds": 2,
             "timeoutSeconds": 5,
             "failureThreshold": 300,
@@ -160,10 +165,10 @@ def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Obje
     name = kubernetes_cluster.deployment_name("nfs", server_id)
     labels = kubernetes_cluster.labels(cluster, "nfs", server_id)
     ports = {"nfs": int(server["port"]), "nfs-metrics": _METRICS_PORT}
-    on_host = kubernetes_pod.network(cluster, server.get("host_network"))
+    host_network_fields = kubernetes_pod.network(cluster, server.get("host_network"))
     service = {
         "type": "ClusterIP",
-        **({"clusterIP": "None"} if on_host else {}),
+        **({"clusterIP": "None"} if host_network_fields else {}),
         "selector": kubernetes_cluster.selector(cluster, "nfs", server_id),
         "ports": [
             {"name": port_name, "port": port, "targetPort": port, "protocol": "TCP"}

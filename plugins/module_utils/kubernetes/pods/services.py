@@ -1,5 +1,9 @@
 """Builds the crash collector and the metrics exporter of a node, as in Rook.
 
+A "service" is one of these two helpers, and a Kubernetes Service is written with a capital. The
+parameter `name` is `crash` or `exporter`. A `record` is the hash of a service's configuration,
+which its Deployment has as an annotation.
+
 The functions in this file do no I/O.
 """
 
@@ -33,7 +37,7 @@ SECTIONS = {CRASH: "crashcollector", EXPORTER: "exporter"}
 """Maps each service to its key in manifest sections such as `resources` and `labels`."""
 
 PORT, PORT_NAME = 9926, "ceph-exporter-http-metrics"
-_PRIORITY, _PERIOD = 5, 5
+_DEFAULT_PRIO_LIMIT, _DEFAULT_STATS_PERIOD = 5, 5
 
 
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
@@ -165,8 +169,8 @@ def _options(cluster: Cluster) -> list[str]:
     values = {
         "--sock-dir": "/run/ceph",
         "--port": port(cluster),
-        "--prio-limit": _int_option(settings, "perfCountersPrioLimit", _PRIORITY),
-        "--stats-period": _int_option(settings, "statsPeriodSeconds", _PERIOD),
+        "--prio-limit": _int_option(settings, "perfCountersPrioLimit", _DEFAULT_PRIO_LIMIT),
+        "--stats-period": _int_option(settings, "statsPeriodSeconds", _DEFAULT_STATS_PERIOD),
     }
     options = [word for pair in values.items() for word in map(str, pair)]
     network = cluster.section("network")
@@ -228,8 +232,9 @@ def report_for_node(
 ) -> Iterator[Object]:
     """Report the state of the crash collector and the metrics exporter on `node`.
 
-    `live` has the existing Kubernetes objects by kind and name. `programs` lists the programs in
-    the Ceph image, or is None if they are unknown.
+    `live` has the existing Kubernetes objects by kind and name, and `keyrings` the names of the
+    existing keyring Secrets. `programs` lists the programs in the Ceph image, or is None if they
+    are unknown.
     """
     for name in NAMES:
         live_deployment = live.get(("Deployment", deployment_name(name, node)))
@@ -257,6 +262,7 @@ def _drift_messages(
     live_deployment = live[("Deployment", deployment_name(name, node))]
     record = live_deployment["metadata"]["annotations"][kubernetes_cluster.RECORD]
     messages = []
+    # An adopted Deployment may keep Rook's pod template, so that its pod need not restart.
     desired = kubernetes_adoption.with_rooks_template(
         live_deployment, deployment(cluster, name, node, record)
     )

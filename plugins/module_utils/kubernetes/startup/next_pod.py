@@ -51,6 +51,7 @@ def require_start(api: Api, live: Object, template: Object | None = None) -> Non
 def require_update(api: Api, live: Object | None, wanted: Object) -> None:
     """Like `require_start`, if `wanted` is a Deployment that gives `live` another pod template."""
     if live and wanted["kind"] == "Deployment":
+        # Compute the Deployment as the update would leave it. It keeps its selector.
         updated = merged(live, drift.with_last_applied(dict(wanted)), ("selector",))
         if drift.template_differences(live, updated):
             require_start(api, live, updated["spec"]["template"])
@@ -68,13 +69,15 @@ class NextPods:
     ) -> Obstacle | None:
         """Return why the next pod could not start, or None if it can or if no pod runs.
 
-        Without a running pod there is nothing to lose, and any repair must remain possible.
+        Without a running pod there is nothing to lose, and any repair must remain possible. With
+        `only_scheduling`, report only that no node would take the pod.
         """
         selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
         running = list(filter(_is_running, self._api.list("Pod", selector)))
         if not running:
             return None
         pod, refusal = self._admit(template or live["spec"]["template"], running[0])
+        # `references` looks for missing Secrets, ConfigMaps and PVCs.
         if not only_scheduling and (
             why := refusal or next(references.obstacles(self._api, pod), None)
         ):
@@ -89,6 +92,7 @@ class NextPods:
         except KubernetesError as error:
             pod, text = _with_earlier_defaults(requested, old_pod), str(error)
             if "exceeded quota" in text:
+                # The old pod still counts against the quota. So check the quotas again without it.
                 all_quotas = self._list_if_allowed(self._api, "ResourceQuota")
                 return pod, next(quotas.obstacles(all_quotas, pod, old_pod), None)
             if kube_requests.is_dry_run_impossible(text):
@@ -115,7 +119,10 @@ class NextPods:
 
     @cached_property
     def _pods(self) -> list[Object]:
-        """The pods that stay. An account with fewer rights sees only those of its namespace."""
+        """The pods of all namespaces that have not ended and are not being deleted.
+
+        An account that may not list all namespaces gets only the pods of its own namespace.
+        """
         everywhere = self._list_if_allowed(self._api.elsewhere(""), "Pod", _UNFINISHED)
         pods = everywhere or self._api.list("Pod", fields=_UNFINISHED)
         return [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]

@@ -12,7 +12,7 @@ from ...shared.quantities import exact
 
 _UNITS = ("", *"munkMGTPE", *(f"{unit}i" for unit in "KMGTPE"))
 _MOST_DIGITS = 20
-_AMOUNTS = ("limits", "requests")
+_KEYS_WITH_QUANTITIES = ("limits", "requests")
 
 
 def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
@@ -34,8 +34,8 @@ def shortest_form(value: Any) -> Any:  # noqa: ANN401 - JSON
     number = quantity(value)
     if number is None:
         return value
-    whole = ((number / exact(f"1{unit}"), unit) for unit in _UNITS)
-    texts = [f"{int(count)}{unit}" for count, unit in whole if count == int(count)]
+    counts_in_units = ((number / exact(f"1{unit}"), unit) for unit in _UNITS)
+    texts = [f"{int(count)}{unit}" for count, unit in counts_in_units if count == int(count)]
     return min(texts, key=len) if texts else str(value)
 
 
@@ -43,7 +43,9 @@ def normalize_resources(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Return a copy of `value` with all limits and requests normalized: `4096Mi` becomes `4Gi`."""
     if hasattr(value, "items"):
         return {
-            key: _normalize_quantities(child) if key in _AMOUNTS else normalize_resources(child)
+            key: _normalize_quantities(child)
+            if key in _KEYS_WITH_QUANTITIES
+            else normalize_resources(child)
             for key, child in value.items()
         }
     return (
