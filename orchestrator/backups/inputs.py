@@ -9,6 +9,11 @@ from orchestrator.model.objects import Objects
 
 
 def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> RecoveryInputs:
+    """Return the inputs. `lost` names the mons, OSDs and hosts that will not come back.
+
+    `backup_made` is the backup's creation time, and `backup_epochs` are the epochs of its monmap
+    and its OSD map.
+    """
     return RecoveryInputs(
         lost=lost,
         backup_made=backup.made if backup else "",

@@ -56,6 +56,7 @@ class OperatorSettings:
     - `revisions`: the `revisionHistoryLimit` of Deployments; None means our default
     - `hostname_label`: the node label that contains the node's name
     - `privileged`: containers need privileges to use a folder of their node, as with SELinux
+    - `serves_claims`: the operator provisions buckets for ObjectBucketClaims
     - `claim_config`: the keys allowed in a bucket claim's `additionalConfig`; None allows all
     - `provisioner_by_namespace`: if true, the name of the bucket provisioner starts with the
       cluster's namespace. If None, the name is accepted with or without the namespace.
@@ -144,9 +145,9 @@ def _is_true(environment: Mapping[str, str], name: str) -> bool:
 
 
 def _read_list(
-    environment: Mapping[str, str], name: str, usual: tuple[str, ...]
+    environment: Mapping[str, str], name: str, default: tuple[str, ...]
 ) -> tuple[str, ...]:
-    return tuple(environment[name].replace(",", " ").split()) if name in environment else usual
+    return tuple(environment[name].replace(",", " ").split()) if name in environment else default
 
 
 def _read_integer(environment: Mapping[str, str], name: str, *, least: int) -> int | None:

@@ -3,6 +3,9 @@
 With `ceph_firewall: managed`, the Ansible roles open the ports of each daemon that they
 set up. The plan reports the ports that stay closed. A new cluster does not begin behind
 closed ports, because its mons would never find each other.
+
+With `ceph_firewall: unmanaged`, the admin declares that their own rules allow Ceph's traffic. If
+the variable is not set, a host is neither `firewall_managed` nor `firewall_unmanaged`.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -50,6 +53,7 @@ def blocked_mgr_ports(context: Context, mgr: str, host_name: HostName) -> tuple[
 
 
 def _web_ports(context: Context, mgr: str) -> Iterator[str]:
+    """Yield the ports of the mgr's dashboard and metrics, such as `8443/tcp`."""
     wanted = config.settings_from_spec(context.spec, context.mons, context.mgrs)
     options = {
         setting.name: setting.value
@@ -57,8 +61,8 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
         if setting.section == module_options.SECTION
     }
     for module, (option, default) in module_options.ports(context.spec).items():
-        common = options.get(f"mgr/{module}/{option}", str(default))
-        port = options.get(f"mgr/{module}/{mgr}/{option}", common)
+        port_for_all_mgrs = options.get(f"mgr/{module}/{option}", str(default))
+        port = options.get(f"mgr/{module}/{mgr}/{option}", port_for_all_mgrs)
         if is_whole(port):
             yield f"{int(port)}/tcp"
 
@@ -79,6 +83,7 @@ def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change |
 
 
 def _names(host: Host) -> Sequence[str]:
+    """Return the names of the host's active firewalls. Assume firewalld if none is known."""
     return host.firewalls or ("firewalld",)
 
 
@@ -148,6 +153,7 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
         if mgr_host == host.name:
             yield from DaemonType.MGR.about.ports
             yield from _web_ports(context, mgr)
+    # The host gets OSDs if the manifest asks for one of its disks.
     if any(decision.wanted for decision in context.disk_inventory.decisions.get(host.name, ())):
         yield from DaemonType.OSD.about.ports
 
@@ -159,7 +165,10 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
 
 
 def _opened_ports(context: Context, host: Host, outlook: Outlook) -> Iterator[str]:
-    """Yield the ports that the planned steps will open on a host with a managed firewall."""
+    """Yield the ports that the planned steps will open on a host with a managed firewall.
+
+    `outlook.setups` are the daemons that these steps set up.
+    """
     for setup in (setup for setup in outlook.setups if setup.host == host.name):
         if setup.type is DaemonType.MON:
             yield from _mon_ports(context, host)

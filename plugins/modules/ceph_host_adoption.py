@@ -73,10 +73,12 @@ from ..module_utils.daemon import adoption, release, running_options
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = module.params["fsid"].lower()
+    wanted_fsid = module.params["fsid"].lower()
     conf_fsid = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {}).get("fsid", "")
-    if conf_fsid.lower() not in ("", wanted):
-        raise managed_file.HostError(f"{cluster.CONF} names the cluster {conf_fsid}, not {wanted}")
+    if conf_fsid.lower() not in ("", wanted_fsid):
+        raise managed_file.HostError(
+            f"{cluster.CONF} names the cluster {conf_fsid}, not {wanted_fsid}"
+        )
     if module.params["state"] == "adopted":
         actions, diff = _adopt(module)
     else:
@@ -85,14 +87,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
-    """Save the host's state, remove `options` from ceph.conf, and set `running` in live daemons."""
+    """Save the host's state, and remove the module's `options` from ceph.conf.
+
+    The parameter `running` maps daemons to options, which are set in the running processes.
+    Return the descriptions of the actions, and the diff.
+    """
     diff = _write(module, adoption.record_files())
     diff += _write(module, adoption.files_without(module.params["options"]))
     actions = [f"write {entry['after_header']}" for entry in diff]
     for daemon, options in module.params["running"].items():
-        present = running_options.collect([daemon]).get(daemon, {})
+        current_options = running_options.collect([daemon]).get(daemon, {})
         for name, value in options.items():
-            if present.get(name, {}).get("value") != str(value):
+            if current_options.get(name, {}).get("value") != str(value):
                 actions.append(f"set {name} of {daemon}")
                 if not module.check_mode:
                     running_options.change(daemon, name, str(value))
@@ -108,6 +114,7 @@ def _write(module: AnsibleModule, files: list[managed_file.ManagedFile]) -> list
 
 
 def _release(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
+    """Undo the adoption. With `mons_changed`, the restored ceph.conf lists the current mons."""
     changes = release.changes(module.params["options"], mons_changed=module.params["mons_changed"])
     diff = managed_file.diff(changes.files)
     if not module.check_mode:

@@ -82,7 +82,15 @@ if TYPE_CHECKING:
 
 
 class ServiceReconciler:
-    """Creates, updates and removes one node's helper services, such as the crash collector."""
+    """Creates, updates and removes one node's helper services, such as the crash collector.
+
+    Some services exist once per namespace: the mon addresses for CSI, the PodDisruptionBudgets,
+    the ServiceMonitors (`monitors`), and the CronJob that prunes crash reports.
+
+    A `record` is the hash of a service's settings, which is stored in an annotation. Despite its
+    name, `before` maps each object that is written to a summary of the fields that change.
+    `api.newest(kind)` is the newest API version that the server has for a kind.
+    """
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._node = check, str(parameters["node"])
@@ -97,6 +105,7 @@ class ServiceReconciler:
             self._publish_mon_addresses(record)
             return
         if name == kubernetes_budgets.NAME:
+            # `about` describes the wanted budgets.
             self._ensure_osd_budgets(service.get("about") or {}, record)
             return
         if name == kubernetes_monitors.NAME:
@@ -190,6 +199,7 @@ class ServiceReconciler:
         self.before[name] = kubernetes_drift.summarize_paths(differing)
         self.actions.append(f"{'change' if live else 'create'} {kind} {name}")
         if not self._check:
+            # This raises an error if a running pod would be replaced by one that cannot start.
             next_pod.require_update(self._api, live, wanted)
             self._api.ensure(wanted, keep=_IMMUTABLE_FIELDS.get(kind, ()))
 
@@ -204,6 +214,7 @@ class ServiceReconciler:
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(set())
+            # The mons' budget is deleted only if it was written for mons in maintenance.
             if kubernetes_budgets.mons_away(self._api.get("ConfigMap", PDB_STATE)):
                 self._delete_object(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
             self._delete_object("ConfigMap", PDB_STATE)

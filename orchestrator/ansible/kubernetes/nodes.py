@@ -30,8 +30,10 @@ NODE_CLASS = "osd.rook.io/device-class"
 class Node:
     """A node of the Kubernetes cluster.
 
+    - `member`: the node as a host of the inventory
     - `object_name`: the name of the Node object; the name in the inventory may differ
     - `trouble`: why the node is not ready; empty if it is ready
+    - `boot`: the Node's uid and boot ID; it changes if the node reboots or is created again
     """
 
     member: Member

@@ -52,12 +52,14 @@ def _request(target: options.Target, action: str, final_message: str) -> NoRetur
     from orchestrator.workstation.procedures import mon_playbooks
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view())
+    # The playbook runs only the role `move`, and gathers no facts at its end.
     variables = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
     if target.inventories and mon_playbooks.store_on_last_host(
         workstation, "objects.yml", variables
     ):
         ending.stop(ending.CONVERGED, final_message)
     cluster, plan = daemons.gather_facts(workstation).cluster, workstation.plan()[0]
+    # `cluster.requests` is what commands such as this one have stored in the mons.
     if not (cluster and plan.admin_host) or not cluster.requests.are_known:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:

@@ -57,6 +57,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
     if not (file.parent.is_dir() and os.access(file.parent, os.W_OK)):
         raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
     keys = [key for given in recipients for key in _public_keys(given)]
+    # With `recorded`, the cluster stores the time of this backup.
     cluster = _saver(target)(file, keys, recorded=True)
     echo_line(f"{cluster}: saved in {file}; keep it outside the cluster")
 
@@ -89,14 +90,14 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
         if save is None:
             echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
             sys.exit(ending.CONVERGED)
-        present = read_cluster(save)
+        current = read_cluster(save)
     except BackupError as error:
         _refuse(file, str(error))
-    if present.fsid != saved.fsid:
-        _refuse(file, f"it is of another cluster; this one is {present.fsid}")
-    differences = contents.differences(saved, present)
-    for item, how in differences.items():
-        echo_line(f"  {how:<7}  {item.kind} {item.name}")
+    if current.fsid != saved.fsid:
+        _refuse(file, f"it is of another cluster; this one is {current.fsid}")
+    differences = contents.differences(saved, current)
+    for item, change_type in differences.items():
+        echo_line(f"  {change_type:<7}  {item.kind} {item.name}")
     echo("the cluster has changed since; make a new backup" if differences else "it is up to date")
     sys.exit(ending.PENDING if differences else ending.CONVERGED)
 
@@ -112,8 +113,8 @@ def list_what_is_newer(saved: Backup, target: options.Target) -> None:
     except (click.ClickException, BackupError, StoreError) as error:
         echo_line(f"note: the cluster could not be compared with the backup: {error}")
         return
-    for item, how in differences.items():
-        if how != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
+    for item, change_type in differences.items():
+        if change_type != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
             echo_line(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
 
 
@@ -127,6 +128,7 @@ def _names_cluster(target: options.Target) -> bool:
 
 
 def _public_keys(given: str) -> list[str]:
+    """Return the keys of one --recipient, which is a public key or a file of such keys."""
     from orchestrator.cli.common import texts
 
     try:

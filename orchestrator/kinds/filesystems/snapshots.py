@@ -47,11 +47,12 @@ def periods(duration: str) -> dict[str, int]:
 
     The numbers say how many snapshots to keep. The form `h 24` is accepted too.
     """
-    text = "".join(reversed(duration.split()))
+    text = "".join(reversed(duration.split()))  # turns `h 24` into `24h`
     return {period: int(count) for count, period in re.findall(r"(?<!\d)(\d+)(\D)", text)}
 
 
 def _start(text: str) -> str:
+    """Return a `startTime` as a date and a time. A time with a time zone is converted to UTC."""
     if not text:
         return ""
     try:

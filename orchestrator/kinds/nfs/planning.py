@@ -2,9 +2,12 @@
 
 The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers.
 
-`servers` is the plan for the daemons of one CephNFS: `work` has those to set up or restart now,
-`surplus` those to remove, and `unseen` the ids of those that may be on an unreachable host.
-`lacking` counts the servers for which no host was found.
+A `child` is one CephNFS resource. `about(key, ...)` assigns changes or reasons to that resource. An
+`entry` is the input that the Ansible role gets for one CephNFS, export or server.
+
+`_Nfs.servers` is the plan for the daemons of one CephNFS: `work` has those to set up or restart
+now, `later` the changes that follow one at a time, `surplus` those to remove, and `unseen` the ids
+of those that may be on an unreachable host. `lacking` counts the servers that have no host.
 """
 
 import re
@@ -41,6 +44,10 @@ _NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
 
 
 def is_unknown(facts: Facts) -> bool:
+    """Return whether Ceph failed to list its pools, filesystems, users or `cluster.made`.
+
+    `cluster.made` has our config-key entries about the resources that we created.
+    """
     cluster = facts.cluster
     if cluster is None:
         return False
@@ -61,17 +68,17 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     compared = list(
         _compare([child for child in children if child not in badly_named], wanted, view)
     )
-    placeable = [nfs for nfs in compared if nfs.has_servers]
-    module_changes = tuple(_module_changes(wanted, view)) if placeable else ()
-    nfs_changes = (change for nfs in placeable for change in about(nfs.key, nfs.changes))
-    changes = (*(pool.changes if placeable else ()), *module_changes, *nfs_changes)
+    with_servers = [nfs for nfs in compared if nfs.has_servers]
+    module_changes = tuple(_module_changes(wanted, view)) if with_servers else ()
+    nfs_changes = (change for nfs in with_servers for change in about(nfs.key, nfs.changes))
+    changes = (*(pool.changes if with_servers else ()), *module_changes, *nfs_changes)
     variables = {
         "nfs_create_pool": bool(pool.changes),
         "nfs_enable_module": bool(module_changes),
-        "nfs_clusters": [nfs.entry for nfs in placeable if nfs.changes],
-        "nfs_exports": [dict(work.entry) for nfs in placeable for work in nfs.exports],
-        "nfs_former_servers": [name for nfs in placeable for name in nfs.former_server_ids],
-        "nfs_evict_dead_sessions": [nfs.key.name for nfs in placeable if nfs.may_evict_sessions],
+        "nfs_clusters": [nfs.entry for nfs in with_servers if nfs.changes],
+        "nfs_exports": [dict(work.entry) for nfs in with_servers for work in nfs.exports],
+        "nfs_former_servers": [name for nfs in with_servers for name in nfs.former_server_ids],
+        "nfs_evict_dead_sessions": [nfs.key.name for nfs in with_servers if nfs.may_evict_sessions],
     }
     return ObjectPlan(
         changes=changes,
@@ -79,15 +86,15 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if changes
         else {},
         hosts=host_variables(
-            nfs_servers=(work for nfs in placeable for work in nfs.servers.work),
-            nfs_removed=(work for nfs in placeable for work in nfs.servers.surplus),
+            nfs_servers=(work for nfs in with_servers for work in nfs.servers.work),
+            nfs_removed=(work for nfs in with_servers for work in nfs.servers.surplus),
         ),
         blocked=(
             *(replace(_invalid_name_reason(child), object=child.key) for child in badly_named),
             *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
         ),
         notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
-        later=tuple(change for nfs in placeable for change in about(nfs.key, nfs.servers.later)),
+        later=tuple(change for nfs in with_servers for change in about(nfs.key, nfs.servers.later)),
     )
 
 
@@ -121,7 +128,7 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) ->
     port is still free. The ports of RGWs that the same step creates count as taken.
     """
     filesystems = usable_filesystem_names(wanted, view)
-    if not view.platform.places_daemons:
+    if not view.platform.places_daemons:  # on hosts; Kubernetes places the pods itself
         view = new_daemons.with_ports(view, stores.plan(wanted, view).changes)
     for child in children:
         if view.platform.places_daemons:
@@ -148,7 +155,8 @@ class _Nfs:
         self._module_is_forbidden = _is_module_forbidden(wanted)
         self._in_ceph = NfsState(self._name, facts)
         # Count the servers that should have loaded the exports only if no server is about to start
-        # or stop.
+        # or stop. Our config-key entry for a CephNFS is `<settings hash>-<id of the pool .nfs>`.
+        # `valid_text` returns None unless the pool with that id still exists.
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
         is_settled = has_pool and not server_plan.changes and not server_plan.later
@@ -164,12 +172,13 @@ class _Nfs:
         leaving = [removal.id for removal in server_plan.surplus]
         ids = {*servers.existing(self._name, facts), *(server.id for server in server_plan.work)}
         self._remaining_ids = sorted(ids - set(leaving))
-        placed = {*ids, *server_plan.unseen}
-        self.has_servers = bool(placed)
+        known_ids = {*ids, *server_plan.unseen}
+        self.has_servers = bool(known_ids)
+        # We have set up these servers and their Ceph users remain, but their daemons are gone.
         self._vanished_ids = [
             server_id
             for server_id in servers.recorded(self._name, facts)
-            if server_id not in placed
+            if server_id not in known_ids
         ]
         self.former_server_ids = [*leaving, *self._vanished_ids]
 
@@ -210,6 +219,7 @@ class _Nfs:
         )
 
     def _rados_object_changes(self) -> Iterator[Change]:
+        """Yield a change if the CephNFS's objects in `.nfs` are missing, outdated or damaged."""
         subject = Subject(Noun.NFS_CLUSTER, self._name)
         present = servers.existing(self._name, self._facts)
         stored = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
@@ -234,8 +244,8 @@ class _Nfs:
         if 0 < self.servers.lacking < self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.notices
-        ours = exports.records(self._name, self._facts)
-        yield from self._in_ceph.notices(self._child.spec.exports, ours)
+        export_hashes = exports.records(self._name, self._facts)
+        yield from self._in_ceph.notices(self._child.spec.exports, export_hashes)
 
     def blocked(self) -> Iterator[Reason]:
         if self.servers.lacking >= self._child.spec.server.active:

@@ -1,4 +1,9 @@
-"""The entries for CephBucketTopic and CephBucketNotification in the table of kinds."""
+"""The entries for CephBucketTopic and CephBucketNotification in the table of kinds.
+
+In a `Kind`, `effects` lists the spec fields that are supported (`everywhere`: on hosts and in
+Kubernetes). `made` lists the objects that we created, `called` returns an object's name in Ceph,
+and `reported` returns its status fields.
+"""
 
 from orchestrator.kinds.notifications import (
     context,
@@ -36,6 +41,7 @@ def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     cluster_namespace = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
+    # Only Kubernetes `stores_objects`. There, a cluster adds a finalizer to what it handles.
     is_unhandled = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
     return cluster_namespace or (_DEFAULT_CLUSTER_NAMESPACE if is_unhandled else "")
 

@@ -4,7 +4,11 @@ A zone waits for its zone group, and a zone group waits for its realm.
 
 The functions `of_realm`, `of_group`, `of_zone` and `of_store` yield the blockers of one resource.
 `sites.records` reads our entries in the mons' config-key store, which say what we have created. An
-entry's `words` include the names of the resource's parents.
+entry's `words` are `made/REALM` for a zone group and `HASH/REALM/ZONEGROUP/HASH` for a zone, split
+at the slashes. An entry is `finished` once the creation is complete.
+
+A `transient` blocker may go away by itself. In Kubernetes that is true of a missing resource, which
+may still be applied (`objects_may_follow`). `dangling` marks a reference to an undefined resource.
 """
 
 from collections.abc import Iterator, Mapping
@@ -46,12 +50,15 @@ def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
     the Secret ourselves.
     """
     name = secret_name(realm.key.name)
-    ours = any(secret.name == name for secret in user_secrets.owned_secrets(realm, facts))
+    is_written_by_us = any(
+        secret.name == name for secret in user_secrets.owned_secrets(realm, facts)
+    )
     digests = known.secrets(facts).get(name, {})
-    return {} if ours and not realm.spec.pull.endpoint else digests
+    return {} if is_written_by_us and not realm.spec.pull.endpoint else digests
 
 
 def described_pools(zone: Child[Any]) -> list[WantedPool]:
+    """Return the pools that the zone's own manifest describes, as opposed to shared pools."""
     own_pools = zone_pools.wanted_pools(zone.key.kind, zone.key.name, zone.spec)
     return [replace(pool, take_over=takeover.is_allowed(zone)) for pool in own_pools]
 
@@ -64,6 +71,7 @@ def needed_pools(zone: Child[Any]) -> list[str]:
 
 def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
     name, cluster = realm.key.name, facts.cluster
+    # `cluster.made` has our config-key entries. None means that Ceph did not answer.
     if cluster and (cluster.made is None or cluster.pools is None):
         yield UNKNOWN
     given = given_keys(realm, facts)
@@ -78,6 +86,7 @@ def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reas
         yield Reason(
             code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
         )
+    # Gateways that we did not set up may prevent the creation of a new realm.
     if name not in sites.records(REALM, cluster):
         yield from foreign_gateways.new_realm_blockers(f"{REALM} {name}", facts)
 
@@ -104,10 +113,10 @@ def pool_blockers(
         manifest_specs = (
             pool.spec for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == name
         )
-        present = known.pools(facts.cluster).get(name)
+        existing_pool = known.pools(facts.cluster).get(name)
         is_erasure_coded = (
-            present.erasure_coded
-            if present
+            existing_pool.erasure_coded
+            if existing_pool
             else any(spec.is_erasure_coded for spec in manifest_specs)
         )
         if is_erasure_coded:
@@ -136,7 +145,7 @@ def pool_blockers(
         )
 
 
-@derived
+@derived  # caches the result
 def block_pools(wanted: Objects) -> frozenset[str]:
     return frozenset(map(pools.pool_name, wanted.of(pools.KIND)))
 
@@ -203,6 +212,7 @@ def _served_zone(store: str, facts: Facts) -> str:
     """Return the zone that the store serves now. Empty for a new store."""
     if site := sites.of_store(store, facts.cluster):
         return site.zone
+    # A standalone store has a zone with its own name. Its metadata pool shows that it exists.
     has_own_zone = f"{store}.rgw.meta" in known.pools(facts.cluster) or sites.shared_pool(
         store, facts.cluster
     )

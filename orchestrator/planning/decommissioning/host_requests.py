@@ -1,7 +1,8 @@
 """Validates the `orchestrator host` commands, and builds the requests that they store.
 
 A request is an entry in the mons' config-key store, such as "drain this host". Later plans carry
-it out. Each function returns a `RequestChange`: the requests, and a description for the user.
+it out. Each public function returns a `RequestChange`: `stored` has the requests to store, and
+`lines` has a description for the user.
 """
 
 from collections.abc import Iterator
@@ -36,17 +37,21 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     is no longer in the inventory.
     """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
-    stored = decommissioning.host_request(facts, name)
+    existing_request = decommissioning.host_request(facts, name)
     request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
-    if stored and stored.goal is HostGoal.DRAIN:
-        request = stored
-    elif stored:  # the drain takes over the `noout` flag of a maintenance, to unset it later
-        request = replace(request, noout=stored.noout)
+    if existing_request and existing_request.goal is HostGoal.DRAIN:
+        request = existing_request
+    elif (
+        existing_request
+    ):  # the drain takes over the `noout` flag of a maintenance, to unset it later
+        request = replace(request, noout=existing_request.noout)
     ids = [osd.id for osd in _osds(cluster, host, bucket)]
-    osds = osd_requests.decommission(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
+    osd_change = osd_requests.decommission(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
     removals = [
         removal for removal in decommissioning.osd_requests(facts) if removal.goal is OsdGoal.REMOVE
     ]
+    # An OSD whose removal was requested earlier keeps its `source`, the origin of the request. So
+    # `host return` cancels only the removals that the drain has caused.
     earlier_sources = {removal.key: removal.source for removal in removals}
     # With --zap, also wipe the OSDs that an earlier command has removed without wiping.
     unwiped = [
@@ -57,13 +62,13 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     wipes = (f"WIPE the devices of the removed {removal.name} (--zap)" for removal in unwiped)
     requests = (
         replace(osd_request, source=earlier_sources.get(osd_request.key, Source.HOST_DRAIN))
-        for osd_request in osds.stored
+        for osd_request in osd_change.stored
         if isinstance(osd_request, OsdRequest)
     )
-    in_maintenance = stored and stored.goal is HostGoal.MAINTENANCE
+    in_maintenance = existing_request and existing_request.goal is HostGoal.MAINTENANCE
     ended = ["  end its maintenance"] if in_maintenance else []
     return RequestChange(
-        lines=(*_drain_lines(host, request, cluster), *ended, *osds.lines, *wipes),
+        lines=(*_drain_lines(host, request, cluster), *ended, *osd_change.lines, *wipes),
         stored=(
             *requests,
             *(replace(removal, zap=True, wiped=False) for removal in unwiped),
@@ -84,7 +89,7 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
     ]
     if not host.reachable:
         yield "  stop waiting for it, and start its other daemons on other hosts"
-    elif others and host.platform.places_daemons:
+    elif others and host.platform.places_daemons:  # in Kubernetes
         yield f"  leave {', '.join(others)} to `kubectl drain`"
     elif others:
         yield f"  move {', '.join(others)} to other hosts"
@@ -93,6 +98,7 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
 
 
 def _unmanaged_lines(host: Host) -> Iterator[str]:
+    """Warn about cephadm's containers on the host that we do not manage."""
     if names := ", ".join(host.containers.unmanaged):
         yield f"  WARNING: nobody moves {names} of cephadm, which will stop with the host"
 
@@ -105,24 +111,25 @@ def maintenance(
     Later, when the request is stored, Ceph is asked whether the host's daemons may stop.
     """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
-    stored = decommissioning.host_request(facts, name)
-    if stored and stored.goal is HostGoal.DRAIN:
+    existing_request = decommissioning.host_request(facts, name)
+    if existing_request and existing_request.goal is HostGoal.DRAIN:
         raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
     if not force and _has_last_mgr(facts, cluster, host):
         raise RefusedError(
             f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
         )
     osds = _osds(cluster, host, bucket)
-    # If all OSDs are down already, wait afterwards for those that are in.
-    running = [osd for osd in osds if osd.up] or [osd for osd in osds if osd.in_]
+    # When the host returns, we wait for the OSDs that are up now. If all are down already, we wait
+    # for those that are marked `in`.
+    awaited_osds = [osd for osd in osds if osd.up] or [osd for osd in osds if osd.in_]
     request = HostRequest(
         host=name,
         goal=HostGoal.MAINTENANCE,
         bucket=bucket,
-        osds=tuple(osd.id for osd in running),
+        osds=tuple(osd.id for osd in awaited_osds),
         mons=_mons(facts, host),
         mds=tuple(mds.id for mds in host.daemons_of(DaemonType.MDS) if mds.running),
-        boot_id=host.boot_id or (stored.boot_id if stored else ""),
+        boot_id=host.boot_id or (existing_request.boot_id if existing_request else ""),
         force=force,
         for_reboot=for_reboot,
     )
@@ -162,20 +169,21 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     """
     require_cluster(facts)
     _find(facts, name)
-    stored = decommissioning.host_request(facts, name)
-    osds = osd_requests.cancellation(
+    existing_request = decommissioning.host_request(facts, name)
+    # Cancel the removals that the drain has requested. `osd.old` is None once an OSD is destroyed.
+    osd_change = osd_requests.cancellation(
         [
             osd.request
             for osd in leaving_osd.find_all(facts)
             if osd.old and (osd.request.host, osd.request.source) == (name, Source.HOST_DRAIN)
         ]
     )
-    if stored is None:
-        return replace(osds, lines=(f"{name} is in service", *osds.lines))
-    flag = ", and unset its noout" if stored.noout else ""
+    if existing_request is None:
+        return replace(osd_change, lines=(f"{name} is in service", *osd_change.lines))
+    flag = ", and unset its noout" if existing_request.noout else ""
     return RequestChange(
-        lines=(f"return {name}: let it run daemons again{flag}", *osds.lines),
-        stored=(*osds.stored, replace(stored, goal=HostGoal.RETURN, done=False)),
+        lines=(f"return {name}: let it run daemons again{flag}", *osd_change.lines),
+        stored=(*osd_change.stored, replace(existing_request, goal=HostGoal.RETURN, done=False)),
     )
 
 
@@ -188,12 +196,16 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     buckets = Buckets(facts=facts).known
     if name in facts.hosts:
         return facts.hosts[name], buckets.get(name, "")
-    orphans = set(require_cluster(facts).crush_hosts) - set(buckets.values())
-    stored = decommissioning.host_request(facts, name)
-    if stored or name in orphans:
-        return Host(name=name, reachable=False), stored.bucket if stored else name
-    known = wording.join_limited([*facts.hosts, *sorted(orphans)], osd_requests.SHOWN)
-    raise NotFoundError(f"the cluster has no host {name}; its hosts are: {known}")
+    buckets_without_host = set(require_cluster(facts).crush_hosts) - set(buckets.values())
+    existing_request = decommissioning.host_request(facts, name)
+    if existing_request or name in buckets_without_host:
+        return Host(
+            name=name, reachable=False
+        ), existing_request.bucket if existing_request else name
+    host_names = wording.join_limited(
+        [*facts.hosts, *sorted(buckets_without_host)], osd_requests.SHOWN
+    )
+    raise NotFoundError(f"the cluster has no host {name}; its hosts are: {host_names}")
 
 
 def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:

@@ -2,6 +2,9 @@
 
 The content of the device has priority over the manifest. So an existing OSD stays an
 OSD. A device with other data is never used, even if the manifest asks for it.
+
+A `Finding` is a pair of a code and a text. `asked_by` is the manifest field that selects a device,
+such as `deviceFilter`. `disk.unfinished` means that we were interrupted while we prepared it.
 """
 
 from collections.abc import Collection, Mapping
@@ -87,6 +90,7 @@ class DeviceEvaluator:
     - `tree`: the host's block devices
     - `selector`: the manifest's choice of devices; None if the host gets no new OSDs
     - `requests`: what the manifest asks of each selected device, by kernel name
+    - `metadata`: the devices that the manifest names as `metadataDevice` or `walDevice`
     - `cloned`: the uuids of OSDs that were found on more than one device
     - `exclusion_text`: why the host gets no new OSDs
     """
@@ -102,7 +106,7 @@ class DeviceEvaluator:
     def verdict(self, disk: Disk) -> Decision:
         """Return the decision about one device: it has an OSD, gets one, or is skipped."""
         request = self.requests.get(disk.name)
-        osds = self.tree.ours(disk, self.fsid)
+        osds = self.tree.ours(disk, self.fsid)  # the ids of this cluster's OSDs on the device
         if osds and not disk.unfinished and not disk.multipath_member:
             return self._existing_osd_decision(disk, osds, request)
         why_not = self._unusable_reason(disk)
@@ -125,6 +129,7 @@ class DeviceEvaluator:
     def _not_selected_reason(self, disk: Disk) -> Finding:
         if self.selector is None:
             return "HostNotSelected", self.exclusion_text or "this host is not in storage.nodes"
+        # If nothing is selected, `deviceFilter` may have been written for a link to the device.
         link = "" if self.requests else self.selector.filtered_link(disk)
         if link:
             text = f"deviceFilter {self.selector.device_filter} matches no kernel name, but the "
@@ -132,6 +137,7 @@ class DeviceEvaluator:
         return "NotSelected", "the manifest's storage section does not ask for it"
 
     def _skipped(self, disk: Disk, finding: Finding) -> Decision:
+        """Return the decision to skip a device. The other decisions are changed copies of it."""
         code, reason = finding
         return Decision(
             host=self.tree.host.name, disk=disk, state=State.SKIPPED, code=code, reason=reason
@@ -150,14 +156,15 @@ class DeviceEvaluator:
 
         `missed` causes a notice for the user. `mistaken` makes it an error in the manifest.
         """
-        named = bool(request.name)
+        is_listed_by_name = bool(request.name)
         code, _ = finding
+        # `EVERY` is the field `useAllDevices`.
         harmless_codes = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
         return replace(
             self._skipped(disk, finding),
             asked_by=request.asked_by,
-            missed=named or (passes_filters and code not in harmless_codes),
-            mistaken=named and code in IMPOSSIBLE,
+            missed=is_listed_by_name or (passes_filters and code not in harmless_codes),
+            mistaken=is_listed_by_name and code in IMPOSSIBLE,
         )
 
     def _existing_osd_decision(
@@ -197,7 +204,7 @@ class DeviceEvaluator:
 
         Return None if the manifest selects none of the volume's parent devices.
         """
-        for _ in range(LEVELS):
+        for _ in range(LEVELS):  # the maximum depth of stacked devices
             parent = self.tree.parent(disk)
             if parent is None or disk.type == "part":
                 return None

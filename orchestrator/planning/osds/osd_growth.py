@@ -30,7 +30,7 @@ def notices(hosts: Iterable[Host]) -> Iterator[Reason]:
                     f"{daemon.name} did not use the new capacity of its device: "
                     f"{daemon.growth_error}. It tries again at its next start"
                 )
-                if not daemon.claim:
+                if not daemon.claim:  # the OSD is not on a PVC
                     command = f"`orchestrator osd replace {daemon.id} --zap`"
                     text += f". {command} makes it again with all the capacity"
                 yield Reason(code="OsdNotGrown", host=host.name, message=text)

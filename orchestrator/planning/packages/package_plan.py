@@ -1,8 +1,13 @@
 """Plans the step that installs the needed packages, if the repositories have them.
 
-A `Demand` says which programs one host needs, and at which version (`tag`). It is `due` if they may
-be installed now. A host's `offers` are the answers of its repositories, or None if they have not
-been queried yet.
+A `Demand` says which programs one host needs, and at which version. Its `tag` is a full or partial
+version, such as `(20,)`; `tag[0]` is the major release. It is `due` if the programs may be
+installed now, and `upgrades` if it is part of a cluster upgrade. A `task` is the `PackageRequest`
+that Ansible gets for a demand.
+
+A host's `offers` are the answers of its repositories, or None if they have not been queried yet.
+`offers.named_failed` means that the repository in `ceph_package_repository` could not be read.
+`host.packages.unfinished` is the version of an installation that was interrupted.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -101,10 +106,17 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     notices = tuple(version_notices.notices(spec, facts))
     if any(version_checks.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
-    begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
+    # An upgrade has begun once any daemon is upgraded.
+    upgrade_has_begun = facts.upgrade is not None and any(
+        part.upgraded for part in facts.upgrade.parts
+    )
     # Before an upgrade begins, also check the hosts whose turn comes later.
-    pending = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
-    mon_host_blockers = () if begun else tuple(_mon_host_blockers(facts, pending))
+    pending = [
+        demand
+        for demand in demands.find_demands(wanted, facts)
+        if demand.due or not upgrade_has_begun
+    ]
+    mon_host_blockers = () if upgrade_has_begun else tuple(_mon_host_blockers(facts, pending))
     allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
     if without_offers := [demand for demand in allowed if demand.host.packages.offers is None]:
         queries = {
@@ -112,13 +124,21 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
             for demand in without_offers
         }
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
-    incomplete = [demand for demand in allowed if _others_not_offered(demand)]
-    complete = [demand for demand in allowed if demand not in incomplete]
-    plan = _from_offers([*complete, *_without_ganesha(incomplete)], requested_tag, begun=begun)
+    ganesha_not_offered = [demand for demand in allowed if _others_not_offered(demand)]
+    other_demands = [demand for demand in allowed if demand not in ganesha_not_offered]
+    plan = _from_offers(
+        [*other_demands, *_without_ganesha(ganesha_not_offered)],
+        requested_tag,
+        begun=upgrade_has_begun,
+    )
     return replace(
         plan,
         afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
-        blocked=(*plan.blocked, *mon_host_blockers, *map(_ganesha_unavailable, incomplete)),
+        blocked=(
+            *plan.blocked,
+            *mon_host_blockers,
+            *map(_ganesha_unavailable, ganesha_not_offered),
+        ),
         notices=(*notices, *plan.notices),
         stops_upgrade=plan.stops_upgrade or bool(mon_host_blockers),
     )
@@ -132,12 +152,12 @@ def _others_not_offered(demand: Demand) -> list[str]:
     return [name for name in names if name not in _offers(demand.host).others]
 
 
-def _without_ganesha(installs: Sequence[Demand]) -> Iterator[Demand]:
+def _without_ganesha(host_demands: Sequence[Demand]) -> Iterator[Demand]:
     """Yield the package installations with NFS-Ganesha left out.
 
     This lets hosts install Ceph even if they cannot get NFS-Ganesha.
     """
-    for demand in installs:
+    for demand in host_demands:
         rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
         host = rest.host
         if needs.lacking(host, rest.programs) or _changes_version(rest) or host.packages.unfinished:
@@ -162,17 +182,18 @@ def _old_hosts(view: View) -> list[Host]:
     ]
 
 
-def _mon_host_blockers(view: View, installs: Sequence[Demand]) -> Iterator[Reason]:
+def _mon_host_blockers(view: View, host_demands: Sequence[Demand]) -> Iterator[Reason]:
     """Report mon hosts that cannot get the new packages. These hosts prevent the upgrade.
 
     Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
     cannot be downgraded.
     """
-    served = {demand.host.name for demand in installs} | {
+    # These hosts will get the new packages, or need none because they run Ceph in containers.
+    covered_hosts = {demand.host.name for demand in host_demands} | {
         host.name for host in images.container_hosts(view)
     }
     for host in _old_hosts(view):
-        if host.daemons_of(DaemonType.MON) and host.name not in served:
+        if host.daemons_of(DaemonType.MON) and host.name not in covered_hosts:
             why = host.error or "end its maintenance"
             if host.reachable and not host_target.is_managed(host):
                 why = "install them, or set ceph_packages: managed for it"
@@ -195,25 +216,29 @@ def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
     }
 
 
-def _from_offers(installs: Sequence[Demand], requested_tag: Tag, *, begun: bool) -> PackagePlan:
+def _from_offers(host_demands: Sequence[Demand], requested_tag: Tag, *, begun: bool) -> PackagePlan:
     """Plan these installations, each at the newest version that the hosts' repositories offer.
 
     If one host cannot get the packages of an upgrade that has not `begun`, no host is upgraded. A
     host without daemons that cannot get the right version counts as having no Ceph programs.
     """
-    hosts = [demand.host for demand in installs]
-    best = {
-        tag: host_target.newest_offered(tag, hosts) for tag in {demand.tag for demand in installs}
+    hosts = [demand.host for demand in host_demands]
+    newest_by_tag = {
+        tag: host_target.newest_offered(tag, hosts)
+        for tag in {demand.tag for demand in host_demands}
     }
     tasks = [
-        (demand, _install_task(demand, requested_tag, best[demand.tag])) for demand in installs
+        (demand, _install_task(demand, requested_tag, newest_by_tag[demand.tag]))
+        for demand in host_demands
     ]
     refused = [(demand, task) for demand, task in tasks if not _is_possible(demand.host, task)]
-    stopped = not begun and any(demand.upgrades for demand, _ in refused)
+    stops_upgrade = not begun and any(demand.upgrades for demand, _ in refused)
     install_now = [
         (demand, task)
         for demand, task in tasks
-        if demand.due and _is_possible(demand.host, task) and not (stopped and demand.upgrades)
+        if demand.due
+        and _is_possible(demand.host, task)
+        and not (stops_upgrade and demand.upgrades)
     ]
     unfit = (
         demand.host for demand, _ in refused if not demand.host.daemons and _changes_version(demand)
@@ -235,7 +260,7 @@ def _from_offers(installs: Sequence[Demand], requested_tag: Tag, *, begun: bool)
             for demand, _ in install_now
             if _offers(demand.host).error
         ),
-        stops_upgrade=stopped,
+        stops_upgrade=stops_upgrade,
     )
 
 
@@ -245,6 +270,7 @@ def _changes_version(demand: Demand) -> bool:
 
 def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -> PackageRequest:
     """Return the request that installs `version`; without one, it only queries the repositories."""
+    # An interrupted installation of the manifest's major release goes on with the manifest's tag.
     resumed = demand.host.packages.unfinished and requested_tag[:1] == demand.tag[:1]
     tag = requested_tag if demand.upgrades or resumed else demand.tag
     # Until a version is chosen, query the repositories for all packages that may be needed.
@@ -266,7 +292,7 @@ def _release(tag: Tag) -> str:
 
     Ceph has a repository for each exact version, and one with the newest version of each release.
     """
-    if releases.parse_version(releases.format_version(tag)):
+    if releases.parse_version(releases.format_version(tag)):  # the tag is an exact version
         return releases.format_version(tag)
     return releases.NAMES.get(tag[0] if tag else known_versions.DEFAULT, "")
 
@@ -285,6 +311,7 @@ def _is_possible(host: Host, task: PackageRequest) -> bool:
 
 
 def _changes(host: Host, task: PackageRequest) -> list[Change]:
+    """Return a change for each package to install or upgrade, or a repair if there is none."""
     offers = _offers(host)
     changes = []
     for name in task.names:

@@ -1,7 +1,12 @@
 """Plans `orchestrator recover` on bare hosts: finds the surviving stores and builds the steps.
 
-`choice.py` chooses the method. `first` is the mon that the recovered cluster starts with. A mon's
-directory is never deleted; it is renamed ("put aside").
+`choice.py` chooses the method: START the mons as they are, REDUCE the monmap to one surviving mon,
+or REBUILD a mon's store from the OSDs. `first` is the mon that the recovered cluster starts with. A
+mon's directory is never deleted; it is renamed ("put aside").
+
+`counted` is a mon of the monmap with the state of its store. `census.SURVIVED` are the states
+INTACT and MOVED (its host has another address now). `census.UNKNOWN` are UNREACHABLE and
+UNREADABLE.
 """
 
 import re
@@ -82,6 +87,7 @@ class _Planner:
 
     @property
     def has_begun(self) -> bool:
+        """Whether a host has the mark of an earlier recovery that did not finish."""
         return any(scan.begun for scan in self.scans.values())
 
     @cached_property
@@ -90,6 +96,7 @@ class _Planner:
 
     @property
     def epoch(self) -> int:
+        """The epoch of the newest OSD map that any OSD has."""
         return choice.newest_osd_map(self.scans)
 
     @property
@@ -104,8 +111,8 @@ class _Planner:
             return []
         words = (word for host in hosts for word in re.split(r"[,; ]", host.conf.mon_host))
         named = {endpoints.parse_ip_and_ports([word])[0] or word for word in words}
-        ours = {ip for host in hosts for ip in addresses.host_ips(host)}
-        return sorted(filter(endpoints.is_address, named - ours))
+        host_ips = {ip for host in hosts for ip in addresses.host_ips(host)}
+        return sorted(filter(endpoints.is_address, named - host_ips))
 
     def findings(self) -> Iterator[str]:
         for counted in self.mons:
@@ -135,7 +142,7 @@ class _Planner:
 
     def recover(self) -> Recovery:
         """Choose the method and the first mon, and return the steps. May raise RefusedError."""
-        remains = self._remains()
+        remains = self._what_remains()
         if wrong := sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
             raise choice.unknown_lost_name_error(wrong[0])
         method = choice.choose(remains, self.inputs)
@@ -146,11 +153,13 @@ class _Planner:
             )
         if method is Method.START and len(self.mons) > 1:
             return Recovery()  # the recovery is done; `orchestrator run` does the rest
-        by_name = {counted.mon.name: counted for counted in self.mons}
-        newest = next((by_name[store.mon] for store in choice.newest_first(remains.stores)), None)
-        places = Places(spec=self.spec, facts=self.facts)
-        first = self._readdressed(places, newest) if newest else self._new_mon(places)
-        if first is None and places.ambiguity:
+        mons_by_name = {counted.mon.name: counted for counted in self.mons}
+        newest = next(
+            (mons_by_name[store.mon] for store in choice.newest_first(remains.stores)), None
+        )
+        places = Places(spec=self.spec, facts=self.facts)  # finds hosts and addresses for mons
+        first = self._at_current_address(places, newest) if newest else self._new_mon(places)
+        if first is None and places.ambiguity:  # several networks are possible for the mons
             return Recovery(blocked=(places.ambiguity,))
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
@@ -166,10 +175,11 @@ class _Planner:
             absent += [
                 f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
             ]
+        # `finds_it`: an absent mon that returns would find `first`, and learn of its own removal.
         absent_mon_warnings = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
         return replace(recovery, warnings=(*recovery.warnings, *absent_mon_warnings))
 
-    def _remains(self) -> choice.Remains:
+    def _what_remains(self) -> choice.Remains:
         daemons = [mon for _, mon in self.facts.daemons(DaemonType.MON)]
         stores = [
             MonStore(
@@ -214,7 +224,8 @@ class _Planner:
         is_known = lost in self.unreachable_hosts or endpoints.is_address(lost)
         return not (is_known or lost.startswith(("mon.", "osd.")))
 
-    def _readdressed(self, places: Places, counted: CountedMon) -> PlacedMon | None:
+    def _at_current_address(self, places: Places, counted: CountedMon) -> PlacedMon | None:
+        """Return the mon with an address that its host has now, or None if none can be chosen."""
         if counted.state is MonState.INTACT:
             return counted.mon
         address = places.address(self.facts.hosts[_host(counted.mon)])
@@ -290,13 +301,18 @@ class _Planner:
         warnings = list(losses.of_rebuild(self.scans, self.inputs, outdated=outdated))
         if lost := ", ".join(name for name in self.inputs.lost if not name.startswith("mon.")):
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
-        aside = join_limited([host.name for host in self.facts.hosts.values() if host.removed_mons])
-        if aside and not extra_source:
+        hosts_with_removed_mons = join_limited(
+            [host.name for host in self.facts.hosts.values() if host.removed_mons]
+        )
+        if hosts_with_removed_mons and not extra_source:
             page = "docs/reference/recovery.md#what-a-rebuilt-mon-store-has"
-            warnings.append(f"{aside} may have an older store; {page} says how to use it")
+            warnings.append(
+                f"{hosts_with_removed_mons} may have an older store; {page} says how to use it"
+            )
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _aside_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:
+        """Yield the step that stops all mons except `first` and renames their folders, if any."""
         others: dict[HostName, list[str]] = {}
         for host, mon in self.facts.daemons(DaemonType.MON):
             if (host.name, mon.id) != (first.host, first.name) and (mon.data or mon.running):

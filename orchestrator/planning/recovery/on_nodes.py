@@ -1,7 +1,11 @@
 """Plans `orchestrator recover` in Kubernetes, from the mon stores and OSDs found on the nodes.
 
 The namespace may be lost too. Then only the data directories on the nodes show which stores belong
-to the cluster. `choice.py` chooses the method.
+to the cluster. `choice.py` chooses the method: START the mons as they are, REDUCE the monmap to one
+surviving mon, or REBUILD a mon's store from the OSDs.
+
+A store's `members` are the mons in its monmap, `epoch` is that monmap's epoch, and `commits` is its
+last Paxos version. A store `answers` if its mon runs and the mons have a quorum.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -100,7 +104,8 @@ def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     method = choice.choose(remains, inputs)
     if method is Method.REBUILD:
         return _rebuild(node_facts)
-    # Without the ConfigMap, we cannot know whether the unreachable nodes had mons.
+    # Without the ConfigMap, we cannot know whether the unreachable nodes had mons. So the admin
+    # must confirm each missing mon with `--lost`.
     if node_facts.unreachable and not node_facts.listed:
         choice.require_lost(dict.fromkeys(f"mon.{mon}" for mon in missing), inputs)
     if method is Method.REDUCE:
@@ -117,21 +122,24 @@ def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
 def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
     """Return the stores of this cluster, the newest first.
 
-    A store with epoch 0 was never in a quorum, and holds nothing.
+    A store with epoch 0 was never in a quorum, and holds nothing. A store `is_blank` if no OSD was
+    ever up in it, as when mon pods start on empty folders. It is ignored if the nodes have OSDs.
     """
     has_osds = choice.newest_osd_map(node_facts.scans) > 0
-    filled = [
+    non_empty_stores = [
         store
         for store in node_facts.stores
         if store.epoch > 0 and not (has_osds and store.is_blank)
     ]
-    fsids = sorted({store.fsid for store in filled})
+    fsids = sorted({store.fsid for store in non_empty_stores})
     if node_facts.fsid and fsids and node_facts.fsid not in fsids:
         others = ", ".join(fsids)
         raise RefusedError(f"the stores are of another cluster ({others}) than {node_facts.fsid}")
     if not node_facts.fsid and len(fsids) > 1:
         raise RefusedError("the stores are of several clusters; give a backup of yours with --from")
-    return choice.newest_first([store for store in filled if node_facts.fsid in {"", store.fsid}])
+    return choice.newest_first(
+        [store for store in non_empty_stores if node_facts.fsid in {"", store.fsid}]
+    )
 
 
 def _lost_mons(
@@ -141,18 +149,18 @@ def _lost_mons(
 
     A mon may be named with or without `mon.`, or by its node.
     """
-    others = {
+    non_mon_names = {
         *node_facts.unreachable,
         *(osd.name for _, osd in choice.osds_in(node_facts.scans) if osd.problem),
     }
     known = {*node_facts.used, *(mon for store in own_stores for mon in store.members)}
-    named = [name for name in inputs.lost if name not in others]
-    if unknown := sorted(name for name in named if name.removeprefix("mon.") not in known):
+    mon_names = [name for name in inputs.lost if name not in non_mon_names]
+    if unknown := sorted(name for name in mon_names if name.removeprefix("mon.") not in known):
         raise choice.unknown_lost_name_error(unknown[0])
     on_lost_nodes = {
         mon for mon in node_facts.listed if node_facts.mon_nodes.get(mon) in inputs.lost
     }
-    return {name.removeprefix("mon.") for name in named} | on_lost_nodes
+    return {name.removeprefix("mon.") for name in mon_names} | on_lost_nodes
 
 
 def _survivors(

@@ -1,6 +1,11 @@
 """Plans the helper services on hosts, such as the crash collector and log rotation.
 
 As in Rook, every host with a Ceph daemon gets these services.
+
+`service` is the state that was found on a host, and `desired` is what the manifest wants. A
+`record` is the hash of the settings; it is empty for a service or daemon that we have not set up.
+`service.described` has the settings behind its hash, and `service.drifted` says which of our files
+are missing or were changed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -33,6 +38,7 @@ from orchestrator.shared import quantities
 from orchestrator.shared.well_known import LOG_PERIODS
 
 CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
+# In Kubernetes: PodDisruptionBudgets, ServiceMonitors (not mons), and the crash pruner's CronJob.
 BUDGETS, MONITORS, PRUNER = "budgets", "monitors", "pruner"
 FIELDS = {
     CRASH: "spec.crashCollector",
@@ -96,7 +102,7 @@ def _work_by_host(
         context.spec.crash_collector.disable,
     )
     for host in context.view.hosts.values():
-        if host.skipped:
+        if host.skipped:  # a task has failed on this host in this run
             continue
         work = tuple(
             (change, desired)
@@ -107,7 +113,7 @@ def _work_by_host(
             )
             for is_needed in [host.name in daemon_hosts or service.name in NAMESPACED]
             for desired in [_wanted_state(context, service, present=is_needed)]
-            for observed in [_with_lost_users(context, service, desired)]
+            for observed in [_with_missing_users_as_drift(context, service, desired)]
             if (
                 change := change_of(
                     host, observed, desired, forbidden=crash_disabled and host.name in daemon_hosts
@@ -118,7 +124,9 @@ def _work_by_host(
             yield host.name, work
 
 
-def _with_lost_users(context: Context, service: Service, desired: WantedService) -> Service:
+def _with_missing_users_as_drift(
+    context: Context, service: Service, desired: WantedService
+) -> Service:
     has_users = desired.present and desired.settings.get("users", True)
     lost = caps.lost_users_of(service.name, context.view.cluster) if has_users else ()
     faults = (f"Ceph no longer has its user {user}, so it gets a new key" for user in lost)
@@ -149,12 +157,13 @@ def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
     """Return the hosts that have daemons of this cluster now, or will have some."""
     hosts = context.view.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
-    present = {host.name for host in known if any(_is_ours(host, context))}
+    present = {host.name for host in known if any(_ownership_of_daemons(host, context))}
     planned = {setup.host for setup in outlook.setups}
     return present | planned | decommissioning.hosts_awaiting_disks(context.view)
 
 
-def _is_ours(host: Host, context: Context) -> Iterator[bool]:
+def _ownership_of_daemons(host: Host, context: Context) -> Iterator[bool]:
+    """Yield for each daemon of the host whether it counts as a daemon of this cluster."""
     for daemon in host.daemons:
         yield daemon.running or bool(daemon.record) or daemon.fsid == context.fsid
 
@@ -166,6 +175,7 @@ def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> Wan
     """
     is_enabled, settings = _SETTINGS_BY_SERVICE[name](spec)
     if not is_enabled or not present:
+        # `as_found` leaves a ceph-crash running if it already ran before we set it up.
         off_settings = {"as_found": True} if name == CRASH and not present else {}
         return WantedService(name=name, present=False, settings=off_settings)
     return WantedService(
@@ -228,6 +238,10 @@ def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
 def change_of(
     host: Host, service: Service, desired: WantedService, *, forbidden: bool = False
 ) -> Change | None:
+    """Return the change that brings a service into the desired state, or None.
+
+    `forbidden` means that the manifest turns the crash collector off on a host with daemons.
+    """
     decision = (
         _setup_action(service, desired)
         if desired.present
@@ -248,7 +262,7 @@ def change_of(
 
 
 def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str] | None:
-    if not service.installed:
+    if not service.installed:  # `notices` reports the missing program
         return None
     if not service.record:
         return Action.CREATE, f"as {FIELDS[desired.name]} says"
@@ -293,7 +307,8 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
 def kept_items_note(service: Service, *, off: bool = False) -> str:
     """Return a text for the plan that lists what stays on the host when `service` is removed.
 
-    For example, a file stays if it is older than the orchestrator's setup of the service.
+    For example, a file stays if it is older than the orchestrator's setup of the service. With
+    `off`, the service is turned off in any case, so only files (absolute paths) are listed.
     """
     kept = [name for name in service.stays if not off or name.startswith("/")]
     if not kept:
@@ -304,21 +319,23 @@ def kept_items_note(service: Service, *, off: bool = False) -> str:
 
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
     """Report programs, such as `ceph-crash`, that are missing on a host or in the Ceph image."""
-    lacking = [
+    missing_programs = [
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
         for service in host.services
         if service.name in _SETTINGS_BY_SERVICE and not service.installed
         if service_from_spec(spec, service.name, present=True).present
     ]
-    if any(program == MONITORS for _, program in lacking):
+    if any(program == MONITORS for _, program in missing_programs):
         yield UNSERVED
-    lacking = [pair for pair in lacking if pair[1] != MONITORS]
-    for host, program in lacking:
+    missing_programs = [pair for pair in missing_programs if pair[1] != MONITORS]
+    for host, program in missing_programs:
         if not supervisor.runs_image(host):
             text = f"{program} is not installed; install its package"
             yield Reason(code="MissingPackage", host=host.name, message=text)
-    for program in sorted({program for host, program in lacking if supervisor.runs_image(host)}):
+    for program in sorted(
+        {program for host, program in missing_programs if supervisor.runs_image(host)}
+    ):
         text = (
             f"the image of spec.cephVersion has no {program}, so it is not run; use one that has it"
         )

@@ -21,7 +21,7 @@ from orchestrator.shared.kube_objects import parse_mount_options
 from orchestrator.shared.well_known import HOSTNAME_LABEL
 from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
 
-_CLIENTS = ("global", "client")
+_CLIENT_CONFIG_SECTIONS = ("global", "client")
 
 
 def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
@@ -29,12 +29,13 @@ def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str,
     affinity = cluster.spec.csi.read_affinity
     default_labels = (HOSTNAME_LABEL, *topology.LEVELS.values())
     labels = list(affinity.crush_location_labels or default_labels)
-    wanted = affinity.enabled and not read_affinity.is_unsafe(ceph_state)
+    # Read affinity is unsafe while a daemon runs Ceph 20.2.0, where it can cause data loss.
+    use_read_affinity = affinity.enabled and not read_affinity.is_unsafe(ceph_state)
     return {
         "monitors": list(
             _mon_addresses(ceph_state, msgr2=_requires_msgr2(cluster.spec, ceph_state))
         ),
-        "readAffinity": {"crushLocationLabels": labels} if wanted else None,
+        "readAffinity": {"crushLocationLabels": labels} if use_read_affinity else None,
     }
 
 
@@ -57,12 +58,14 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
     A ClientProfile has options only for CephFS, and we set no option in an external cluster.
     """
     connections = spec.network.connections
-    for_clients = (
-        option for option in ceph_state.config if option.section.partition(".")[0] in _CLIENTS
+    client_options = (
+        option
+        for option in ceph_state.config
+        if option.section.partition(".")[0] in _CLIENT_CONFIG_SECTIONS
     )
     if not connections.only_msgr2:
         return
-    if any(option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in for_clients):
+    if any(option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in client_options):
         return
     option = f"ms_mode={'secure' if connections.encryption.enabled else 'prefer-crc'}"
     verb = "may lack" if "config" in ceph_state.unanswered else "lacks"
@@ -75,15 +78,17 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
 def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """Return the spec of the cluster-wide ClientProfile of an external cluster."""
     spec, namespace = cluster.spec, cluster.key.namespace
-    kernel = spec.csi.cephfs.kernel_mount_options
-    if not kernel and _requires_msgr2(spec, ceph_state):
+    kernel_options = spec.csi.cephfs.kernel_mount_options
+    if not kernel_options and _requires_msgr2(spec, ceph_state):
         encrypted = spec.network.connections.encryption.enabled
-        kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
-    given = zip(MOUNTING, (kernel, spec.csi.cephfs.fuse_mount_options), strict=True)
+        kernel_options = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
+    # `MOUNTING` has the field names `kernelMountOptions` and `fuseMountOptions`.
+    given = zip(MOUNTING, (kernel_options, spec.csi.cephfs.fuse_mount_options), strict=True)
+    # The sections `rbd` and `cephFs` each refer to the Secret of their provisioner.
     sections = {name: secrets(namespace, name) for name in SECRETS}
-    mounting = {name: parse_mount_options(text) for name, text in given if text}
+    mount_options = {name: parse_mount_options(text) for name, text in given if text}
     return {
         "cephConnectionRef": {"name": namespace},
         **sections,
-        "cephFs": {**sections["cephFs"], **mounting},
+        "cephFs": {**sections["cephFs"], **mount_options},
     }

@@ -1,6 +1,8 @@
 """Adopts a host: saves its original state, and cleans up its ceph.conf.
 
 An option is removed from ceph.conf after it has moved to the mons' config database.
+
+`as_found` reads and writes the host's state at the time of the adoption, which is called `record`.
 """
 
 from __future__ import annotations
@@ -54,9 +56,9 @@ def record_files() -> list[managed_file.ManagedFile]:
         *Path(cluster.CONF).parent.glob("*keyring"),
         *layout.DATA.glob("*/*/keyring"),
     )
-    created_by_us = dependent_osds(
-        as_found.HostAsFound()
-    )  # an earlier release has left their drop-ins
+    # Compared with an empty record, every OSD that has our drop-in counts as created by us. An
+    # earlier `orchestrator release` leaves the drop-ins of such OSDs in place.
+    created_by_us = dependent_osds(as_found.HostAsFound())
     record = as_found.HostAsFound(
         daemons={name: uuid for name, uuid in daemons().items() if name not in created_by_us},
         keyrings=sorted(map(str, keyrings)),

@@ -18,8 +18,8 @@ MOUNTS = Path("/proc/self/mountinfo")
 SWAPS = Path("/proc/swaps")
 _SECTOR = 512
 _RAM = re.compile(r"ram\d+$")
-_KINDS = {"CRYPT": "crypt", "LVM": "lvm", "mpath": "mpath", "part": "part"}
-_ROM = "5"
+_TYPE_BY_DM_UUID_PREFIX = {"CRYPT": "crypt", "LVM": "lvm", "mpath": "mpath", "part": "part"}
+_SCSI_TYPE_CD_ROM = "5"
 
 
 def tree() -> list[dict[str, Any]]:
@@ -52,13 +52,13 @@ def _partitions_and_holders(name: str) -> list[str]:
 
 def _node(name: str, mounts: Mapping[str, list[str]]) -> dict[str, Any]:
     folder = (BLOCK / name).resolve()
-    number = _read(folder / "dev")
+    major_minor = _read(folder / "dev")
     disk = folder.parent if (folder / "partition").exists() else folder
-    mapped = _read(folder / "dm" / "name")
+    mapper_name = _read(folder / "dm" / "name")
     return {
-        "name": mapped or name,
-        "kname": name.replace("!", "/"),
-        "path": f"/dev/mapper/{mapped}" if mapped else f"/dev/{name.replace('!', '/')}",
+        "name": mapper_name or name,
+        "kname": name.replace("!", "/"),  # sysfs writes a slash in a device's name as "!"
+        "path": f"/dev/mapper/{mapper_name}" if mapper_name else f"/dev/{name.replace('!', '/')}",
         "type": _type(name, folder),
         "size": int(_read(folder / "size") or 0) * _SECTOR,
         "ro": _read(folder / "ro"),
@@ -68,8 +68,8 @@ def _node(name: str, mounts: Mapping[str, list[str]]) -> dict[str, Any]:
         "vendor": _read(disk / "device" / "vendor"),
         "serial": _read(disk / "device" / "serial"),
         "wwn": _read(disk / "wwid") or _read(disk / "device" / "wwid"),
-        "maj:min": number,
-        "mountpoints": mounts.get(number, []),
+        "maj:min": major_minor,
+        "mountpoints": mounts.get(major_minor, []),
         "children": [],
     }
 
@@ -79,12 +79,12 @@ def _type(name: str, folder: Path) -> str:
         return "part"
     if (folder / "dm").is_dir():
         prefix = _read(folder / "dm" / "uuid").partition("-")[0]
-        return _KINDS.get(re.sub(r"^part\d+$", "part", prefix), "dm")
+        return _TYPE_BY_DM_UUID_PREFIX.get(re.sub(r"^part\d+$", "part", prefix), "dm")
     if (folder / "md").is_dir():
         return _read(folder / "md" / "level") or "md"
     if name.startswith("loop"):
         return "loop"
-    return "rom" if _read(folder / "device" / "type") == _ROM else "disk"
+    return "rom" if _read(folder / "device" / "type") == _SCSI_TYPE_CD_ROM else "disk"
 
 
 def _mounts() -> dict[str, list[str]]:

@@ -1,5 +1,8 @@
 """Records in the mons' config-key store which object stores use each RGW zone.
 
+The entry for a store has the kind `ZONE_STORE` and the value `REALM/ZONEGROUP/ZONE-ID`. ID is the
+id of the pool `.rgw.root` (`site_entries.root`), so the entry is invalid once that pool is deleted.
+
 While a zone is still needed, its last object store cannot be removed.
 """
 
@@ -30,7 +33,9 @@ def record_and_check_stores(
     one that is still needed. The Ansible module `ceph_object_store` calls this function for
     object stores that refer to a CephObjectZone.
 
-    The entries and secret options of the stores in the parameter `forgotten` are deleted.
+    The entries and secret options of the stores in the parameter `forgotten` are deleted. That
+    includes the entry `SENT_TO_MASTER`, which says when we last sent a change of the store's users
+    to the master zone. `check` is Ansible's check mode.
     """
     failures: list[Failure] = []
     deleted_stores = () if check else parameters["forgotten"]
@@ -44,18 +49,18 @@ def record_and_check_stores(
     pools = removal.read_pools(client) if wanted or removed else {}
     if RGW_ROOT_POOL not in pools:
         return failures
-    records = SiteEntries(client, pools[RGW_ROOT_POOL]["id"], check)
+    site_entries = SiteEntries(client, pools[RGW_ROOT_POOL]["id"], check)
     for store in wanted:
         with collect_failure(f"object store {store['name']}", failures):
-            if records.text(ZONE, store["zone"]):  # we manage the zone
+            if site_entries.text(ZONE, store["zone"]):  # we manage the zone
                 record = made_objects.OwnerMark(
-                    client, ZONE_STORE, store["name"], records.root, check=check
+                    client, ZONE_STORE, store["name"], site_entries.root, check=check
                 )
                 record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
     leaving = {store["name"] for store in removed}
     for store in removed:
         with collect_failure(f"object store {store['name']}", failures):
-            if set(records.stores_of(store["zone"])) <= leaving:
+            if set(site_entries.stores_of(store["zone"])) <= leaving:  # no store of the zone stays
                 _refuse_if_needed(store, pools)
     return failures
 

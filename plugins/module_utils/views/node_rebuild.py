@@ -16,39 +16,40 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 ROOT = Path("/rook-data")
-_SOCKETS = ROOT / "exporter"
+_ADMIN_SOCKET_FOLDER = ROOT / "exporter"
 _MAPS = Path("osd-maps")  # in the pod's own filesystem, so it is deleted with the pod
-_PIECE = 8 << 20
+_PIECE_BYTES = 8 << 20
 
 
 def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) -> dict[str, Any]:
     """Describe the node's OSDs.
 
-    An OSD on a PVC is only queried through its admin socket, because we must not open the devices
-    of its pod.
+    `on_claims` are the ids of the OSDs on PVCs. Such an OSD is only queried through its admin
+    socket, because we must not open the devices of its pod.
     """
     reports = [
-        osd_maps.describe(osd, passphrases.get(osd["uuid"], ""), _SOCKETS)
+        osd_maps.describe(osd, passphrases.get(osd["uuid"], ""), _ADMIN_SOCKET_FOLDER)
         for osd in host_state.osds(fsid)
         if osd["id"] not in on_claims
     ]
     for number in on_claims:
-        if (status := osd_maps.status(number, _SOCKETS)).get("cluster_fsid") == fsid:
+        if (status := osd_maps.status(number, _ADMIN_SOCKET_FOLDER)).get("cluster_fsid") == fsid:
             state = {"epoch": osd_maps.newest_epoch(status), "runs": True, "on_claim": True}
             reports.append({"id": number, "uuid": status["osd_fsid"], **state})
     return {"osds": reports}
 
 
 def export(fsid: str, uuid: str, passphrase: str) -> dict[str, Any]:
+    """Write the maps of the OSD `uuid` to a file. Return the offset of each piece, for `give`."""
     with host_state.scratch_folder(ROOT) as scratch:
         osd_maps.export(host_state.osd_with(fsid, uuid), passphrase, scratch, _MAPS)
-    return {"starts": list(range(0, _MAPS.stat().st_size, _PIECE))}
+    return {"starts": list(range(0, _MAPS.stat().st_size, _PIECE_BYTES))}
 
 
 def give(start: int) -> dict[str, Any]:
     with _MAPS.open("rb") as file:
         file.seek(start)
-        return {"start": start, "piece": base64.b64encode(file.read(_PIECE)).decode()}
+        return {"start": start, "piece": base64.b64encode(file.read(_PIECE_BYTES)).decode()}
 
 
 def take(start: int, piece: str) -> dict[str, Any]:
@@ -58,7 +59,11 @@ def take(start: int, piece: str) -> dict[str, Any]:
 
 
 def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str, Any]:
-    """Build a mon's store from the exported OSD maps. An old store is renamed to `copy`."""
+    """Build a mon's store from the exported OSD maps. An old store is renamed to `copy`.
+
+    `given` has options of the module `ceph_recovery`, such as `backup` and `keys`. They supply what
+    the maps lack. The result has notes for the admin.
+    """
     data = ROOT / f"mon-{mon}" / "data"
     with host_state.scratch_folder(ROOT) as scratch:
         sources = rebuild.sources_from({**given, "mon": mon}, data, scratch)

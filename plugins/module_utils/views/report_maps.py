@@ -1,4 +1,8 @@
-"""Derives the OSDs of each PG from `ceph report`, and from `pg ls` and `osd df` if available."""
+"""Derives the OSDs of each PG from `ceph report`, and from `pg ls` and `osd df` if available.
+
+`answers` has the output of these commands, under the keys `report`, `pg ls` and `osd df`. A pool's
+`entry` is its entry in the OSD map. `<< 10` converts Ceph's KiB to bytes.
+"""
 
 from __future__ import annotations
 
@@ -22,10 +26,14 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 _MOST_PGS = 1_000_000
+# A CRUSH weight of 1.0 normally stands for 1 TiB. Ceph stores that weight as the integer `ONE`.
 _USUAL_BYTES_PER_WEIGHT = (1 << 40) / ONE
 _SIZE_TOLERANCE = 0.05
 _MOST_AMPLIFICATION = 2
-"""What OSDs use beyond this many times the pools' replicas is taken to be outside the pools."""
+"""The pools are assumed to use at most this many times the size of their data with its replicas.
+
+Whatever the OSDs use beyond that is counted as outside the pools.
+"""
 
 
 def read(answers: Json, crush: CrushMap) -> Maps:
@@ -34,22 +42,25 @@ def read(answers: Json, crush: CrushMap) -> Maps:
     dump, stats = report["osdmap"], {entry["poolid"]: entry for entry in report["pool_stats"]}
     if sum(entry["pg_num"] for entry in dump["pools"]) > _MOST_PGS:
         raise HostError(f"the cluster has more than {_MOST_PGS} PGs")
-    raw = _raw_bytes_by_pool(report)
+    raw_bytes_by_pool = _raw_bytes_by_pool(report)
+    # The `data` of a pool's erasure code is its number of data chunks, and 0 if it is replicated.
     pools = {
-        pool["pool"]: Pool(pool, erasure_codes.of_pool(pool, dump).data, (), raw[pool["pool"]])
+        pool["pool"]: Pool(
+            pool, erasure_codes.of_pool(pool, dump).data, (), raw_bytes_by_pool[pool["pool"]]
+        )
         for pool in dump["pools"]
     }
     classes = sorted({*crush.classes.values()} - {""})
     maps_without_pgs = Maps(dump, crush, classes, pools, sizes(answers, crush), {})
     if listed := maps.parse_pgs(answers.get("pg ls", "")):
-        pgs = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
+        pgs = {number: list(_pgs_from_listing(pool, listed)) for number, pool in pools.items()}
     else:
-        pgs = _computed(maps_without_pgs, report, stats)
+        pgs = _compute_pgs(maps_without_pgs, report, stats)
     with_pgs = replace(
         maps_without_pgs,
         pools={pool_id: replace(pools[pool_id], pgs=pgs[pool_id]) for pool_id in pools},
     )
-    return replace(with_pgs, used=measured(answers) or _estimated(with_pgs, report))
+    return replace(with_pgs, used=measured(answers) or _estimate_used_bytes(with_pgs, report))
 
 
 def raw_bytes(report: Json) -> int:
@@ -64,25 +75,31 @@ def _raw_bytes_by_pool(report: Json) -> Counter[int]:
     of all OSDs are then divided in proportion to what the pools store.
     """
     total, stats = report["osd_sum"], {pool["poolid"]: pool for pool in report["pool_stats"]}
-    stores = {number: stats[number].get("store_stats") for number in stats}
-    if all(stores.values()) and total.get("num_per_pool_osds") == total.get("num_osds"):
+    store_stats = {number: stats[number].get("store_stats") for number in stats}
+    if all(store_stats.values()) and total.get("num_per_pool_osds") == total.get("num_osds"):
         return Counter(
             {
                 number: store.get("allocated", 0) + store.get("omap_allocated", 0)
-                for number, store in stores.items()
+                for number, store in store_stats.items()
             }
         )
-    nominal = {
+    replicated_bytes = {
         pool["pool"]: stored_bytes(stats[pool["pool"]])
         * pool["size"]
         // (erasure_codes.of_pool(pool, report["osdmap"]).data or 1)
         for pool in report["osdmap"]["pools"]
         if pool["pool"] in stats
     }
-    used, all_nominal = (total.get("kb_used_data") or total["kb_used"]) << 10, sum(nominal.values())
-    bytes_in_pools = min(used, _MOST_AMPLIFICATION * all_nominal)
+    used, all_replicated_bytes = (
+        (total.get("kb_used_data") or total["kb_used"]) << 10,
+        sum(replicated_bytes.values()),
+    )
+    bytes_in_pools = min(used, _MOST_AMPLIFICATION * all_replicated_bytes)
     return Counter(
-        {number: bytes_in_pools * size // (all_nominal or 1) for number, size in nominal.items()}
+        {
+            number: bytes_in_pools * size // (all_replicated_bytes or 1)
+            for number, size in replicated_bytes.items()
+        }
     )
 
 
@@ -97,10 +114,15 @@ def sizes(answers: Json, crush: CrushMap) -> dict[int, int]:
     report = answers["report"]
     in_osds = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
     listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in in_osds)
-    known = {osd["id"]: size for osd in listed if (size := _size_of_devices(osd))}
-    weights = {osd: crush.weights[osd] for osd in in_osds - known.keys() if crush.weights.get(osd)}
-    bytes_per_weight = _bytes_per_weight(report, known, weights)
-    return {**known, **{osd: int(weight * bytes_per_weight) for osd, weight in weights.items()}}
+    known_sizes = {osd["id"]: size for osd in listed if (size := _size_of_devices(osd))}
+    weights = {
+        osd: crush.weights[osd] for osd in in_osds - known_sizes.keys() if crush.weights.get(osd)
+    }
+    bytes_per_weight = _bytes_per_weight(report, known_sizes, weights)
+    return {
+        **known_sizes,
+        **{osd: int(weight * bytes_per_weight) for osd, weight in weights.items()},
+    }
 
 
 def _size_of_devices(metadata: Json) -> int:
@@ -110,7 +132,9 @@ def _size_of_devices(metadata: Json) -> int:
     return size + (int(metadata.get("bluefs_db_size", 0)) if has_db else 0)
 
 
-def _bytes_per_weight(report: Json, known: Mapping[int, int], weights: Mapping[int, int]) -> float:
+def _bytes_per_weight(
+    report: Json, known_sizes: Mapping[int, int], weights: Mapping[int, int]
+) -> float:
     """Return the bytes that a unit of CRUSH weight stands for, on the OSDs of unknown size.
 
     Ceph's weights are sizes in TiB. If the cluster's capacity contradicts that, they are scaled.
@@ -120,11 +144,12 @@ def _bytes_per_weight(report: Json, known: Mapping[int, int], weights: Mapping[i
 
     def scale_if_reported_by(osds: Collection[int]) -> float:
         weight = sum(weights[osd] for osd in osds if osd in weights)
-        unexplained = capacity - sum(known[osd] for osd in osds if osd in known)
+        unexplained = capacity - sum(known_sizes[osd] for osd in osds if osd in known_sizes)
         return unexplained / weight / _USUAL_BYTES_PER_WEIGHT if weight and unexplained > 0 else 1
 
-    # OSDs that are down may or may not be a part of the capacity.
-    scales = scale_if_reported_by({*known, *weights}), scale_if_reported_by(up)
+    # OSDs that are down may or may not be a part of the capacity. Try both, and take the scale that
+    # is closer to 1.
+    scales = scale_if_reported_by({*known_sizes, *weights}), scale_if_reported_by(up)
     scale = min(scales, key=lambda scale: abs(math.log(scale)))
     return _USUAL_BYTES_PER_WEIGHT * (1 if abs(scale - 1) < _SIZE_TOLERANCE else scale)
 
@@ -135,28 +160,30 @@ def measured(answers: Json) -> dict[int, int]:
     return {node["id"]: node["kb_used"] << 10 for node in nodes if node["kb"]}
 
 
-def _listed(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
+def _pgs_from_listing(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
     names = (maps.pg_name(pool.entry["pool"], seed) for seed in range(pool.entry["pg_num"]))
     return (listed.get(name, maps.UNKNOWN) for name in names)
 
 
-def _computed(
+def _compute_pgs(
     maps_without_pgs: Maps, report: Json, stats: Mapping[int, Json]
 ) -> dict[int, list[Pg]]:
     """Compute the PGs of each pool, for a report that comes without `pg ls`.
 
     Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
+    # `Future` simulates the maps. Its `places` are the OSDs that each PG maps to, even if down.
     future, pgs = Future(maps_without_pgs), {}
-    temporary = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
+    pg_temp = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
     state = "recovering" if recovering(report) else "active"
     for number, pool in maps_without_pgs.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
         up = [_alive(osds, pool, future) for osds in future.places(number)]
-        acting = (temporary.get(maps.pg_name(number, seed)) for seed in range(len(up)))
+        acting = (pg_temp.get(maps.pg_name(number, seed)) for seed in range(len(up)))
+        # The fields of `Pg` are: objects, bytes, state, up set, acting set.
         pgs[number] = [
-            Pg(0, size, state, wanted, _alive(now, pool, future) if now else wanted)
-            for wanted, now in zip(up, acting)
+            Pg(0, size, state, up_osds, _alive(temp_osds, pool, future) if temp_osds else up_osds)
+            for up_osds, temp_osds in zip(up, acting)
         ]
     return pgs
 
@@ -187,14 +214,15 @@ def contradiction(cluster_maps: Maps, report: Json) -> str:
     return f"the places of the PGs are an estimate (the report counts {counts}); make a new report"
 
 
-def _estimated(maps: Maps, report: Json) -> dict[int, int]:
+def _estimate_used_bytes(maps: Maps, report: Json) -> dict[int, int]:
     """Estimate each OSD's used bytes from its PGs, and fit them to the sum of its device class."""
     pg_bytes: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
     for pool in maps.pools.values():
-        share = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
+        # All PGs of a pool count as equal. `on_disk` is the raw size of one stored byte on an OSD.
+        bytes_per_replica = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
         for osd, count in Counter(osd for pg in pool.pgs for osd in pg.acting).items():
             if osd in pg_bytes:
-                pg_bytes[osd] += count * share
+                pg_bytes[osd] += count * bytes_per_replica
     totals = report.get("osd_sum_by_class", {})
     osds_by_class: dict[str, list[int]] = defaultdict(list)
     has_all_classes = all(maps.crush.classes.get(osd) in totals for osd in maps.sizes)

@@ -2,7 +2,8 @@
 - name: Create the users and their keyrings
   when: _mgr_daemons | length > 0
   block:
-    # This fails without a quorum, before anything is changed.
+    # This fails without a quorum, before anything is changed. `_mgr_daemons` are the mgrs of this host. The filter
+    # `filled` copies the template `_mgr_user` for each of them, and replaces `{id}` with the mgr's id.
     - name: Create the mgrs' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"

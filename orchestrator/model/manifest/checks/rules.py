@@ -87,15 +87,15 @@ def _missing_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _check_node_names(spec: CephClusterSpec) -> Iterator[Finding]:
-    first: dict[str, int] = {}
+    first_index_by_name: dict[str, int] = {}
     for index, node in enumerate(spec.storage.nodes):
         path: Path = ("storage", "nodes", index, "name")
         if not node.name:
             yield Finding(path, "is required", "add the host's name")
         elif node.name != node.name.strip() or " " in node.name:
             yield Finding(path, "must not hold spaces", "write the host's name", node.name)
-        elif (same := first.setdefault(node.name.lower(), index)) != index:
-            message = f"names the same host as spec.storage.nodes[{same}]"
+        elif (first_index := first_index_by_name.setdefault(node.name.lower(), index)) != index:
+            message = f"names the same host as spec.storage.nodes[{first_index}]"
             yield Finding(path, message, "keep one of them", node.name)
 
 
@@ -159,6 +159,9 @@ def _warn_if_filter_is_path(spec: CephClusterSpec) -> Iterator[Finding]:
             )
 
 
+# The rules for hosts and Kubernetes. The second argument of a `Rule` lists the spec fields that
+# it reads; the rule is skipped if one of them is invalid. `*` stands for any key or index, and `**`
+# for all nested fields.
 _EVERYWHERE = (
     Rule(
         mon_rules.check_ip_families,

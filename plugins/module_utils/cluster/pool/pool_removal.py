@@ -35,14 +35,17 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
 
-    The rule is kept if another pool uses it. The argument `rules_in_use` lists the other pools'
-    rules.
+    `existing` describes the pool, and is None if it is gone already. The rule is kept if another
+    pool uses it. The argument `rules_in_use` lists the other pools' rules.
     """
     if existing:
         sure = {"yes_i_really_really_mean_it": True}
         yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
-        if not existing.get("owner"):  # its creation may never have been finished
+        # The entry below `NEW_POOL` exists while we create a pool. It may be left over if the pool
+        # never got the tag that names its owner.
+        if not existing.get("owner"):
             yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
+    # This entry has the pool's id and its original settings.
     yield Command("config-key rm", {"key": pool_records.key(name)})
     yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
     if name not in {*rules_in_use, DEFAULT_RULE}:
@@ -82,7 +85,8 @@ def describe_remaining_objects(pool: str) -> str:
     """
     lines = program.run(["rados", *place_options(pool), "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
-    if count := sum(name.startswith(_DATA) for name in listed):  # a purge would take these too
+    # Check for image data first, so that we never advise a `rados purge` that would destroy it.
+    if count := sum(name.startswith(_DATA) for name in listed):
         return f"{pluralize(count, 'object')} of images that are listed in other pools"
     if others := sum(not name.startswith(_RBD_AND_CSI_PREFIXES) for name in listed):
         objects = pluralize(others, "object that is", "objects that are")

@@ -2,7 +2,7 @@
 
 Unlike in Rook, the PVCs have no owner. So deleting the CephCluster does not delete their data.
 
-The functions in this file do no I/O.
+The functions in this file do no I/O. `live` is a PVC as the API server has returned it.
 """
 
 from __future__ import annotations
@@ -44,7 +44,10 @@ def claim_id(device_set: str, template: str, index: object) -> str:
 
 
 def role_of(claim: Mapping[str, Any]) -> str:
-    """Return the role of a device set's PVC: "data", "metadata" or "wal"."""
+    """Return the role of a device set's PVC: "data", "metadata" or "wal".
+
+    The label `ID` contains the name of the PVC's template, and that name gives the role.
+    """
     labels = claim["metadata"].get("labels") or {}
     ids = {claim_id(labels.get(SET, ""), role, labels.get(INDEX)): role for role in (METADATA, WAL)}
     return ids.get(labels.get(ID, ""), DATA)
@@ -138,7 +141,10 @@ def volume(claim: str, name: str = "") -> Object:
 
 
 def devices(claims: Mapping[str, str]) -> list[Object]:
-    """Return a container's `volumeDevices` for the given PVCs. Each path is `/PVC-NAME`."""
+    """Return a container's `volumeDevices`. `claims` maps roles, such as "data", to PVC names.
+
+    Each device path is `/PVC-NAME`.
+    """
     return [{"name": name, "devicePath": f"/{name}"} for _role, name in sorted(claims.items())]
 
 
