@@ -311,4 +311,6 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
             f"CephBucketTopic/objects/{NAMESPACE}/hook": f"{topic_record}-1",
         },
     )
+    if platform is Platform.KUBERNETES:  # users, buckets and topics wait until the store answers
+        seen = facts.with_daemons(seen, facts.gateway_pods("objects"))
     return _with_hosts(replace(seen, cluster=view), platform)

@@ -31,7 +31,10 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
     stored, results = [{"overview": {}}], []
     managed = SimpleNamespace(
         key=KEY,
-        world=SimpleNamespace(now=lambda: datetime(2030, 1, len(stored), tzinfo=UTC)),
+        world=SimpleNamespace(
+            now=lambda: datetime(2030, 1, len(stored), tzinfo=UTC),
+            start_obstacles=lambda _question: {},
+        ),
         statuses=SimpleNamespace(change=lambda _key, change: stored.append(change(stored[-1]))),
     )
     reporter = Reporter(
