@@ -2,6 +2,10 @@
 
 The addresses come from the facts, because an edit of the manifest may wait or fail. A daemon that
 is stopped or on an unreachable host keeps its earlier address, so that a run never ends its alert.
+
+A "service" is the set of daemons of one resource, named `TYPE.RESOURCE`: the daemon `rgw.objects.a`
+belongs to the service `rgw.objects`. A `roster.Row` describes one daemon. Its `host` is None if
+Ceph lists the daemon but no reachable host has it.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -21,7 +25,11 @@ _USUAL_NFS_PORT, _USUAL_TLS_PORTS = 2049, (443, 8443)
 
 
 def to_text(targets: Iterable[Target]) -> str:
-    """Return the targets as a plan shows them, and as the hosts store them with the add-on."""
+    """Return the targets as a plan shows them, and as the hosts store them with the add-on.
+
+    Each target is one word, such as `rgw.objects.a=http://192.0.2.1:80`. A virtual IP has only the
+    URL, and an MDS only the name.
+    """
     return " ".join("=".join(filter(None, (target.daemon, target.url))) for target in targets)
 
 
@@ -75,9 +83,12 @@ def _vanished_daemons(
         if daemon in names or type_name not in PROBED_TYPES:
             continue
         row = roster.Row(type=DaemonType(type_name), id=daemon_id)
-        has_users = any(user.startswith(row.type.about.entity("")) for user in users)
-        is_lost = row.service not in services and _manifest_has(row.service, objects)
-        if is_lost or (has_unreachable_host and not has_users and row.service in services):
+        # `entity("")` is the prefix of all Ceph users of this daemon type, such as `client.rgw.`.
+        ceph_lists_users_of_type = any(user.startswith(row.type.about.entity("")) for user in users)
+        service_has_no_daemons = row.service not in services and _manifest_has(row.service, objects)
+        if service_has_no_daemons or (
+            has_unreachable_host and not ceph_lists_users_of_type and row.service in services
+        ):
             yield Target(service=row.service, daemon=daemon, url=url)
 
 
@@ -91,7 +102,11 @@ def _manifest_has(service: str, objects: Objects) -> bool:
 
 def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str) -> str:
     """Return the URL at which an RGW or NFS server listens, or will listen once it runs."""
-    listeners = {held.port: held.address for held in host.held_ports if held.daemon == row.name}
+    listeners = {
+        held_port.port: held_port.address
+        for held_port in host.held_ports
+        if held_port.daemon == row.name
+    }
     if not listeners and earlier_url:
         return earlier_url
     schemes = _expected_ports(row, objects)
@@ -103,6 +118,7 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
         return ""
     guessed_scheme = "nfs" if is_nfs else "https" if port in _USUAL_TLS_PORTS else "http"
     address = listeners.get(port, "")
+    # A virtual IP may move to another host, so the probe uses the host's own address instead.
     if not address or addon_requests.holds(host, address):
         address = addresses.of_host(host)
     return addresses.url(schemes.get(port, guessed_scheme), address, port)
@@ -110,6 +126,7 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
 
 def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:
     """Return the ports that the manifest gives this daemon, each with its scheme."""
+    # `SETS[row.type][0]` is the kind of the resource that owns the daemon, such as CephNFS.
     resources = objects.named(overview.SETS[row.type][0], row.service.partition(".")[2])
     if not resources:
         return {}
@@ -130,6 +147,7 @@ def _is_loopback(url: str) -> bool:
 
 def _virtual_ips(objects: Objects, facts: Facts) -> Iterator[Target]:
     """Yield the virtual IPs as they are installed, or else as the manifest asks for them."""
+    # The settings with which each add-on was installed, by a name such as `haproxy.rgw.objects`.
     installed = {
         addon.name: addon.described for host in facts.hosts.values() for addon in host.addons
     }

@@ -12,7 +12,11 @@ from orchestrator.planning.upgrades import directives, multisite
 
 
 def mark_daemons(wanted: Objects, facts: Facts) -> View:
-    """Return a view that says which daemons are upgraded now, and which must wait."""
+    """Return a view that says which daemons are upgraded now, and which must wait.
+
+    A `View` is the facts plus these decisions. Its `upgrade.current` is the daemon type whose turn
+    it is. `wanted` has the CephCluster and its child resources.
+    """
     cluster = wanted.cluster
     plan_upgrade = partial(
         directives.mark_daemons_for_upgrade,
@@ -25,8 +29,9 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
     # `CORE` has the mons, mgrs and OSDs, which are upgraded first.
     if upgrade_view.upgrade is None or upgrade_view.upgrade.current in directives.CORE:
         return upgrade_view
-    # Do not wait for the daemons of blocked resources: MDS, gateways, NFS servers and mirror
-    # daemons all work with older versions of the other types.
+    # Plan again, and skip the daemons of blocked resources (`stalled_daemons`). The upgrade need
+    # not wait for them: MDS, gateways, NFS servers and mirror daemons all work with older versions
+    # of the other types.
     view = View.of(facts)
     return plan_upgrade(
         {*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)}
@@ -34,7 +39,10 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
 
 
 def _lenient_zones(wanted: Objects) -> set[str]:
-    """Return the zones in which every store accepts request signatures from older gateways."""
+    """Return the zones in which every store accepts request signatures from older gateways.
+
+    A store does so if its manifest turns on `rgw_sigv4_insecure` (`multisite.OPTION`).
+    """
     lenient, strict = set[str](), set[str]()
     for store in wanted.of("CephObjectStore"):
         value = options.given_options(store.spec).get(multisite.OPTION, "false")

@@ -20,12 +20,12 @@ MOST_BARS = 300
 Further tasks are only counted. `MOST_LANES` limits the number of hosts in the same way.
 """
 
-THINNEST = 1.5
+THINNEST = 1.5  # the minimum width of a bar, on the scale of `AXIS`
 MOST_TICKS = 5
 LAST_TICK = 92.0
 """No tick is drawn beyond 92 % of the axis, because its text would not fit."""
 
-STEPS = (1, 2, 5)
+STEPS = (1, 2, 5)  # the interval between ticks is one of these times a power of ten
 BAD = frozenset({TaskState.FAILED, TaskState.UNREACHABLE})
 
 
@@ -70,7 +70,8 @@ class Tick:
 class Timeline:
     """The chart in the HTML report that shows when each task ran on each host.
 
-    The field `seconds` is the total time that the chart covers.
+    The field `seconds` is the total time that the chart covers. `runs` has a bar for each playbook
+    run, and `omitted` counts the hosts that got no row.
     """
 
     seconds: float
@@ -84,20 +85,22 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
     """Build the timeline chart, from the start of the first playbook to the end of the last."""
     begin = min((span.start for span in spans), default=0.0)
     seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
-    hosts = grouped(results, lambda result: result.host)
+    results_by_host = grouped(results, lambda result: result.host)
     chosen = set(
-        sorted(hosts, key=lambda name: _host_priority(hosts[name]), reverse=True)[:MOST_LANES]
+        sorted(
+            results_by_host, key=lambda name: _host_priority(results_by_host[name]), reverse=True
+        )[:MOST_LANES]
     )
     return Timeline(
         seconds=seconds,
         runs=tuple(_run_bar(span, begin, seconds) for span in spans),
         lanes=tuple(
             _lane(name, of_host, begin, seconds)
-            for name, of_host in hosts.items()
+            for name, of_host in results_by_host.items()
             if name in chosen
         ),
         ticks=ticks(seconds),
-        omitted=len(hosts) - len(chosen),
+        omitted=len(results_by_host) - len(chosen),
     )
 
 

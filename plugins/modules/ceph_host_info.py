@@ -732,12 +732,13 @@ def observe(
     """Gather all facts about the host and its cluster.
 
     Normally, only the host of the leader mon queries the cluster. With `speaks=True`, any host
-    whose mon is in quorum queries it.
+    whose mon is in quorum queries it. `restart_queue` has the OSDs to check with `ok-to-stop`, and
+    the switches for other optional queries. `secret_digests` has digests by Secret name and key.
 
     The function fails only if the host's disks cannot be listed.
     """
     errors: list[str] = []
-    daemons, views = found_daemons.collect(errors)
+    daemons, mon_views = found_daemons.collect(errors)
     listening = listeners.held_ports()
     found_daemons.fill_serving(daemons, listening)
     held_ports = (*listening, *found_daemons.reserved_ports(daemons, listening))
@@ -746,10 +747,12 @@ def observe(
     conf = ceph_install.conf_facts(errors)
     labels = [device.osd for device in disks if device.osd]
     found_daemons.fill_osd_uuids(daemons, labels, conf["fsid"])
-    on_volumes, unlisted = _lvm_osds(disks)
-    errors += unlisted
+    lvm_osds, lvm_errors = _lvm_osds(disks)
+    errors += lvm_errors
     machine = _machine_facts(errors)
-    unknown = bool(unlisted) and not on_volumes and "ceph-volume" in machine["binaries"]
+    are_lvm_osds_unknown = (
+        bool(lvm_errors) and not lvm_osds and "ceph-volume" in machine["binaries"]
+    )
     host = {
         **machine,
         "secrets": secret_digests or {},
@@ -770,8 +773,8 @@ def observe(
         "firewalls": firewall.running(),
         "closed_ports": firewall.closed_ranges(errors),
         "devices": [device.result() for device in disks],
-        "osds_lvm": [osd.result() for osd in on_volumes],
-        "volumes_error": "; ".join(unlisted) if unknown else "",
+        "osds_lvm": [osd.result() for osd in lvm_osds],
+        "volumes_error": "; ".join(lvm_errors) if are_lvm_osds_unknown else "",
         "unfinished": unfinished,
         "services": container_services.facts(errors),
         "addons": found_addons.collect(errors),
@@ -780,12 +783,12 @@ def observe(
         "lock": locks.describe_host_lock(time.time()),
         "errors": errors,
     }
-    speaking = {
-        name: view for name, view in views.items() if view.leads or (speaks and view.follows)
+    reporting_mons = {
+        name: view for name, view in mon_views.items() if view.leads or (speaks and view.follows)
     }
     return {
         "host": host,
-        "cluster": _cluster(speaking, cluster_timeout, secret_digests or {}, restart_queue),
+        "cluster": _cluster(reporting_mons, cluster_timeout, secret_digests or {}, restart_queue),
     }
 
 
@@ -794,11 +797,16 @@ def _has_mon(daemons: Sequence[found_daemons.Daemon]) -> bool:
 
 
 def _find_unfinished_osds(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
-    """List interrupted OSD preparations, and mark the affected disks as unfinished."""
+    """List interrupted OSD preparations, and mark the affected disks as unfinished.
+
+    Such a disk has a BlueStore label (`disk.osd`) with a preparation's uuid, but no OSD id (< 0).
+    """
     records = [record.result() for record in prepare_records.all_records()]
-    begun = {uuid for record in records for uuid in record["uuids"]}
+    unfinished_uuids = {uuid for record in records for uuid in record["uuids"]}
     for disk in disks:
-        disk.unfinished = bool(disk.osd and disk.osd["id"] < 0 and disk.osd["uuid"] in begun)
+        disk.unfinished = bool(
+            disk.osd and disk.osd["id"] < 0 and disk.osd["uuid"] in unfinished_uuids
+        )
     return records
 
 
@@ -815,15 +823,15 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
 
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
     hostname, fqdn = addresses.hostname_and_fqdn(_NAMES_SECONDS)
-    known = addresses.collect()
+    host_addresses = addresses.collect()
     packages, programs = installation.facts(), container_facts.programs()
     return {
         "hostname": hostname,
         "fqdn": fqdn,
-        "addresses": sorted({address.text for address in known}),
-        "moving_addresses": sorted({address.text for address in known if address.moves}),
-        "interfaces": addresses.interface_names(known),
-        "reached_at": addresses.connection_address(known),
+        "addresses": sorted({address.text for address in host_addresses}),
+        "moving_addresses": sorted({address.text for address in host_addresses if address.moves}),
+        "interfaces": addresses.interface_names(host_addresses),
+        "reached_at": addresses.connection_address(host_addresses),
         "boot_id": addresses.boot_id(),
         "boot_ticks": boots.ticks(),
         "wants_reboot": boots.wants_reboot(),
@@ -848,6 +856,7 @@ def _cluster(
     secret_digests: Mapping[str, Any],
     restart_queue: questions.Waiting,
 ) -> dict[str, Any] | None:
+    """Query the cluster through the first mon in `views`, which has each mon's own status by id."""
     if not views:
         return None
     from ..module_utils.views import cluster_view  # noqa: PLC0415 - imported only where needed
@@ -862,11 +871,11 @@ def _keyrings(mon_id: str) -> list[tuple[str, str]]:
 
     client.admin comes first. The mon's own keyring is the fallback.
     """
-    known = {
+    keyring_by_user = {
         "client.admin": ceph_install.ADMIN_KEYRING,
         "mon.": found_daemons.data_dir("mon", mon_id) / "keyring",
     }
-    return [(name, str(keyring)) for name, keyring in known.items() if keyring.is_file()]
+    return [(name, str(keyring)) for name, keyring in keyring_by_user.items() if keyring.is_file()]
 
 
 def main() -> None:
@@ -890,36 +899,36 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    layout.CALLER.runtime = given["runtime"] or ""
-    waiting = questions.Waiting(
-        given["restarting_osds"],
-        given["restarting_at_once"],
-        grown=given["grown_osds"],
-        thorough=given["thorough"],
-        question=given["question"],
+    params = module.params
+    layout.CALLER.runtime = params["runtime"] or ""
+    restart_queue = questions.Waiting(
+        params["restarting_osds"],
+        params["restarting_at_once"],
+        grown=params["grown_osds"],
+        thorough=params["thorough"],
+        question=params["question"],
     )
-    query = given["package_query"]
-    offers = installation.offers(query, given["package_repository"]) if query else None
+    query = params["package_query"]
+    available_packages = installation.offers(query, params["package_repository"]) if query else None
     # End this process after the timeout, because the caller has stopped waiting by then. Otherwise
     # each fact gathering would leave one more hanging process on the host.
-    signal.alarm(max(0, given["timeout"]))
+    signal.alarm(max(0, params["timeout"]))
     try:
-        seen = observe(
-            given["device_timeout"],
-            given["cluster_timeout"],
-            given["secret_facts"].get("secrets", given["digests"]),
-            waiting,
-            speaks=given["speaks"],
+        facts = observe(
+            params["device_timeout"],
+            params["cluster_timeout"],
+            params["secret_facts"].get("secrets", params["digests"]),
+            restart_queue,
+            speaks=params["speaks"],
         )
     except devices.DeviceError as error:
         module.fail_json(msg=f"The disks of this host cannot be listed: {error}")
     finally:
         signal.alarm(0)
-    seen["host"] |= {"certificates": given["certificates"], **given["secret_facts"]}
-    if offers:
-        seen["host"]["packages"]["offers"] = offers
-    module.exit_json(changed=False, **seen)
+    facts["host"] |= {"certificates": params["certificates"], **params["secret_facts"]}
+    if available_packages:
+        facts["host"]["packages"]["offers"] = available_packages
+    module.exit_json(changed=False, **facts)
 
 
 if __name__ == "__main__":

@@ -108,7 +108,8 @@ def result(
 ) -> dict[str, Any]:
     """Return the same fields as `ceph_identity_info` does for a host.
 
-    `formed` means that the mons have had a quorum. `offer` is an identity for a new cluster.
+    `formed` means that the mons have had a quorum. `offer` is an identity for a new cluster. The
+    real monmap epoch is not read here: 1 only stands for "had a quorum", and 0 for "never had one".
     """
     epoch = 1 if mon_map.formed else 0
     mons = [
@@ -134,8 +135,8 @@ def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     problem = conflict_message(identity, parameters["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
-    detected = api.get("ConfigMap", DETECT_VERSION)
-    only_aes = kubernetes_versions.knows_only_aes(cluster.image, detected)
+    version_config_map = api.get("ConfigMap", DETECT_VERSION)
+    only_aes = kubernetes_versions.knows_only_aes(cluster.image, version_config_map)
     offer = keyring.generate_identity(identity.mon_key, identity.admin_key, only_aes=only_aes)
     return result(identity, mon_map, parameters["node"], offer)
 

@@ -87,19 +87,19 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
         return _creation_variables(step, facts, fsid)
     targets = _targets(step)
     service_variables = {host.host: _service_variables(host.services) for host in step.services}
-    reporting_host = _ceph_reporting_host(step, facts)
-    fact_hosts = reporting_host or _mon_hosts(step, facts)
+    reporting_host_variables = _ceph_reporting_host(step, facts)
+    fact_hosts = reporting_host_variables or _mon_hosts(step, facts)
     all_hosts = dict.fromkeys((*targets, *service_variables, *fact_hosts))
     by_host = host_variables.variables_by_host(step, facts)
     by_host = _merge_host_variables(by_host, service_variables)
-    by_host = _merge_host_variables(by_host, reporting_host)
+    by_host = _merge_host_variables(by_host, reporting_host_variables)
     extra = {
         **_common_variables(step, fsid),
         **_step_variables(step),
         **_mon_ok_to_stop_variables(step, facts),
         **upgrades.variables(step, facts),
     }
-    if step.renewed:
+    if step.renewed:  # the daemons that are redeployed with their host's runtime and image
         extra["ceph_renewed"] = list(step.renewed)
     if service_variables:
         extra["service_hosts"] = [str(name) for name in service_variables]
@@ -140,7 +140,10 @@ def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variabl
 
 
 def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
-    """Return the variables for one host's services, such as the exporter: `<service>_<setting>`."""
+    """Return the variables for one host's services, such as the exporter: `<service>_<setting>`.
+
+    `<service>_record` is the config hash that the host stores, so that later runs detect changes.
+    """
     variables: dict[str, Any] = {"host_services": [service.name for service in services]}
     for service in services:
         variables[f"{service.name}_state"] = "present" if service.present else "absent"
@@ -212,7 +215,8 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
 
     One host is enough when the mons stay unchanged: after an ObjectStep, or after a step that only
     restarts OSDs. We choose the host of the leader mon, and return
-    `{host: {"facts_speaks": True}}`.
+    `{host: {"facts_speaks": True}}`. With this variable, the host queries Ceph even if its mon has
+    become a peon in the meantime.
 
     Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
     """
@@ -245,6 +249,7 @@ def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
 
 def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
     return {
+        # The playbooks run on the group that this variable names. Our group has the same name.
         "ceph_targets": "ceph_targets",
         "ceph_fsid": str(fsid),
         "ceph_mons": [_mon(mon) for mon in step.mons],
@@ -316,7 +321,8 @@ def _data_loss_variables(step: ObjectStep) -> dict[str, Any]:
 def _mon_ok_to_stop_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
     """Return the variable that lists the mons which need ok-to-stop.
 
-    It is omitted without a quorum, because Ceph could not answer.
+    It is omitted without a quorum, because Ceph could not answer. In the roles' variables,
+    "consent" means that Ceph's `ok-to-stop` check passes.
     """
     mons = step.needing_ok_to_stop if isinstance(step, MonStep) and facts.cluster else []
     return {"mon_need_consent": mons} if mons else {}

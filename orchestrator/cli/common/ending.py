@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from orchestrator.workstation.procedures import FailedError
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
-INTERRUPTED = 128
-_ADVICE = "orchestrator.if_interrupted"
+INTERRUPTED = 128  # the signal's number is added to this, as in a shell
+_ADVICE_META_KEY = "orchestrator.if_interrupted"
 DISK_FULL_ERRORS = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 P = ParamSpec("P")
@@ -80,17 +80,17 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 def if_interrupted(advice: str) -> None:
     """Set the advice to print if the user presses Ctrl-C from now on."""
-    click.get_current_context().meta[_ADVICE] = advice
+    click.get_current_context().meta[_ADVICE_META_KEY] = advice
 
 
 def _interrupted_text(default: str) -> str:
     context = click.get_current_context(silent=True)
-    return f"interrupted; {context.meta.get(_ADVICE, default) if context else default}"
+    return f"interrupted; {context.meta.get(_ADVICE_META_KEY, default) if context else default}"
 
 
-def exit_interrupted(number: int, advice: str = "") -> NoReturn:
+def exit_interrupted(signal_number: int, advice: str = "") -> NoReturn:
     default = advice or "nothing is undone, and you can call the same command again"
-    stop(INTERRUPTED + number, _interrupted_text(default))
+    stop(INTERRUPTED + signal_number, _interrupted_text(default))
 
 
 def _exit_after(error: FailedError) -> NoReturn:
@@ -132,8 +132,8 @@ def plan_exit_code(plan: Plan) -> int:
 
 def finish(workstation: on_hosts.Workstation, result: Result) -> NoReturn:
     """Print the result of a run, and exit with the matching exit code."""
-    code, words = exit_code_and_messages(workstation, result)
-    for line in words:
+    code, messages = exit_code_and_messages(workstation, result)
+    for line in messages:
         print_to_stderr(line)
     sys.exit(code)
 
@@ -141,7 +141,11 @@ def finish(workstation: on_hosts.Workstation, result: Result) -> NoReturn:
 def exit_code_and_messages(
     workstation: on_hosts.Workstation, result: Result
 ) -> tuple[int, tuple[str, ...]]:
-    """Return the exit code of a run and its last messages."""
+    """Return the exit code of a run and its last messages.
+
+    `workstation.world` holds the state of this process. Its `memory.mode` says whether the run does
+    a special job, such as deleting single resources (`ObjectDeletion`).
+    """
     from orchestrator.console import links, plans
     from orchestrator.reconcile.planner import ObjectDeletion
 
@@ -150,7 +154,7 @@ def exit_code_and_messages(
     state_notes = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
-        seconds = workstation.world.owner.seconds
+        seconds = workstation.world.owner.seconds  # the lifetime of our cluster lock
         lock_warning = (
             f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         )
@@ -166,6 +170,7 @@ def exit_code_and_messages(
         )
     if result.failed and result.outcome:
         ansible_log = workstation.home.runs(key) / result.outcome.run / "stdout"
+        # If the state directory could not be written, the log may be missing. Do not name it then.
         output = (
             (f"Ansible's own output: {ansible_log}",)
             if ansible_log.exists() or not state_notes
@@ -179,8 +184,8 @@ def exit_code_and_messages(
     deleting = workstation.cluster.deleting or isinstance(
         workstation.world.memory.mode, ObjectDeletion
     )
-    answered = result.facts and result.facts.cluster
-    checks = workstation.health_checks() if answered and not deleting else {}
+    ceph_answered = result.facts and result.facts.cluster
+    checks = workstation.health_checks() if ceph_answered and not deleting else {}
     lines = (
         *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
         *plans.note_lines(result.plan.notices, short=True),
@@ -199,7 +204,7 @@ def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
     key, mode = workstation.cluster.key, workstation.world.memory.mode
     if isinstance(mode, ObjectDeletion):
         return [f"{leaving.label(resource)}: deleted" for resource in mode.objects]
-    if isinstance(mode, Release):
+    if isinstance(mode, Release):  # `orchestrator release` has undone the cluster's adoption
         return [f"{key}: released"]
     if workstation.cluster.deleting:
         return [f"{key}: deleted"]
@@ -207,7 +212,7 @@ def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
 
 
 def failure_text(outcome: Outcome) -> str:
-    """Return each failure, with a margin before further lines such as a daemon's log."""
+    """Return each failure as text. Its further lines, such as a daemon's log, begin with `|`."""
     return "\n".join(escaping.quoted(f"failed: {failure}") for failure in outcome.failures)
 
 

@@ -2,6 +2,8 @@
 
 They import the kubernetes client only when it is needed. The import takes a second, and users
 without Kubernetes don't have to install the client.
+
+A `Target` holds the command-line options that say which cluster a command works on.
 """
 
 import os
@@ -28,6 +30,7 @@ MISSING = (
 )
 HIGHEST_PORT = 65535
 OF_OPERATORS_POD = ("KUBERNETES_SERVICE_HOST", "CEPH_ORCHESTRATOR_TOOLS_DIR")
+"""If both of these environment variables are set, the command runs in the operator's pod."""
 
 
 def is_targeted(target: Target) -> bool:
@@ -42,7 +45,7 @@ def is_targeted(target: Target) -> bool:
 def refuse_options_for_hosts(target: Target) -> None:
     if target.inventories:
         raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
-    if target.asked:
+    if target.asked:  # the password options
         raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
 
 
@@ -80,7 +83,11 @@ def build_workstation(
     preview: bool,
     on_job: Callable[[str], None] = _announce_job,
 ) -> Workstation:
-    """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes."""
+    """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes.
+
+    With `preview`, as for `plan`, the child resources also come from the file given with `-f`.
+    `on_job` is called with the name of a temporary Job that is started to inspect the cluster.
+    """
     operator = import_operator()
     from orchestrator.workstation import on_nodes as stations
 
@@ -91,14 +98,14 @@ def build_workstation(
         namespace=_namespace(target),
     )
     manifest = _manifest(target, CHILDREN if preview else ())
-    wanted = stations.ClusterSelection(
+    selection = stations.ClusterSelection(
         manifest=manifest.cluster if manifest else None,
         children=manifest.children if manifest else (),
         key=_key(target),
         preview=preview and bool(manifest),
     )
     return stations.build_kubernetes_workstation(
-        settings, wanted, view, operator.runner_for, on_job
+        settings, selection, view, operator.runner_for, on_job
     )
 
 
@@ -129,8 +136,8 @@ def stored_cluster(target: Target) -> dict[str, Any]:
     from orchestrator.workstation import on_nodes as stations
 
     manifest = _manifest(target, warn=False)
-    wanted = stations.ClusterSelection(key=manifest.cluster.key if manifest else _key(target))
-    return wanted.object(connection.connect(target.kubeconfig), _namespace(target))
+    selection = stations.ClusterSelection(key=manifest.cluster.key if manifest else _key(target))
+    return selection.object(connection.connect(target.kubeconfig), _namespace(target))
 
 
 def stored_or_given_cluster(target: Target) -> dict[str, Any]:

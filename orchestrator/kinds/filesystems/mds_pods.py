@@ -18,13 +18,22 @@ from orchestrator.planning.upgrades import directives
 
 @dataclass(frozen=True, kw_only=True)
 class PodDaemons(Daemons):
-    """Compares the existing MDS pods of a CephFilesystem with its manifest."""
+    """Compares the existing MDS pods of a CephFilesystem with its manifest.
+
+    The base class provides `present`, the existing MDS daemons as (host, daemon) by id, and `view`,
+    the facts together with the state of an upgrade. `child` is the CephFilesystem.
+    """
 
     child: Child[FilesystemSpec]
 
     @cached_property
     def waits(self) -> bool:
-        """Whether the MDS daemons must keep their version until an upgrade reaches them."""
+        """Whether the MDS daemons must keep their version until an upgrade reaches them.
+
+        A daemon's directive says whether it keeps its version (`held`) or gets a new one now
+        (`upgrade_to`). `is_image_ahead` means that a mon, mgr or OSD does not run the version
+        of the image.
+        """
         mds_directives = [self.view.directive(host, mds) for host, mds in self.present.values()]
         any_pinned = any(directive.held for directive in mds_directives)
         any_upgrading = any(directive.upgrade_to for directive in mds_directives)
@@ -35,10 +44,12 @@ class PodDaemons(Daemons):
         return SetPlan() if self.waits else in_pods.plan(self._daemon_set, self.view)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
+        """Describe one MDS for Ansible. `min_available` daemons must run during a node drain."""
         server = self.spec.metadata_server
         min_available = server.active_count - (0 if server.active_standby else 1)
         owner = pod_daemons.describe_owner(self.child, server, min_available)
         return pod_daemons.describe_daemon(DaemonType.MDS, daemon_id, object=owner)
 
     def notices(self) -> Iterator[Reason]:
+        """Warn if the manifest asks for no standby MDS."""
         yield from self.without_standby()

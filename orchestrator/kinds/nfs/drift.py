@@ -31,6 +31,7 @@ class NfsState:
         self.exports = self._objects.exports if self._objects else {}
 
     def lacks(self, export: Export) -> bool:
+        """Return whether Ceph's exports could be read, and this one is not among them."""
         return self._objects is not None and export.pseudo_path not in self.exports
 
     def damage(self, servers: Collection[str]) -> str:
@@ -46,7 +47,7 @@ class NfsState:
             else ""
         )
 
-    def difference(self, export: Export, serving: int) -> str:
+    def difference(self, export: Export, server_count: int) -> str:
         """Return why an export of ours must be rewritten, or "".
 
         `serving` is the number of servers that should have loaded it.
@@ -58,12 +59,15 @@ class NfsState:
             return f"somebody has changed its {changed} in Ceph"
         problem = self._load_error(stored) or self._replaced_root_reason(export)
         mounts = self._tree(stored.filesystem).mounts
-        if not problem and mounts is not None and mounts.get(stored.user, 0) < serving:
-            return f"{mounts.get(stored.user, 0)} of {serving} running servers have loaded it"
+        if not problem and mounts is not None and mounts.get(stored.user, 0) < server_count:
+            return f"{mounts.get(stored.user, 0)} of {server_count} running servers have loaded it"
         return problem
 
     def would_hide_others(self, export: Export) -> bool:
-        """Return whether the export must be re-created, and other exports are nested below it."""
+        """Return whether the export must be re-created, and other exports are nested below it.
+
+        `export` is the wanted export from the manifest, and `stored` the one in RADOS.
+        """
         stored = self.exports.get(export.pseudo_path)
         is_intact = (
             stored is not None
@@ -137,6 +141,7 @@ class NfsState:
         return bool(root and root.is_made_here and directory and directory.is_empty)
 
     def _root(self, export: Export) -> Root | None:
+        """Return our config-key entry about the export's directory, or None if there is none."""
         text = known.records(ROOT, self._cluster).get(f"{self._name}{export.pseudo_path}")
         return Root.parse(text)
 
@@ -149,9 +154,10 @@ def _directory_of(export: Export) -> str:
 
 
 def _changed_settings(export: Export, stored: NfsExport) -> Iterator[str]:
+    """Yield the names of the settings in which the export in RADOS differs from the manifest."""
     access = "ro" if export.read_only else "rw"
     rules = [AccessRule(access=access, squash=export.squash, clients=export.clients)]
-    if export.clients:
+    if export.clients:  # all clients that are not listed get no access
         rules.append(AccessRule(access="none", squash="none"))
     agreements = {
         "filesystem": stored.filesystem == export.filesystem_name,

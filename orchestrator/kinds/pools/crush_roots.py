@@ -33,8 +33,9 @@ def plan_default_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     """Point Ceph's default CRUSH rule to the cluster's root, if its own root has no OSDs.
 
     Pools that no manifest describes, such as `.mgr` and `.nfs`, use this rule. Their placement
-    groups would otherwise never become active.
+    groups would otherwise never become active. The rule stays if a pool that uses it has data.
     """
+    # Without the pools and their usage from `ceph df`, it is unknown whether data would move.
     if cluster is None or cluster.pools is None or "pools" not in cluster.df:
         return ObjectPlan()
     rule, roots = redundancy.find_rule(DEFAULT_RULE, cluster), _roots_with_osds(cluster)

@@ -2,6 +2,10 @@
 
 Rook refuses these combinations too. This module does not check that the failure domain and the
 CRUSH root exist in the cluster.
+
+A `Finding` has the path of a field, the message, the remedy and optionally the wrong value.
+A `Rule` has a check and the fields that it reads, where `**` stands for all nested fields. The
+check is skipped if one of these fields is invalid.
 """
 
 import re
@@ -30,9 +34,9 @@ _REDUNDANT_SIZES = tuple(map(str, range(2, 11)))
 
 def _check_pool_type(spec: PoolSpec) -> Iterator[Finding]:
     """Require that a pool is either replicated or erasure coded, but not both."""
-    chunks = spec.is_erasure_coded or spec.erasure_coded.algorithm
-    copies = spec.is_replicated or spec.replicated.target_size_ratio > 0
-    if chunks and copies:
+    has_erasure_fields = spec.is_erasure_coded or spec.erasure_coded.algorithm
+    has_replica_fields = spec.is_replicated or spec.replicated.target_size_ratio > 0
+    if has_erasure_fields and has_replica_fields:
         remedy = "keep one of them"
         yield Finding(("erasureCoded",), "cannot stand beside replicated", remedy)
     elif not spec.is_replicated and not spec.is_erasure_coded:
@@ -98,13 +102,13 @@ def _check_numeric_parameters(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
-    size, each = spec.replicated.size, spec.replicated.replicas_per_failure_domain
-    if size and each and (size <= each or size % each):
+    size, per_domain = spec.replicated.size, spec.replicated.replicas_per_failure_domain
+    if size and per_domain and (size <= per_domain or size % per_domain):
         yield Finding(
             ("replicated", "replicasPerFailureDomain"),
             f"must be smaller than replicated.size, which is {size}, and divide it",
             "use 2 with a size of 4, or remove the field",
-            each,
+            per_domain,
         )
 
 
@@ -117,18 +121,18 @@ def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
     - The manifest sets both fields.
     - `replicasPerFailureDomain` is above 1.
     """
-    copies, below = spec.replicated, spec.replicated.sub_failure_domain
-    two_steps = (copies.replicas_per_failure_domain or 1) > 1
-    written = (
-        "sub_failure_domain" in copies.model_fields_set
+    replicated, sub_domain = spec.replicated, spec.replicated.sub_failure_domain
+    has_several_per_domain = (replicated.replicas_per_failure_domain or 1) > 1
+    both_are_set = (
+        "sub_failure_domain" in replicated.model_fields_set
         and "failure_domain" in spec.model_fields_set
     )
-    if below == spec.failure_domain and (two_steps or written):
+    if sub_domain == spec.failure_domain and (has_several_per_domain or both_are_set):
         yield Finding(
             ("replicated", "subFailureDomain"),
             "must differ from failureDomain",
             "name a wider failureDomain, such as zone, or a narrower subFailureDomain",
-            below,
+            sub_domain,
         )
 
 
@@ -158,6 +162,7 @@ def check_schedules(schedules: Sequence[SnapshotSchedule]) -> Iterator[Finding]:
 
 
 def _check_builtin_pool(spec: BlockPoolSpec) -> Iterator[Finding]:
+    """Refuse erasure coding for a built-in pool such as `.mgr`. Only these set `spec.name`."""
     if spec.name and spec.is_erasure_coded:
         message = "is a pool of Ceph's own, which cannot be erasure coded"
         yield Finding(("name",), message, "use replicated instead of erasureCoded", spec.name)
@@ -198,13 +203,13 @@ def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _warn_ineffective_fields(spec: PoolSpec) -> Iterator[Finding]:
-    mirroring, copies = spec.mirroring, spec.replicated
+    mirroring, replicated = spec.mirroring, spec.replicated
     if not mirroring.enabled and spec.status_check != StatusCheck():
         message = "has no effect, as mirroring is not enabled"
         yield Finding(("statusCheck",), message, "remove it")
-    if copies.hybrid_storage and (copies.replicas_per_failure_domain or 1) > 1:
-        several = ("replicated", "replicasPerFailureDomain")
-        yield Finding(several, "has no effect beside hybridStorage", "remove one of them")
+    if replicated.hybrid_storage and (replicated.replicas_per_failure_domain or 1) > 1:
+        path = ("replicated", "replicasPerFailureDomain")
+        yield Finding(path, "has no effect beside hybridStorage", "remove one of them")
     if mirroring.enabled and spec.is_erasure_coded:
         message = "has no effect on an erasure coded pool"
         yield Finding(("mirroring",), message, "use replicated, or remove it")

@@ -2,6 +2,11 @@
 
 Each OSD of a drained host has its own removal request, which osd_steps.py handles.
 The placement rules move the host's mons, mgrs and gateways to other hosts.
+
+A `HostRequest` is a stored request to drain a host, to begin its maintenance, or to return it to
+service. Its `bucket` is the host's CRUSH bucket. An `InCeph` dict tells the Ansible role
+`retirement` which action to take in Ceph for the request with the given key. A `Layout` has the
+fsid, the mons and the host that runs Ceph commands. `platform.places_daemons` means Kubernetes.
 """
 
 from collections.abc import Iterator
@@ -61,6 +66,7 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
     """
     if host is None or not host.reachable:
         return False
+    # An OSD on a PersistentVolumeClaim (`claim`) is always waited for.
     if any(daemon.osd_uuid == uuid and daemon.claim for daemon in host.daemons):
         return False
     failed = any(daemon.osd_uuid == uuid and daemon.failed for daemon in host.daemons)
@@ -71,17 +77,21 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
     """Yield the changes that keep `noout` set during a maintenance, and end the maintenance."""
     for request in decommissioning.host_requests(facts):
         host, key = request.host, request.key
-        end: InCeph = {"orders": {"key": key, "action": "return"}}
+        end_maintenance: InCeph = {"orders": {"key": key, "action": "return"}}
         if request.goal is HostGoal.RETURN:
             yield DecommissionChange(
-                Action.RELEASE, Subject(Noun.HOST, host), host, "it returns to service", end
+                Action.RELEASE,
+                Subject(Noun.HOST, host),
+                host,
+                "it returns to service",
+                end_maintenance,
             )
         elif request.goal is HostGoal.DRAIN:
             continue
         elif is_back(request, facts) and not _missing_daemons(request, facts, cluster):
             subject = Subject(Noun.HOST, host)
             yield DecommissionChange(
-                Action.RELEASE, subject, host, "it is back from maintenance", end
+                Action.RELEASE, subject, host, "it is back from maintenance", end_maintenance
             )
         elif _state(request, facts).lacks_noout:
             in_ceph: InCeph = {"orders": {"key": key, "action": "noout"}}
@@ -110,7 +120,8 @@ def _mds_removal(
 ) -> Iterator[AbsentStep]:
     """Yield a step that removes one MDS from a drained host, if clients do not need it.
 
-    The planner of the CephFilesystem then creates the MDS on another host.
+    The planner of the CephFilesystem then creates the MDS on another host, so there must be one
+    that can run it. An MDS that is not active goes first.
     """
     active = {name for filesystem in cluster.filesystems or () for name in filesystem.active}
     spare = (

@@ -4,7 +4,12 @@ The disk of a removed OSD stays unused. When an OSD is replaced, the OSD on the 
 gets the old id.
 
 A `Decision` says what happens to one device. Its field `wanted` is set if the device gets a new
-OSD.
+OSD. An `OsdRequest` is a stored request about one OSD, such as to remove or replace it. Its `disks`
+maps the path of each old data device to its serial number.
+
+`Tree.labels` returns the BlueStore labels on a device and on the devices below it. A label with a
+negative `id` is that of a database or WAL. `DESTROYED` is the all-zero uuid that Ceph gives an OSD
+after `ceph osd destroy`.
 """
 
 from collections.abc import Sequence
@@ -21,6 +26,7 @@ from orchestrator.planning.disks.selectors import device_names
 from orchestrator.planning.disks.unusable_devices import Tree
 
 UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
+"""The code and the reason of a disk that `skip_blank_disks` skips."""
 
 
 def apply_requests(
@@ -37,21 +43,21 @@ def apply_requests(
         return decisions
     if "osds" in cluster.unanswered:
         return skip_blank_disks(decisions)
-    alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
+    existing_uuids = {osd.uuid for osd in cluster.osds} - {DESTROYED}
     tree = Tree(host=host)
     destroyed = {
         request.uuid: request
         for request in requests
-        if request.destroys and request.uuid not in alive
+        if request.destroys and request.uuid not in existing_uuids
     }
     adjusted = [
         _skip_if_removed(_skip_if_destroyed_osd(decision, tree, destroyed), requests)
         for decision in decisions
     ]
     waiting = [request for request in requests if _awaits_disk(request, cluster, host)]
-    paths = {decision.disk.stable_path for decision in adjusted if decision.wanted}
+    selected_paths = {decision.disk.stable_path for decision in adjusted if decision.wanted}
     # Serve first the requests whose old disk can be used again.
-    for request in sorted(waiting, key=lambda request: paths.isdisjoint(request.disks)):
+    for request in sorted(waiting, key=lambda request: selected_paths.isdisjoint(request.disks)):
         adjusted = _assign_new_disk(
             request, adjusted, ready=request.uuid in destroyed and not request.needs_wipe
         )
@@ -88,7 +94,9 @@ def database_devices(host: Host, uuid: str) -> list[Device]:
     They are found by their BlueStore labels even if the data disk, with the LVM tags, is gone.
     """
     tree = Tree(host=host)
-    tagged = {path for osd in host.osds_lvm if osd.uuid == uuid for path in (osd.db, osd.wal)}
+    paths_in_lvm_tags = {
+        path for osd in host.osds_lvm if osd.uuid == uuid for path in (osd.db, osd.wal)
+    }
 
     def is_labelled(disk: Device) -> bool:
         opened = (child for child in tree.children(disk) if child.type == "crypt")
@@ -98,7 +106,8 @@ def database_devices(host: Host, uuid: str) -> list[Device]:
     return [
         disk
         for disk in host.devices
-        if disk.type != "crypt" and (is_labelled(disk) or tagged & set(device_names(disk)))
+        if disk.type != "crypt"
+        and (is_labelled(disk) or paths_in_lvm_tags & set(device_names(disk)))
     ]
 
 
@@ -177,6 +186,7 @@ def _skip_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
                 f"`orchestrator osd forget {request.id}` lets it be used again"
             )
             skipped = mark_skipped(decision, ("RemovedOsd", text))
+            # A device that still has other OSDs is shown as in use, not as skipped.
             return replace(skipped, state=State.OSD) if skipped.osds else skipped
     return decision
 
@@ -204,7 +214,7 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
     osd = next((osd for osd in cluster.osds if osd.id == request.id), None)
     if osd is None or osd.uuid in {request.uuid, DESTROYED}:
         return True
-    return not osd.up and bool(host.unfinished)
+    return not osd.up and bool(host.unfinished)  # the host's interrupted OSD preparations
 
 
 def _assign_new_disk(
@@ -217,6 +227,7 @@ def _assign_new_disk(
     `ready` is true once the old OSD is destroyed and any required wipe is done. Then the new
     disk gets an OSD with the old id. Until then, the new disk is only reserved.
     """
+    # A disk is free if its OSDs and the ids already assigned to it leave room for another OSD.
     free = [
         (decision, decision.wanted)
         for decision in decisions
@@ -225,7 +236,7 @@ def _assign_new_disk(
     ]
     if not free:
         return decisions
-    best, wanted = min(free, key=lambda pair: _difference(request, pair[0].disk))
+    best, wanted = min(free, key=lambda pair: _distance_from_old_disk(request, pair[0].disk))
     if ready:
         wanted = replace(wanted, osd_ids=(*wanted.osd_ids, request.id))
         chosen = replace(best, wanted=wanted, reason=f"{best.reason}; it becomes {request.name}")
@@ -257,7 +268,7 @@ def _with_old_database_size(
     return replace(decision, wanted=replace(wanted, database_size_mb=min(sizes, default=0)))
 
 
-def _difference(request: OsdRequest, disk: Device) -> tuple[bool, float]:
+def _distance_from_old_disk(request: OsdRequest, disk: Device) -> tuple[bool, float]:
     """Return a sort key: the old disk itself first, and then the disks closest to its size."""
-    size = request.size or request.weight * 1024**4
+    size = request.size or request.weight * 1024**4  # a CRUSH weight is a size in TiB
     return disk.stable_path not in request.disks, abs(disk.size - size)

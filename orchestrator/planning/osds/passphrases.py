@@ -13,20 +13,24 @@ def notices(facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
     if cluster is None or not cluster.requests.are_known:
         return
-    encrypted = {
+    uuids_with_key_in_mons = {
         osd.uuid for host in facts.hosts.values() for osd in host.osds_lvm if osd.encrypted
     }
-    on_claims = (claim.osd for claim in facts.claims or () if claim.osd)
-    in_secrets = {
-        osd.uuid for osd in on_claims if osd.key_store.get("provider") == key_stores.SECRETS
+    pvc_osds = (claim.osd for claim in facts.claims or () if claim.osd)
+    uuids_with_key_in_secret = {
+        osd.uuid for osd in pvc_osds if osd.key_store.get("provider") == key_stores.SECRETS
     }
-    yield from _backup_notice(cluster, encrypted, "the mons", "their stores are")
-    yield from _backup_notice(cluster, in_secrets, "Secrets", "the namespace is")
+    yield from _backup_notice(cluster, uuids_with_key_in_mons, "the mons", "their stores are")
+    yield from _backup_notice(cluster, uuids_with_key_in_secret, "Secrets", "the namespace is")
 
 
 def _backup_notice(
     cluster: Cluster, uuids: set[str], key_holder: str, storage_text: str
 ) -> Iterator[Reason]:
+    """Warn about those OSDs of `uuids` that the last backup lacks.
+
+    `key_holder` and `storage_text` go into the message: who has the keys, and what may be lost.
+    """
     backup = cluster.requests.last_backup
     unsaved = uuids - backup.encrypted_osds if backup else uuids
     if names := [f"osd.{osd.id}" for osd in cluster.osds if osd.uuid in unsaved]:

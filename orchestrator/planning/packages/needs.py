@@ -13,7 +13,7 @@ from orchestrator.planning.upgrades import known_versions
 
 DASHBOARD = "ceph-mgr-dashboard"
 VOLUME = "ceph-volume"
-GANESHA = DaemonType.NFS.about.program
+GANESHA = DaemonType.NFS.about.program  # `about.program` is the executable of a daemon type
 KINDS = {
     DaemonType.MDS: "CephFilesystem",
     DaemonType.RGW: "CephObjectStore",
@@ -34,35 +34,41 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
     """
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
     inventory = DiskInventory(spec=spec, facts=facts, fsid=None)
-    existing = inventory_groups.group_names(facts.hosts.values())
-    used = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
-    groups = {kind: inventory_groups.allowed_groups(kind, existing) for kind in used}
+    existing_groups = inventory_groups.group_names(facts.hosts.values())
+    needed_types = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
+    groups_by_type = {
+        kind: inventory_groups.allowed_groups(kind, existing_groups) for kind in needed_types
+    }
     programs_by_host = {}
     for host in facts.hosts.values():
-        kinds = {
-            kind for kind in groups if not inventory_groups.exclusion_message(host, groups[kind])
+        daemon_types = {
+            kind
+            for kind in groups_by_type
+            if not inventory_groups.exclusion_message(host, groups_by_type[kind])
         }
-        if not inventory.selector(host):
-            kinds.discard(DaemonType.OSD)
-        is_in_daemon_group = any(groups[kind] for kind in kinds)
+        if not inventory.selector(host):  # the host may not get new OSDs
+            daemon_types.discard(DaemonType.OSD)
+        is_in_daemon_group = any(groups_by_type[kind] for kind in daemon_types)
         if (
             not is_in_daemon_group
-            and not kinds & {DaemonType.MON, DaemonType.OSD}
+            and not daemon_types & {DaemonType.MON, DaemonType.OSD}
             and not host.daemons
         ):
-            kinds.clear()  # the host is in the inventory, but is not part of the cluster
-        kinds |= {daemon.type for daemon in host.daemons}
-        programs_by_host[host.name] = tuple(_programs_of(kinds, dashboard=spec.dashboard.enabled))
+            daemon_types.clear()  # the host is in the inventory, but is not part of the cluster
+        daemon_types |= {daemon.type for daemon in host.daemons}
+        programs_by_host[host.name] = tuple(
+            _programs_of(daemon_types, dashboard=spec.dashboard.enabled)
+        )
     return programs_by_host
 
 
-def _programs_of(kinds: Collection[DaemonType], *, dashboard: bool) -> Iterator[str]:
-    if kinds:
+def _programs_of(daemon_types: Collection[DaemonType], *, dashboard: bool) -> Iterator[str]:
+    if daemon_types:
         yield "ceph"
-    yield from (kind.about.program for kind in DaemonType if kind in kinds)
-    if DaemonType.OSD in kinds:
+    yield from (kind.about.program for kind in DaemonType if kind in daemon_types)
+    if DaemonType.OSD in daemon_types:
         yield VOLUME
-    if DaemonType.MGR in kinds and dashboard:
+    if DaemonType.MGR in daemon_types and dashboard:
         yield DASHBOARD
 
 

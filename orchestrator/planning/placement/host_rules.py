@@ -28,9 +28,11 @@ from orchestrator.planning.placement.pod_affinity import Neighbours
 from orchestrator.planning.placement.pods import Placed, Pod
 from orchestrator.planning.placement.spreading import Spread
 
-BEST = 100
+BEST = 100  # the highest score that one plugin of the scheduler gives
 TAINTS, NODES, SPREAD, PODS = 3, 2, 2, 2
-"""The default weights of the plugins in Kubernetes' scheduler."""
+"""The default weights of these plugins in Kubernetes' scheduler, in this order: TaintToleration,
+NodeAffinity, PodTopologySpread and InterPodAffinity.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,6 +42,8 @@ class Rules:
     - `leaving`: existing daemons to ignore, such as `mon.a`
     - `joining`: hosts that were already chosen for new daemons of this type
     - `labels`: additional labels of the new daemons
+
+    Some methods also take `added`: hosts that the caller has just chosen, in addition to `joining`.
     """
 
     spec: CephClusterSpec
@@ -56,8 +60,8 @@ class Rules:
     @cached_property
     def pod(self) -> Pod:
         """The new daemon, described as the pod that Rook would create."""
-        usual = pods.pod(self.spec, self.kind, "", self.namespace)
-        return replace(usual, labels={**usual.labels, **self.labels})
+        default_pod = pods.pod(self.spec, self.kind, "", self.namespace)
+        return replace(default_pod, labels={**default_pod.labels, **self.labels})
 
     @cached_property
     def others(self) -> tuple[Placed, ...]:
@@ -175,6 +179,7 @@ class Rules:
         )
 
     def _neighbours(self, added: Sequence[Host]) -> Neighbours:
+        """Return the object that applies pod affinity and anti-affinity to the new daemon."""
         return Neighbours(pod=self.pod, others=self._all_pods(added), namespace=self.namespace)
 
     def _spread(self, added: Sequence[Host]) -> Spread:
@@ -199,17 +204,20 @@ class Rules:
             tolerations.count_soft_taints(host.taints, placement.tolerations) for host in hosts
         ]
         nodes = [node_affinity.score(host, placement.node_affinity) for host in hosts]
-        parts = [
+        weighted_scores = [
             (TAINTS, [BEST - score for score in _scale_to_max(taints)]),
             (NODES, _scale_to_max(nodes)),
         ]
         if self._has_inter_pod_rules:
             neighbours = self._neighbours(added)
-            parts += [
+            weighted_scores += [
                 (SPREAD, self._spread(added).scores(hosts)),
                 (PODS, _scale_min_max([neighbours.score(host) for host in hosts])),
             ]
-        return [sum(weight * part[index] for weight, part in parts) for index in range(len(hosts))]
+        return [
+            sum(weight * host_scores[index] for weight, host_scores in weighted_scores)
+            for index in range(len(hosts))
+        ]
 
 
 def _taint_reason(taints: Collection[object]) -> str:
@@ -238,6 +246,7 @@ def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
     if zones and zones.of(host.labels) not in zones.with_data:
         sites = " or ".join(zones.with_data)
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
+    # With `storage.scheduleAlways`, the taints of a cordoned node do not exclude it.
     always = spec.storage.schedule_always
     taints = [taint for taint in host.taints if not (always and taint in host.cordon)]
     placements = {

@@ -3,6 +3,9 @@
 These RGWs reject requests from older RGWs of other zones, unless `rgw_sigv4_insecure` is set. That
 option disables a security fix, and only the user knows when the last site is upgraded. So we never
 set or remove it ourselves.
+
+`STRICT_SIGNATURES` contains the Ceph versions with the strict check. `OWN_SIGNATURES` contains
+those with a bug in it: they can reject even the requests of their own zones.
 """
 
 from collections.abc import Collection, Iterator
@@ -30,6 +33,8 @@ def obstacles(
     """Yield a blocker while a gateway with peer zones would start without the option.
 
     The gateways of `lenient_zones` get the option from their manifests when they restart.
+    `cluster.gateways_with_peers` maps each gateway whose zone has peers to that zone. It is None if
+    the period could not be read.
     """
     if spec.skip_upgrade_checks or not _becomes_strict(cluster, target):
         return
@@ -103,6 +108,7 @@ def _is_stored_for(entity: str, cluster: Cluster) -> bool:
 
 
 def _is_in_use(facts: Facts, cluster: Cluster) -> bool:
+    """Return whether the option is on anywhere in the mons' config, or in a running daemon."""
     values = [setting.value for setting in cluster.config if setting.name == OPTION]
     for host in facts.hosts.values():
         values += [

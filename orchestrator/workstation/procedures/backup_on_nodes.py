@@ -34,6 +34,7 @@ def save(  # noqa: PLR0913 - where the cluster is, and what to save
     _write_new(file, backup["archive"])
     if recorded:
         call_operator(record=backup["summary"])
+        # A new value of this annotation makes the operator reconcile, so that it sees the backup.
         clusters.annotate(connection, key, on_nodes.REQUESTED, backup["summary"]["made"])
 
 

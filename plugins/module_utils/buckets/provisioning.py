@@ -1,7 +1,13 @@
 """Creates the S3 user and the bucket for an ObjectBucketClaim (OBC, or "claim").
 
 A `binding` links a claim to its bucket and user. Its field `granted` means that the claim only gets
-access to an existing bucket, and `own_user` that the S3 user is created for this claim.
+access to an existing bucket, and `own_user` that the S3 user is created for this claim. `ready`
+means that a setup has finished, and `file` is the digest of the claim's environment file.
+`BucketEntries` keeps the bindings in the mons' config-key store.
+
+`Store.change` runs a `radosgw-admin` command, and `Store.note` adds a line to the reported changes.
+The module `lasting` handles the settings that cannot be undone: the bucket's placement, storage
+class, versioning and object lock.
 """
 
 from __future__ import annotations
@@ -35,8 +41,9 @@ class Provisioning:
     """Sets up one entry of the module option `claims`. Each step is safe to repeat.
 
     The entry has the `binding`, the claim's settings (`config`) and their `digests`. Its field
-    `known` says that an earlier run has assigned this bucket to the claim. The binding's own
-    `config` has the digests of the settings that were last applied.
+    `known` says that an earlier run has assigned this bucket to the claim, and `grant_again` that
+    the bucket's policy has lost the user's grant. The binding's own `config` has the digests of the
+    settings that were last applied.
     """
 
     def __init__(self, store: Store, records: BucketEntries, entry: Mapping[str, Any]) -> None:
@@ -103,14 +110,14 @@ class Provisioning:
 
     def _create_user(self) -> User:
         max_buckets = _NO_BUCKETS if self._binding["granted"] else 1
-        named = (f"--uid={self._user}", f"--display-name={self._user}")
-        output = self._store.change("user", "create", *named, f"--max-buckets={max_buckets}")
+        name_options = (f"--uid={self._user}", f"--display-name={self._user}")
+        output = self._store.change("user", "create", *name_options, f"--max-buckets={max_buckets}")
         return dict(object_stores.parse_json(output))
 
     def _ensure_user_has_key(self, user: User) -> User:
         if self._binding["own_user"]:
-            for words in object_users.key_commands(self._user, user):
-                self._store.change(*words)
+            for command in object_users.key_commands(self._user, user):
+                self._store.change(*command)
                 user = self._store.user(self._user) or user
         return user
 
@@ -145,6 +152,7 @@ class Provisioning:
     def _set_policy(self, user: User, undo: ExitStack) -> None:
         """Set the bucket's policy, and add a callback to `undo` that restores the old policy."""
         s3, text = self._store.s3(user), self._entry["config"].get("bucketPolicy", "")
+        # Other claims may have been granted access to this bucket. Their users keep that access.
         guests = self._records.guests(self._binding["store"], self._bucket)
         old_policy = policies.read(s3, self._bucket)
         if policies.update(s3, self._bucket, partial(policies.replaced, text=text, guests=guests)):
@@ -163,10 +171,10 @@ class Provisioning:
         if not any(key in changed for key in options):
             return
         limits = {name: self._entry["config"].get(key, _NO_LIMIT) for key, name in options.items()}
-        words = (target, f"--quota-scope={scope}")
-        self._store.change("quota", "set", *words, *(f"{k}={v}" for k, v in limits.items()))
+        scope_options = (target, f"--quota-scope={scope}")
+        self._store.change("quota", "set", *scope_options, *(f"{k}={v}" for k, v in limits.items()))
         limited = any(value != _NO_LIMIT for value in limits.values())
-        self._store.change("quota", "enable" if limited else "disable", *words)
+        self._store.change("quota", "enable" if limited else "disable", *scope_options)
 
     def _finish(self, user: User) -> tuple[dict[str, str], dict[str, str]]:
         """Store the binding as ready, and return the secret and the public variables."""
@@ -175,7 +183,7 @@ class Provisioning:
             self._binding.update(host=endpoint.host, port=str(endpoint.port))
         key_pair = access.keys_in(user)
         file_digest = bucket_files.digest(self._binding, key_pair.access, key_pair.secret)
-        done = {"ready": True, "config": self._entry["digests"], "file": file_digest}
-        self._records.write({**self._binding, **done})
+        ready_fields = {"ready": True, "config": self._entry["digests"], "file": file_digest}
+        self._records.write({**self._binding, **ready_fields})
         keys = bucket_files.key_variables(key_pair.access, key_pair.secret)
         return keys, bucket_files.public_variables(self._binding)

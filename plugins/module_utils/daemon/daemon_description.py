@@ -2,6 +2,9 @@
 
 In a description, `record` is the hash of the settings that the orchestrator asked for. It is saved
 in the daemon's state file (`record_file`), so that later runs can detect changes.
+
+A daemon runs from packages or in a container. `fsid` is set only for a container, so `if self.fsid`
+means "runs in a container". A `layout.Place` gives a daemon's paths and unit name in both cases.
 """
 
 from __future__ import annotations
@@ -77,6 +80,7 @@ class Daemon:
     - `data`: what a removal does with the data folder: `keep`, `aside` (rename) or `delete`
     - `restart`: whether the daemon may be restarted now
     - `restart_on`: any text. When it changes, the daemon needs a restart.
+    - `mounts`: pairs of the path that the daemon sees and the path on the host
     - `described`: the settings behind the hash `record`, in readable form
     """
 
@@ -171,7 +175,9 @@ class Daemon:
         files_by_type = {"mgr": [container_unit.ORCH_MODULE], "nfs": host_server.KERBEROS_FILES}
         options = container_confs.options_for(self.entity, layout.text_of(layout.CONF))
         words = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
-        script = container_unit.script_of(self.place)  # a second mount in one place is refused
+        # Leave out the paths that the start script already has: the container engine refuses a
+        # second mount at the same path.
+        script = container_unit.script_of(self.place)
         named_in_options = {
             word for word in words if word.startswith(_HOST_FOLDERS) and word not in script
         }
@@ -228,7 +234,8 @@ class Daemon:
             "files": {file.path: file.sha256 for file in self.owned_files()},
         }
         text = json.dumps(content, indent=1, sort_keys=True) + "\n"
-        secret = any(file.secret for file in self.files)  # a digest can confirm a guess
+        # Only root may read the digests of secret files, because a digest can confirm a guess.
+        secret = any(file.secret for file in self.files)
         return ManagedFile(self.record_path, text, 0o600 if secret else 0o644, secret=secret)
 
 
@@ -246,7 +253,10 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def with_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
-    """Translate the paths in a description from the daemon's view to the host's view."""
+    """Translate the paths in a description from the daemon's view to the host's view.
+
+    For a container, `data_dir` becomes the daemon's folder on the host, also in the commands.
+    """
     if host_image.is_ceph_ansible_container(place):
         return {**entry, "before_start": []}  # ceph-ansible's container runs these steps itself
     if not place.fsid:
@@ -261,9 +271,9 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
 
     `files` lists the files that all daemons share.
     """
-    is_nfs, about = entry["type"] == "nfs", entry.get("about") or {}
+    is_nfs, nfs_settings = entry["type"] == "nfs", entry.get("about") or {}
     place = layout.Place(entry["type"], entry["id"], entry.get("fsid", ""))
-    nfs_files = host_server.files(place, entry["data_dir"], about) if is_nfs else ()
+    nfs_files = host_server.files(place, entry["data_dir"], nfs_settings) if is_nfs else ()
     return Daemon(
         type=entry["type"],
         id=entry["id"],
@@ -281,9 +291,9 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         data=entry["data"],
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
-        port=host_server.port_of(about) if is_nfs else 0,
+        port=host_server.port_of(nfs_settings) if is_nfs else 0,
         fsid=place.fsid,
-        start_lines=host_server.start_lines(place, about) if is_nfs else (),
+        start_lines=host_server.start_lines(place, nfs_settings) if is_nfs else (),
     )
 
 

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from ..common import child
 from . import device_head
 
-TABLES = frozenset({"dos", "gpt", "PMBR", "atari", "mac", "sun", "sgi", "bsd"})
-_NOTHING_FOUND, _AMBIVALENT = 2, 8
+TABLES = frozenset({"dos", "gpt", "PMBR", "atari", "mac", "sun", "sgi", "bsd"})  # partition tables
+_NOTHING_FOUND, _AMBIVALENT = 2, 8  # exit codes of blkid
 _UNKNOWN = "an unknown signature"
 
 
@@ -33,6 +33,7 @@ def read_signatures(path: str) -> Content:
     probed = _blkid(path)
     signatures = {*_wipefs(path), *(probed[key] for key in ("TYPE", "PTTYPE") if probed.get(key))}
     if not signatures:
+        # RAID, ZFS and GPT keep metadata at the end. If that is unreadable, the tools find nothing.
         device_head.check_end_readable(path)
         signatures = set() if device_head.is_zero(path) else {device_head.UNKNOWN}
     tables = sorted(signatures & TABLES)

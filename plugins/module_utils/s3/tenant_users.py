@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 KIND = "UserNamespace"
+"""The kind of our config-key entries. The entry `UserNamespace/STORE/USER` holds the namespace."""
 
 
 def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
@@ -23,14 +24,18 @@ def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
     It must be an ordinary user whose keys are already in the tenant's Secret, which is the case if
     Rook created it.
 
-    `user["proof"]` is the name of that Secret.
+    `user` is the requested user: `user["tenant"]` is its namespace, and `user["proof"]` is the name
+    of that Secret. `present` is RGW's description of the existing user. An ordinary user is in no
+    account, is no admin or system user, and has the default `op_mask`: read, write, delete.
     """
     secret = given_keys.in_secret(user["tenant"], user["proof"])
     pair = secret.get("AccessKey"), secret.get("SecretKey")
     main_keys = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
     is_privileged = any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
-    special = present.get("account_id") or present["op_mask"] != object_users.EVERY or is_privileged
-    if special or pair not in given_keys.of_user({"keys": main_keys}).items():
+    is_not_ordinary = (
+        present.get("account_id") or present["op_mask"] != object_users.EVERY or is_privileged
+    )
+    if is_not_ordinary or pair not in given_keys.of_user({"keys": main_keys}).items():
         raise made_objects.ForeignError("it exists and is somebody else's. Choose another name")
 
 

@@ -3,6 +3,10 @@
 `records` are our config-key entries about what we have set up. A `recorder` updates one of them:
 `claim` marks the resource as ours, or raises if somebody else created it with other settings, and
 `finish` stores that the setup is complete.
+
+`admin` runs `radosgw-admin` for one realm or zone group. Its `find` returns None if the object does
+not exist, `at` addresses another zone group, `check` is Ansible's check mode, and `note` reports a
+command as a change without running it.
 """
 
 from __future__ import annotations
@@ -25,12 +29,12 @@ _EPOCH_OF_FIRST_MASTER = 2
 
 
 def ensure_realm(
-    admin: Admin, records: SiteEntries, entry: Mapping[str, Any], given: Keys | None
+    admin: Admin, records: SiteEntries, entry: Mapping[str, Any], given_keys: Keys | None
 ) -> None:
     """Create the realm, or pull it if the manifest has `spec.pull`, and store its keys.
 
     - `entry`: the realm's settings from the manifest
-    - `given`: the keys that the user chose, if any
+    - `given_keys`: the keys that the user chose, if any
 
     A realm that we had set up and that somebody deleted is restored with its former id. After a
     failover to this cluster, the former master zone is not contacted.
@@ -41,7 +45,7 @@ def ensure_realm(
         is_restored = restoring.realm(admin, records.groups_of(admin.realm))
         existing = admin.find("realm", "get") if is_restored else existing
     keys_in_use = realm_keys.in_use(admin) if existing else None
-    keys = given or keys_in_use or realm_keys.stored(records.client, admin.realm)
+    keys = given_keys or keys_in_use or realm_keys.stored(records.client, admin.realm)
     is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
     # After a failover to this cluster, the master at `spec.pull` may be gone for good.
     master = None if is_promoted else _master_to_pull(entry, keys, existing)
@@ -104,6 +108,7 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
     A zone group that we had set up and that somebody deleted is restored from the period.
     """
     realm = admin.find("realm", "get")
+    # In check mode, a realm that this run would create does not exist yet.
     if not realm and admin.check:
         admin.note("zonegroup", "create")
         return

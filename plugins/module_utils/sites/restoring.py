@@ -3,6 +3,9 @@
 Buckets and other sites refer to these by id, so recreating them under the same name is not enough.
 The period survives such a deletion and still has the ids. Each function returns whether it found
 what to restore.
+
+`admin` runs `radosgw-admin` for the realm, zone group and zone that it names. Its `find` returns
+None if the object does not exist, and `at` addresses another zone group.
 """
 
 from __future__ import annotations
@@ -22,18 +25,29 @@ if TYPE_CHECKING:
 def realm(admin: Admin, groups: Sequence[str]) -> bool:
     """Restore the realm from its newest period. Return whether there was one.
 
-    A period has only its realm's id, not the name. So the id is read from the zone `groups`.
+    A period has only its realm's id, not the name. So the id is read from the realm's zone groups,
+    whose names are in `groups`.
     """
-    cluster = replace(admin, realm="")
-    ids = {(cluster.at(name).find("zonegroup", "get") or {}).get("realm_id") for name in groups}
-    committed = (name for name in cluster.names("period") if not name.endswith(":staging"))
-    stored = (cluster.find("period", "get", f"--period={name}") for name in committed)
-    realm_periods = [period for period in stored if period and period["realm_id"] in ids]
+    admin_without_realm = replace(admin, realm="")
+    realm_ids = {
+        (admin_without_realm.at(name).find("zonegroup", "get") or {}).get("realm_id")
+        for name in groups
+    }
+    committed_ids = (
+        name for name in admin_without_realm.names("period") if not name.endswith(":staging")
+    )
+    stored_periods = (
+        admin_without_realm.find("period", "get", f"--period={name}") for name in committed_ids
+    )
+    realm_periods = [
+        period for period in stored_periods if period and period["realm_id"] in realm_ids
+    ]
     if not realm_periods:
         return False
     period = max(realm_periods, key=lambda period: period["realm_epoch"])
     current = {"current_period": period["id"], "epoch": period["realm_epoch"]}
     document = {"id": period["realm_id"], "name": admin.realm, **current}
+    # `install` stores both with their ids through `realm pull`. `note` only reports the change.
     pulling.install(admin, document, json.dumps(period).encode())
     admin.note("realm", "pull", f"--period={period['id']}")
     return True

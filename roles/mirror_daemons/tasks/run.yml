@@ -1,5 +1,7 @@
 ---
 # Runs this host's mirror daemons of one type: `_mirror_daemons_type` is rbd-mirror or fs-mirror.
+# `_mirror_daemons_of_type` lists these daemons. The filters `filled` and `daemon_descriptions` copy a template from
+# vars/main.yml for each daemon, and fill in its type and id. `_cluster_quorum_host` runs the Ceph commands.
 - name: Create the keys
   block:
     # This fails without a quorum, before anything is changed.
@@ -19,8 +21,7 @@
         rolespec_validate: false
       vars:
         daemon_programs: ["{{ 'cephfs-mirror' if _mirror_daemons_type == 'fs-mirror' else 'rbd-mirror' }}"]
-        # `filled` copies the keyring template for each daemon, `with_objects` adds the Kubernetes resource that owns
-        # the daemon, and `with_keys` adds its key.
+        # `with_objects` adds the Kubernetes resource that owns each daemon, and `with_keys` adds its key.
         daemon_keyrings: >-
           {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_keyring)
              | ceph_orchestrator.ceph.with_objects(_mirror_daemons_of_type)

@@ -1,8 +1,11 @@
 """Plans the options and files that the gateways of an object store get from Secrets.
 
-A plan has only digests of the values. In Kubernetes we also store a "note" in the mons' config-key
-store: the digest of the first TLS certificate, and the host names and the expiry time of the one
-that is served.
+A plan has only digests of the values. `known.secrets` returns them, by Secret name and key.
+
+In Kubernetes we also store a "note" in the mons' config-key store. It has the digest of the TLS
+certificate that the pods had when we first saw them (the "first" certificate), and the host names
+and the expiry time of the one that is served. On hosts, where `platform.has_secrets` is false, the
+Secrets come from the inventory and there is no note.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -28,6 +31,7 @@ from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.well_known import RGW_MOUNTS
 
 AUTHORITIES = "cabundle"
+"""The key of the CA bundle in its Secret, and also the name of the gateways' file with it."""
 
 
 def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
@@ -89,9 +93,9 @@ class GatewaySecrets:
 
     def _certificate_files(self) -> dict[str, SecretValue]:
         name = self.spec.gateway.ssl_certificate_ref
-        in_one = "cert" in known.secrets(self.facts).get(name, {})
+        has_combined_pem = "cert" in known.secrets(self.facts).get(name, {})
         return {
-            file: SecretValue(name=name, key="cert" if in_one else key)
+            file: SecretValue(name=name, key="cert" if has_combined_pem else key)
             for file, key in (("certificate", "tls.crt"), ("key", "tls.key"))
             if options.has_https_on_hosts(self.spec)
         }
@@ -100,6 +104,8 @@ class GatewaySecrets:
         source = mapping_at(mount.volume_source, "secret")
         name, optional = text_at(source, "secretName"), bool(source.get("optional"))
         keys = {item["path"]: item["key"] for item in source.get("items") or ()}
+        # Without `items`, all keys are mounted. The key "" stands in for those of a missing Secret,
+        # so that `missing` reports it.
         keys = keys or {key: key for key in known.secrets(self.facts).get(name, [""])}
         return {
             f"{mount_path(mount)}/{path}": SecretValue(name=name, key=key, optional=optional)
@@ -121,8 +127,8 @@ class GatewaySecrets:
         values = {
             name: self._digest(source) for name, source in (self._options | self._files).items()
         }
-        if self._first_certificate and self._first_certificate != self._mounted_certificate:
-            values["certificate"] = self._mounted_certificate
+        if self._first_digest and self._first_digest != self._current_digest:
+            values["certificate"] = self._current_digest
         if self.spec.auth.keystone:
             values |= options.keystone_options(self.spec)
         return {"GIVEN_SECRETS": config_hash(values=values)[:6]} if values else {}
@@ -134,8 +140,9 @@ class GatewaySecrets:
         return name if is_used and self.spec.gateway.secure_port else ""
 
     @property
-    def _mounted_certificate(self) -> str:
+    def _current_digest(self) -> str:
         """The digest of the certificate that the kubelet gives to new pods, or ""."""
+        # `parts` returns where the Secret has the certificate, and where it has the private key.
         source = certificates.parts(self._certificate_name, self.facts)[0]
         keys = known.secrets(self.facts).get(source.name, {})
         return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
@@ -147,7 +154,7 @@ class GatewaySecrets:
         return note if note and self._certificate_name else CertificateNote()
 
     @property
-    def _first_certificate(self) -> str:
+    def _first_digest(self) -> str:
         return self._stored_note.digest
 
     def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
@@ -155,23 +162,24 @@ class GatewaySecrets:
 
         The pods restart only when the certificate differs from that first one. So pods that were
         created by Rook or by release 0.1 need no restart.
+
+        `is_served` says that all gateways serve, and that no change of them is pending.
         """
         certificate = certificates.by_secret(self.facts).get(self._certificate_name, Certificate())
-        note = {"digest": self._first_certificate or self._mounted_certificate}
+        note = {"digest": self._first_digest or self._current_digest}
         note |= {"names": " ".join(certificate.names)} if certificate.names else {}
         if is_served and certificate.expires:
             note |= {"secret": self._certificate_name, "expires": certificate.expires}
-        needs_note = not self._first_certificate or (
-            is_served and note != self._stored_note.document
-        )
-        if not (needs_note and self._mounted_certificate):
+        needs_note = not self._first_digest or (is_served and note != self._stored_note.document)
+        if not (needs_note and self._current_digest):
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
         why = "it is noted, so that a renewed one restarts the RGWs"
-        if self._first_certificate:
+        if self._first_digest:
             why = "its names and its end are noted, so that both are watched"
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),
+            # The role `intents` writes these keys and values to the mons' config-key store.
             roles={
                 "intents": {"intents_stored": [{StoredRequests.certificates.key(self.store): note}]}
             },
@@ -184,10 +192,20 @@ class GatewaySecrets:
         is_new = change.action is Action.CREATE or any(
             delta.name.endswith(("GIVEN_SECRETS", "certificate")) for delta in change.differs
         )
-        about = is_new and certificates.describe_if_new(self._certificate_name, served, self.facts)
-        return replace(change, reason=f"{change.reason}; {about}") if about else change
+        certificate_text = is_new and certificates.describe_if_new(
+            self._certificate_name, served, self.facts
+        )
+        return (
+            replace(change, reason=f"{change.reason}; {certificate_text}")
+            if certificate_text
+            else change
+        )
 
     def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
+        """Yield a blocker if the Secret's certificate lacks a host name that is served now.
+
+        `confirmed` has the names that the admin has allowed to go, in an annotation.
+        """
         if self._certificate_name:
             served = certificates.names_of_store(self.store, self.facts)
             served.update(self._stored_note.names)
@@ -200,11 +218,11 @@ class GatewaySecrets:
         """Yield the reasons why no gateway may start with the certificate."""
         name, cluster = self._certificate_name, self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)
-        is_gone = not (self._mounted_certificate or unreadable_secrets.find(name, self.facts))
-        if is_gone and (self._first_certificate or self._adds_certificate_to_pods):
+        is_gone = not (self._current_digest or unreadable_secrets.find(name, self.facts))
+        if is_gone and (self._first_digest or self._adds_certificate_to_pods):
             text = f"object store {self.store} needs the Secret {name}, for its certificate"
             yield Reason(code="SecretMissing", message=text, transient=True)
-        if self._mounted_certificate and cluster and not cluster.requests.are_known:
+        if self._current_digest and cluster and not cluster.requests.are_known:
             text = f"Ceph did not tell which certificate object store {self.store} has"
             yield Reason(code="CephUnanswered", message=text, transient=True)
 
@@ -217,21 +235,25 @@ class GatewaySecrets:
         return bool(is_named and gateway and gateway.ready_pods and not gateway.served_secret)
 
     def missing(self) -> Iterator[Reason]:
+        """Yield a blocker for each needed value whose Secret or key is missing or unreadable."""
         platform = self.facts.platform
-        for use, source in (self._options | self._files).items():
+        for option_or_file, source in (self._options | self._files).items():
             user = f"object store {self.store}"
             if unreadable := unreadable_secrets.refusal(source.name, user, self.facts):
                 yield unreadable
             elif not self._digest(source):
                 key = f" with the key {source.key}" if source.key else ""
                 text = f"object store {self.store} needs the Secret {source.name}{key} in "
-                text += f"{platform.place_of_secrets(self.facts.namespace)}, for {use}"
+                text += f"{platform.place_of_secrets(self.facts.namespace)}, for {option_or_file}"
                 yield Reason(
                     code="SecretMissing", message=text, transient=platform.objects_may_follow
                 )
 
     def settings(self, ids: Iterable[str]) -> dict[str, dict[str, Any]]:
-        """Return the gateways' secret options for the mon config database, by `SECTION/NAME`."""
+        """Return the gateways' secret options for the mon config database, by `SECTION/NAME`.
+
+        `ids` are the gateways' ids. Each gateway's section is its Ceph user, `client.rgw.ID`.
+        """
         return {
             f"{section}/{name}": {"section": section, "name": name, "secret": source.as_input}
             for section in map(DaemonType.RGW.about.entity, sorted(ids))
@@ -239,7 +261,11 @@ class GatewaySecrets:
         }
 
     def differences(self, ids: Iterable[str]) -> list[str]:
-        """Return the names of the options to set or remove in the mon config database."""
+        """Return the names of the options to set or remove in the mon config database.
+
+        Our config-key entry `GatewaySecrets/STORE` lists the options that we set earlier, each as
+        `SECTION/NAME`. In the facts, the value of such an option is replaced by its digest.
+        """
         wanted, cluster = self.settings(ids), self.facts.cluster
         recorded = takeover.stored_record(f"GatewaySecrets/{self.store}", cluster).split()
         config = cluster.config if cluster and wanted else ()

@@ -31,7 +31,12 @@ RGW = DaemonType.RGW
 
 @dataclass(frozen=True, kw_only=True)
 class PodGateways:
-    """Plans the gateways of one store in Kubernetes. `Gateways` is the equivalent for hosts."""
+    """Plans the gateways of one store in Kubernetes. `Gateways` is the equivalent for hosts.
+
+    - `child`: the CephObjectStore
+    - `view`: the facts, together with what an upgrade or a maintenance requires of each daemon
+    - `site`: the store's realm, zone group and zone in a multisite setup
+    """
 
     child: Child[ObjectStoreSpec]
     view: View
@@ -64,11 +69,13 @@ class PodGateways:
 
     @cached_property
     def present(self) -> tuple[Placed, ...]:
+        """The existing Deployment as one (host, daemon) pair, or () if there is none."""
         placed = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
         return (placed,) if placed else ()
 
     @cached_property
     def plan(self) -> SetPlan:
+        """The changes to the Deployment, or else an update for changed options in the mons."""
         owner = f"object store {self.child.key.name}"
         wanted = DaemonSet(
             type=RGW,
@@ -79,20 +86,21 @@ class PodGateways:
             describe=self.entry,
             reason=f"{self.count} wanted for {owner}",
         )
-        plan = in_pods.plan(wanted, self.view, self._starting)
+        plan = in_pods.plan(wanted, self.view, self._no_pod_yet_reason)
+        # We do not start a Deployment that has Rook's do-not-reconcile label (`left_alone`).
         if any(gateway.left_alone and not gateway.ready_pods for _, gateway in self.present):
             stopped = postponed_edits.reason(f"{RGW}.{self._id} (its start)", Suspension.LABEL)
             plan = replace(plan, blocked=(*plan.blocked, stopped))
-        names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or not names:
+        changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]
+        if plan.work or not changed_options:
             return plan
-        reason = f"options {', '.join(names)}"
+        reason = f"options {', '.join(changed_options)}"
         # Changing options also rewrites the Deployment. So wait while the gateways are suspended,
         # or pinned to their version: only an upgrade may give them a new image.
         directives = (pod_daemons.directive(self.view, *placed) for placed in self.present)
         if cause := next(map(postponed_edits.cause_of, directives), ""):
-            waits = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
-            return replace(plan, blocked=(*plan.blocked, waits))
+            postponed = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
+            return replace(plan, blocked=(*plan.blocked, postponed))
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         ansible_host = pod_daemons.ansible_host(self.view)
         return replace(
@@ -102,7 +110,7 @@ class PodGateways:
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:
         """The options to set in the mon config database, each as (section, name, value)."""
-        section = RGW.about.entity(self._id)
+        section = RGW.about.entity(self._id)  # the gateways' Ceph user, `client.rgw.ID`
         config = self.view.cluster.config if self.view.cluster else ()
         stored = {
             option.name: option.value
@@ -122,13 +130,17 @@ class PodGateways:
         return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
 
     def _dropped_options(self) -> list[str]:
-        """Return the options that we set earlier, and that the manifest no longer has."""
+        """Return the options that we set earlier, and that the manifest no longer has.
+
+        Our config-key entry `GatewayOptions/STORE` lists the former, each as `SECTION/NAME`.
+        """
         record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.view.cluster)
         dropped = sorted(set(record.split()) - set(self.own_options))
         return [f"{option.partition('/')[2]} (unset)" for option in dropped]
 
     def entry(self, name: str) -> dict[str, Any]:
         """Describe the gateway daemon `name` in the format that the Ansible role `rgw` expects."""
+        # All gateways but one must keep running while nodes are drained.
         owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
         pods = {
@@ -173,12 +185,12 @@ class PodGateways:
         }
 
     @property
-    def _starting(self) -> Reason:
+    def _no_pod_yet_reason(self) -> Reason:
         text = f"object store {self.child.key.name} waits for its first RGW: "
         text += supervisor.pods_command(self.view.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
-        if not self.plan.work and self._starting in self.plan.blocked:
-            yield self._starting
+        if not self.plan.work and self._no_pod_yet_reason in self.plan.blocked:
+            yield self._no_pod_yet_reason

@@ -37,11 +37,14 @@ class Vault:
     @property
     def files(self) -> dict[str, SecretValue]:
         """What the gateways read from files, by the option that names the file."""
-        named = [(self._details.get(name), *use) for name, use in _CERTIFICATES.items()]
-        named.append((self.spec.token_secret_name, "token_file", "token"))
+        secret_sources = [
+            (self._details.get(name), *option_and_key)
+            for name, option_and_key in _CERTIFICATES.items()
+        ]
+        secret_sources.append((self.spec.token_secret_name, "token_file", "token"))
         return {
             f"{self._prefix}{option}": SecretValue(name=secret, key=key)
-            for secret, option, key in named
+            for secret, option, key in secret_sources
             if secret
         }
 
@@ -65,6 +68,7 @@ class Vault:
         return {backend: "vault"} | {f"{self._prefix}{name}": values[name] for name in values}
 
     def mistakes(self) -> Iterator[Finding]:
+        """Yield the errors in these settings. `allowed_values` has (name, default, choices)."""
         details, path = self._details, ("security", self.field, "connectionDetails")
         allowed_values = [
             ("KMS_PROVIDER", "", ["vault"]),
@@ -77,14 +81,15 @@ class Vault:
             if (value := details.get(name, default)) not in allowed:
                 problem = "is not possible for RGWs" if value else "is required"
                 yield Finding((*path, name), problem, f"write {' or '.join(allowed)}", value)
-        shared = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
-        yield from key_store_rules.check_details("vault", shared, path)
+        general_details = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
+        yield from key_store_rules.check_details("vault", general_details, path)
         uses_agent, has_token = details.get(_METHOD) == "agent", bool(self.spec.token_secret_name)
         if uses_agent == has_token:  # exactly one of the two is needed
             remedy = f"either name a Secret with the key token, or set {_METHOD}: agent"
             yield Finding((*path[:2], "tokenSecretName"), f"does not fit {_METHOD}", remedy)
 
     def warnings(self) -> Iterator[Finding]:
+        """Warn about settings that RGWs do not get, and name the Ceph option to set instead."""
         suffixes = {"VAULT_NAMESPACE": "namespace", "VAULT_SKIP_VERIFY": "verify_ssl"}
         if self._details.get(_ENGINE) == "transit" and self._details.get(_PATH) != "transit":
             suffixes[_PATH] = "prefix"

@@ -64,8 +64,8 @@ def _unknown_key_message(path: Path, key: str, sibling_keys: Container[str]) -> 
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
-    near = fields.suggest_name(key, _checks_by_key(path), sibling_keys)
-    return "is not a setting of OSDs: ignored", near or "remove it"
+    suggestion = fields.suggest_name(key, _checks_by_key(path), sibling_keys)
+    return "is not a setting of OSDs: ignored", suggestion or "remove it"
 
 
 def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:
@@ -152,6 +152,8 @@ _FILTERS: Mapping[str, Callable[[str], str]] = {
     "vendor": _accept_any_value,
 }
 
+# The keys that select devices. Each filter exists for data, metadata and WAL devices
+# (`FILTER_USES`), such as `size`, `metadataSize` and `walSize`.
 _SELECTORS: Mapping[str, Callable[[str], str]] = {
     "wholeDisks": _check_boolean,
     **{filter_key(use, name): _FILTERS[name] for use in FILTER_USES for name in FILTERS},

@@ -12,28 +12,35 @@ from orchestrator.model.manifest.mistakes.problems import Path
 from orchestrator.model.manifest.text.unfilled import Words
 
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
-_CONTROL_IN_DOCUMENT = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
+_CONTROL_IN_MULTILINE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
 _LINE_BREAK = ("a line break", "write it on one line")
-_KNOWN = {"\n": _LINE_BREAK, "\r": _LINE_BREAK, "\t": ("a tab", "write a space")}
+_NAME_AND_REMEDY_BY_CHARACTER = {
+    "\n": _LINE_BREAK,
+    "\r": _LINE_BREAK,
+    "\t": ("a tab", "write a space"),
+}
 
-_DOCUMENTS = re.compile(
+_MULTILINE_FIELDS = re.compile(
     r"\.(annotations\.|exec\.command$|additionalConfig\.bucket(Lifecycle|Policy)$)"
     r"|^spec\.(caps\.|cephConfig\.|opaqueData$)"
 )
 """The fields that may contain line breaks and tabs. Ceph stores caps and options unchanged."""
 
-_NAMESPACES = re.compile(
+_NAMESPACE_FIELDS = re.compile(
     r"\.(allowUsersInNamespaces|clusterNamespace|machineDisruptionBudgetNamespace|namespaces"
     r"|objectStoreNamespace|(dataSourceRef|metadata|targetRef)\.namespace)$"
 )
-_OBJECTS = re.compile(
+_OBJECT_NAME_FIELDS = re.compile(
     r"(ClassName|SecretName|\.secretNames?|(Ref|\.dataSource|\.metadata)\.name|Ref\.key"
     r"|\.(caBundle|configMap|sslCertificate)Ref|\.(configmap|node|scheduler|volume)Name)$"
     r"|^spec\.(blockPoolName|filesystemName|objectBucketName|objectStoreName|realm|store|topic"
     r"|zone\.name|zoneGroup)$"
     r"|^spec\.(cephConfigFromSecret|gateway\.rgwConfigFromSecret|priorityClassNames)\."
 )
-_REFERENCES = ((_NAMESPACES, "a namespace", 63), (_OBJECTS, "a name in Kubernetes", 253))
+_REFERENCES = (
+    (_NAMESPACE_FIELDS, "a namespace", 63),
+    (_OBJECT_NAME_FIELDS, "a name in Kubernetes", 253),
+)
 """The fields that refer to a Kubernetes name, each with the maximum length of that name."""
 
 
@@ -44,11 +51,11 @@ def find_in_key(key: str) -> Words | None:
 
 def find_in_value(text: str, path: Path) -> Words | None:
     """Return (message, remedy) if the field at `path` cannot hold the text, or None."""
-    is_document, reference = _purpose(".".join(part for part in path if isinstance(part, str)))
-    if is_document:
-        return _control_character(_CONTROL_IN_DOCUMENT.search(text))
+    is_multiline, reference = _purpose(".".join(part for part in path if isinstance(part, str)))
+    if is_multiline:
+        return _control_character(_CONTROL_IN_MULTILINE.search(text))
     if not reference:
-        # YAML ends the text after `|` or `>` with a line break.
+        # YAML ends the text after `|` or `>` with a line break, so allow line breaks at the end.
         return _control_character(_CONTROL.search(text.rstrip("\n")))
     noun, longest = reference
     if len(text) > longest:
@@ -58,9 +65,12 @@ def find_in_value(text: str, path: Path) -> Words | None:
 
 @lru_cache(maxsize=256)
 def _purpose(field: str) -> tuple[bool, tuple[str, int] | None]:
-    """Return whether the field may have several lines, and its entry in `_REFERENCES`, if any."""
-    references = ((noun, most) for fields, noun, most in _REFERENCES if fields.search(field))
-    return bool(_DOCUMENTS.search(field)), next(references, None)
+    """Return whether the field may have several lines, and the limit for a Kubernetes name in it.
+
+    The limit is (noun for messages, maximum length), or None if the field holds no such name.
+    """
+    references = ((noun, longest) for fields, noun, longest in _REFERENCES if fields.search(field))
+    return bool(_MULTILINE_FIELDS.search(field)), next(references, None)
 
 
 def _control_character(match: re.Match[str] | None) -> Words | None:
@@ -68,5 +78,7 @@ def _control_character(match: re.Match[str] | None) -> Words | None:
         return None
     character = match.group()
     noun = "half of a surrogate pair" if character >= "\ud800" else "a control character"
-    what, remedy = _KNOWN.get(character, (f"{noun}, U+{ord(character):04X},", "remove it"))
+    what, remedy = _NAME_AND_REMEDY_BY_CHARACTER.get(
+        character, (f"{noun}, U+{ord(character):04X},", "remove it")
+    )
     return f"holds {what} at position {match.start() + 1}", remedy

@@ -16,12 +16,13 @@ def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
     """Delete the daemon's pods one by one, so that Kubernetes creates new ones.
 
     Before each pod but the first, wait up to `seconds` until as many pods are ready as at the
-    start. `daemon` is a Ceph entity such as `mgr.a`. The exporters' user means all exporters.
+    start. `daemon` is a Ceph entity such as `mgr.a`. All exporters share one Ceph user, so that
+    user's name restarts all of them.
     """
     for deployment in _deployments(api, daemon):
-        next_pod.require_start(api, deployment)
+        next_pod.require_start(api, deployment)  # raises if a replacement pod could not start
         selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-        ready_at_start, watch = _ready_pods(api, selector), stuck_pods.Watch(api)
+        ready_at_start, watch = _count_ready_pods(api, selector), stuck_pods.Watch(api)
         for number, pod in enumerate(api.list("Pod", selector)):
             recovered = partial(_has_ready_pods, api, watch, deployment, ready_at_start)
             if number > 0 and not kubernetes_api.wait_until(recovered, seconds):
@@ -44,10 +45,10 @@ def _has_ready_pods(
 ) -> bool:
     watch.raise_if_stuck(deployment["metadata"]["name"])
     selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-    return _ready_pods(api, selector) >= count
+    return _count_ready_pods(api, selector) >= count
 
 
-def _ready_pods(api: kubernetes_api.Api, selector: str) -> int:
+def _count_ready_pods(api: kubernetes_api.Api, selector: str) -> int:
     return sum(
         condition["type"] == "Ready" and condition["status"] == "True"
         for pod in api.list("Pod", selector)
