@@ -23,6 +23,9 @@ def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterato
     A thread calls `renew(variables, ended)` for each renewal. After the `with` body has finished,
     `ended()` returns True. `renew` must then return soon, because this function waits for the
     thread.
+
+    Nothing is renewed in Ansible's check mode (`check`), or if the playbook holds the lock on no
+    host. `variables.extra` has the playbook's extra vars.
     """
     if check or not variables.extra.get("lock_renewal_hosts"):
         yield

@@ -1,4 +1,4 @@
-"""Writes the notes and blockers of a plan as Events, so that kubectl shows what `plan` shows."""
+"""Writes the notices and blockers of a plan as Events, so that kubectl shows what `plan` shows."""
 
 import textwrap
 from collections.abc import Iterable
@@ -22,11 +22,15 @@ EXPECTED = frozenset(
         "UpgradePaused",
     }
 )
-"""The notes about states that a user has asked for. Their Events are Normal, not Warning."""
+"""The notices about states that a user has asked for. Their Events are Normal, not Warning."""
 
 
 class EventWriter(Protocol):
-    """A function that writes an Event, like `Events.tell`."""
+    """A function that writes an Event, like `Events.tell`.
+
+    `raw` is the object that the Event is about, and `kind` is Normal or Warning. An Event with a
+    `topic` reports a lasting state: a new text for that topic replaces the former one.
+    """
 
     def __call__(
         self, raw: Raw, kind: str, reason: str, message: str, topic: str = "", /
@@ -45,8 +49,14 @@ def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
     by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
     for (code, host), topic_reasons in by_topic.items():
         harmless = code in EXPECTED or all(reason.transient for reason in topic_reasons)
-        start = f"{host}: " if host else ""
+        host_prefix = f"{host}: " if host else ""
         text = "; ".join(reason.message for reason in topic_reasons)
-        parts = textwrap.wrap(text, LONGEST_MESSAGE - len(start), break_on_hyphens=False)
+        parts = textwrap.wrap(text, LONGEST_MESSAGE - len(host_prefix), break_on_hyphens=False)
         for number, part in enumerate(parts):
-            tell(raw, NORMAL if harmless else WARNING, code, start + part, f"{start}{number}")
+            tell(
+                raw,
+                NORMAL if harmless else WARNING,
+                code,
+                host_prefix + part,
+                f"{host_prefix}{number}",
+            )

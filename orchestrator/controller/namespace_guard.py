@@ -35,7 +35,11 @@ class NamespaceGuard:
     connection: Connection
 
     def protect(self, managed: ManagedCluster) -> None:
-        """Bring the finalizers of a cluster's PVCs and disk keys up to date."""
+        """Bring the finalizers of a cluster's PVCs and disk keys up to date.
+
+        None is added if the CephCluster is being deleted, or has Rook's do-not-reconcile label
+        (`skipped`). `managed.source.latest` is the CephCluster as it was last read.
+        """
         view, namespace = cluster_view(managed.source.latest), managed.key.namespace
         _call_and_log_errors(lambda: data_protection.release_deleted(self.connection, namespace))
         if not (view.deleting or view.skipped):
@@ -63,18 +67,22 @@ class NamespaceGuard:
         thread.join(REPORT_SECONDS)
 
     def _report(self, managed: ManagedCluster) -> None:
+        """If the namespace is terminating, write the conditions Deleting and DeletionIsBlocked.
+
+        The reason `INDIRECT` says that the user did not delete the CephCluster itself.
+        """
         if not DeletionIntents(self.connection).is_terminating(managed.key.namespace):
             return
         text, now = namespace_message(managed.key.namespace), managed.world.now()
         blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)
 
-        def changed(before: dict[str, object]) -> dict[str, object]:
+        def with_deletion_conditions(before: dict[str, object]) -> dict[str, object]:
             after = dict(before)
             for condition in (status.deleting_condition(), blocked):
                 after.update(condition_times.status_fields(condition, after, now))
             return after
 
-        managed.statuses.change(managed.key, changed)
+        managed.statuses.change(managed.key, with_deletion_conditions)
 
 
 def _call_and_log_errors(work: Callable[[], None]) -> None:

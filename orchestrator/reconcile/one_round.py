@@ -2,6 +2,9 @@
 
 A round needs nothing from earlier rounds except cached facts. If the cache is empty, the round
 gathers the facts again. The caller decides when the next round starts.
+
+`cluster` is the CephCluster resource. `facts.cluster` is what the mons report, or None if they did
+not answer. `plan.first` is the plan's first step, or None.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -87,6 +90,9 @@ class World:
 
     Unit tests replace them. All that a round changes is in `memory` and `cache`.
 
+    - `children`: returns the other resources of a cluster, such as its pools
+    - `identities`: stores the fsid of each cluster
+    - `owner`: who we are as the holder of the cluster lock, and for how many seconds it is valid
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
     - `start_obstacles`: asks Kubernetes whether the next pods of daemons will start
@@ -133,6 +139,7 @@ class Result:
 
 
 GONE = Result(plan=Plan())
+"""The result of a round whose CephCluster no longer exists."""
 
 FRESH = timedelta(seconds=10)
 ELECTION_ATTEMPTS = 5
@@ -150,6 +157,8 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
+        # A run that died may have left our lock behind. Remember it, so that `release_lock`
+        # releases it although no step runs.
         if (
             gathering
             and plan.converged
@@ -187,8 +196,9 @@ def compute_plan(
     steps.
 
     Planning does no I/O, so a plan may name what it still needs to know: the available packages
-    (`package_queries`), an answer of ok-to-stop (`asks`), or a forecast of data movement. We fetch
-    each of these, and plan again.
+    (`package_queries`), an answer of ok-to-stop (`asks`), or a forecast of the data movement that
+    its changes (`edits`) cause. We fetch each of these, and plan again. Last, `start_checks` asks
+    Kubernetes whether the next pods of daemons will start.
     """
     plan = _plan(cluster, world, facts)
     if queries := plan.package_queries:
@@ -205,6 +215,7 @@ def compute_plan(
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # the earlier steps are blocked, so restarts are next
             fresh, _ = _replan_after_ok_to_stop(cluster, world, facts, plan)
+            # The fresh facts lack the forecast, so add it again for the same edits.
             asked_edits = plan.forecast.asked if plan.forecast else ()
             facts = with_forecast(fresh, asked_edits, cluster_with_forecast)
             plan = _plan(cluster, world, facts)
@@ -371,12 +382,13 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     world.on_step(plan, step)
     condition = status.running_step_condition(step, deleting=cluster.deleting)
     _write_status(cluster, world, facts, condition, plan.devices)
+    # The step erases the cluster's identity from the hosts, so remember it for the rest of the run.
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
         world.memory.wiped = StoredIdentity(fsid=step.fsid, established=True)
     step_variables = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(step_variables)
     _record_lock_state(cluster.key, world, step_variables, outcome)
-    if outcome.holder:
+    if outcome.holder:  # another orchestrator holds the cluster lock
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
         return _end_round_locked_out(cluster, world, plan, step_variables, outcome.holder)
@@ -406,7 +418,8 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
         step_variables,
         facts,
         world.owner,
-        last=len(plan.steps) == 1 and not step.only_restarts,  # an upgrade has further parts
+        # The last step releases the lock. But after an upgrade's restarts, more steps will follow.
+        last=len(plan.steps) == 1 and not step.only_restarts,
         kept=_is_lock_still_held(world, locking.hosts_to_lock(step_variables, facts), facts),
     )
 
@@ -478,6 +491,7 @@ def _end_failed_round(
 
 
 def _finish_round(cluster: CephCluster, world: World, result: Result) -> Result:
+    # In the mode `Release`, we stop managing the cluster without deleting it.
     if (cluster.deleting or isinstance(world.memory.mode, Release)) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
@@ -486,7 +500,7 @@ def _finish_round(cluster: CephCluster, world: World, result: Result) -> Result:
 
 
 def _forget_cluster(cluster: CephCluster, world: World, result: Result) -> Result:
-    """Delete the stored identity and status after the cluster was removed from all hosts."""
+    """Delete the stored identity and status after the cluster was deleted or released."""
     world.identities.forget(cluster.key)
     world.statuses.forget(cluster.key)
     world.cache.facts.pop(cluster.key, None)
@@ -500,25 +514,30 @@ def _write_status(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
+    """Write the CephCluster's status. `devices` has the plan's decision for each disk."""
     if world.memory.mode:
-        return  # the plan of a special task does not cover the whole cluster
-    now, since = world.now(), world.cache.refused.get(cluster.key)
+        return  # the plan of a special task, such as an adoption, does not cover the whole cluster
+    now, refused_since = world.now(), world.cache.refused.get(cluster.key)
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
-        summary = status.build_status(cluster, facts, condition, previous, now)
+        new_status = status.build_status(cluster, facts, condition, previous, now)
         counts = overview.wanted_by_cluster(cluster.spec, facts, devices) if facts else {}
         if facts and world.has_all_children:
             wanted = Objects(cluster=cluster, children=world.children(cluster))
-            summary = replicated.into_status(summary, replicated.collect(wanted, facts), now)
+            new_status = replicated.into_status(new_status, replicated.collect(wanted, facts), now)
             counts |= overview.wanted_by_resources(wanted)
         if facts:
             dashboard = certificates.of_dashboard(cluster.spec)
-            summary = overview.after_gathering_facts(
-                summary, facts, counts, timestamp(now), dashboard
+            new_status = overview.after_gathering_facts(
+                new_status, facts, counts, timestamp(now), dashboard
             )
-            summary = survived.into_status(summary, facts)
+            new_status = survived.into_status(new_status, facts)  # which failures clients survive
             by_operator = world.memory.has_budget_loop
-            summary = operations.into_status(summary, cluster.spec, facts, by_operator=by_operator)
-        return refused_restarts.with_refused_since(status.with_devices(summary, devices), since)
+            new_status = operations.into_status(
+                new_status, cluster.spec, facts, by_operator=by_operator
+            )
+        return refused_restarts.with_refused_since(
+            status.with_devices(new_status, devices), refused_since
+        )
 
     world.statuses.change(cluster.key, updated)

@@ -123,13 +123,15 @@ from ..module_utils.cluster import cluster, key_rotation, restart_checks
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_MONS = "mon."
+_MON_USER = "mon."
 
 
 def begin(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Create pending keys and return them. First wait until the daemon `restarted` may stop.
+    """Create pending keys and return them. `given` has the module's parameters.
 
-    `instances` in the result identifies that daemon's process, so that `finish` can await the next.
+    If a daemon will be `restarted`, first wait until it may stop. For an OSD, ask Ceph only if
+    `osds_need_consent` is set. `instances` in the result identifies the daemon's current process,
+    so that `finish` can wait for a new one.
     """
     daemon = given["restarted"]
     if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
@@ -140,8 +142,8 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
         instances = restart_checks.instances(client, daemon) if daemon else set()
         keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
         if _must_keep_mon_key(given):
-            keys = {_MONS: key_rotation.active_key(client, _MONS)}
-        if given["commit_first"]:
+            keys = {_MON_USER: key_rotation.active_key(client, _MON_USER)}
+        if given["commit_first"]:  # for daemons that fetch their key from Ceph
             _commit(client, given)
     return {"new_keys": keys, "instances": sorted(instances)}
 
@@ -171,7 +173,7 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
     if given["restarted"]:
         restart_checks.wait_until_back(given, given["restarted"], given["instances"])
     with cluster.connect(given) as client:
-        _record(client, given)
+        _record_progress(client, given)
     return {}
 
 
@@ -183,8 +185,10 @@ def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
 
     The keyring files also keep the old key during this time, because new mons read their key from
     these files.
+
+    `only_hosts` lists the hosts that get the key, and is empty unless other hosts must go without.
     """
-    return given["users"] == [_MONS] and bool(given["only_hosts"])
+    return given["users"] == [_MON_USER] and bool(given["only_hosts"])
 
 
 def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
@@ -192,13 +196,14 @@ def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
         key_rotation.commit(client, user, live=user in given["live"])
 
 
-def _record(client: CephClient, given: Mapping[str, Any]) -> None:
+def _record_progress(client: CephClient, given: Mapping[str, Any]) -> None:
     """Store which users are done or, with `only_hosts`, which hosts have the new key so far."""
     for name in filter(None, given["users"] or [given["restarted"]]):
         if given["only_hosts"]:
             key_rotation.record_hosts(client, given["group"], name, given["only_hosts"])
         else:
             key_rotation.record_done(client, given["group"], name, given["generation"])
+    # Mark the rotation as complete for each group whose users all have their new keys.
     key_rotation.close_groups(client, given["groups"], given["generation"])
 
 

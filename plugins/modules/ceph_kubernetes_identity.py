@@ -142,6 +142,7 @@ class Writer:
             self._api.ensure({**body, "data": {**body["data"], **live_data}})
 
     def ensure(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
+        """Create or update an object. The `spec` fields in `keep` retain their current values."""
         if self._api.ensure(body, keep=keep, check=self._check):
             self._record_write(body)
 
@@ -183,8 +184,10 @@ def assign_mon_addresses(
     """Return the mons with their addresses, by name.
 
     On the pod network, create or update each mon's Service, and use its ClusterIP as the address.
+    A mon that already has its node's address keeps it, and gets no Service. A mon without any
+    address is left out. `mon_map` has the mons that are stored in the endpoints ConfigMap.
     """
-    nodes = api.nodes(cluster.hostname_label)
+    nodes = api.nodes(cluster.hostname_label)  # the address of each node, by its name
     assigned = {}
     for mon in mons:
         existing = mon_map.mons.get(mon["name"])
@@ -196,11 +199,11 @@ def assign_mon_addresses(
             continue
         port = kubernetes_mon.MSGR2 if cluster.msgr2_only else kubernetes_mon.MSGR1
         node = mon["host"] or (existing.node if existing else "")
-        where = {
+        node_fields = {
             "node": node,
             "node_address": nodes.get(node, existing.node_address if existing else ""),
         }
-        entry = Mon(name=mon["name"], address=address, port=port, **where)
+        entry = Mon(name=mon["name"], address=address, port=port, **node_fields)
         assigned[mon["name"]] = replace(entry, zone=existing.zone) if existing else entry
     return assigned
 
@@ -237,22 +240,26 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
         writer.create_or_complete(body)
     writer.create_or_complete(kubernetes_identity.override_config_map(cluster), user_edited=True)
-    stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
+    live_endpoints = api.get("ConfigMap", MON_ENDPOINTS) or {}
     current_map = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], current_map)
-    wanted = replace(current_map, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
-    endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted)
-    if wanted != current_map or not stored or _lacks_owner_or_label(stored, endpoints):
+    wanted_map = replace(current_map, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
+    endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted_map)
+    if (
+        wanted_map != current_map
+        or not live_endpoints
+        or _lacks_owner_or_label(live_endpoints, endpoints)
+    ):
         writer.ensure(endpoints)
-    writer.config(kubernetes_identity.mon_host_secret(cluster, wanted))
+    writer.config(kubernetes_identity.mon_host_secret(cluster, wanted_map))
     if not check:
-        if wanted != current_map:
-            listed = kubernetes_identity.mon_endpoints(wanted)
+        if wanted_map != current_map:
+            listed = kubernetes_identity.mon_endpoints(wanted_map)
             kubernetes_csi_objects.update_mon_addresses(api, cluster, listed)
-        hosts = kubernetes_identity.mon_host(wanted)
-        fsid, admin = parameters["fsid"].lower(), parameters["admin_key"]
+        mon_host = kubernetes_identity.mon_host(wanted_map)
+        fsid, admin_key = parameters["fsid"].lower(), parameters["admin_key"]
         user = kubernetes_identity.ADMIN
-        kubernetes_client_conf.write(fsid, hosts, user, admin, cluster.namespace)
+        kubernetes_client_conf.write(fsid, mon_host, user, admin_key, cluster.namespace)
     addresses = {name: {"address": mon.address, "addrs": mon.addrs} for name, mon in mons.items()}
     return {"changed": bool(writer.written), "mons": addresses, "written": writer.written}
 

@@ -18,7 +18,9 @@ from orchestrator.stores.kubernetes.clusters import is_being_deleted
 NAME = "client"
 _SELECTOR = f"app={NAME}"
 _HOME = "/tmp"  # noqa: S108 - a volume of this pod alone
-_USER = 2016
+_CEPH_UID = 2016
+# The Job uses the entries `cmd-reporter` of manifest sections such as `resources`. It also gets the
+# tolerations of the placements in `beside`.
 _PURPOSE = jobs.Purpose(
     template=f"{NAME}-{{}}", labels={"app": NAME}, key="cmd-reporter", beside=("all", "mon")
 )
@@ -36,8 +38,8 @@ class ClientPod:
         if running := _running_pod_name(self._api.pods(_SELECTOR)):
             return running
         watch = self._start(cluster, image)
-        until, had_pod = time.monotonic() + START_SECONDS, False
-        while time.monotonic() < until and not self._canceled():
+        deadline, had_pod = time.monotonic() + START_SECONDS, False
+        while time.monotonic() < deadline and not self._canceled():
             time.sleep(PAUSE_SECONDS)
             pods = job_pods.by_owner(self._api.pods(_SELECTOR))[watch.uid]
             if running := _running_pod_name(pods):
@@ -56,6 +58,7 @@ class ClientPod:
         )
 
     def _start(self, cluster: Raw, image: str) -> job_pods.JobWatch:
+        """Replace the Job. Do not wait for the deletion of the old one (a timeout of 0)."""
         _delete_job(self._api)
         return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), 0))
 
@@ -66,7 +69,9 @@ def _running_pod_name(pods: Iterable[Raw]) -> str:
 
 def job(cluster: Raw, image: str) -> Object:
     """Build the pod's Job. It is like a disk scan Job, but runs on any node without host access."""
-    body = jobs.job(cluster, "any", _PURPOSE)
+    body = jobs.job(
+        cluster, "any", _PURPOSE
+    )  # "any" is a dummy node; its selector is deleted below
     body["metadata"]["name"] = NAME
     pod = body["spec"]["template"]["spec"]
     del pod["nodeSelector"], pod["containers"][0]["envFrom"]
@@ -83,7 +88,7 @@ def job(cluster: Raw, image: str) -> Object:
             {"name": "CEPH_CONF", "value": f"{_HOME}/ceph/ceph.conf"},
         ],
         "securityContext": {
-            "runAsUser": _USER,
+            "runAsUser": _CEPH_UID,
             "allowPrivilegeEscalation": False,
             "capabilities": {"drop": ["ALL"]},
         },

@@ -69,6 +69,7 @@ class BudgetLoop:
             nodes = frozenset(
                 change.host for change in step.changes if change.stops and change.host
             )
+            # If one of these nodes is cordoned during the step, this token cancels the pass.
             self.managed.restarting = self.managed.cancellation.token, nodes
             if any(name.startswith("osd.") for name in step.stops):
                 self.follow()  # the budgets may still allow evictions on the last drained node
@@ -108,7 +109,7 @@ class BudgetLoop:
                 if not self._next_check:
                     self._next_check = self.clock() + RESYNC_SECONDS
                 return
-            pulse = self.managed.child_runner.inner.pulse()
+            pulse = self.managed.child_runner.inner.pulse()  # asks the mons for the summary
             if pulse is None:
                 return
             summary = _summarize_pulse(pulse, self._spec)
@@ -121,7 +122,9 @@ class BudgetLoop:
     def _read_spec(self) -> CephClusterSpec | None:
         """Return the settings for budgets, or None if this cluster needs no budgets.
 
-        An error in another field of the spec must not matter.
+        An error in another field of the spec must not matter. A cluster is `skipped` if it has
+        Rook's do-not-reconcile label. If the user has switched the budgets off, the settings are
+        still returned as long as the budgets' ConfigMap (`PDB_STATE`) exists.
         """
         key, connection = self.managed.key, self.managed.source.connection
         raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
@@ -141,8 +144,8 @@ class BudgetLoop:
 
     def _write(self, spec: CephClusterSpec) -> float:
         """Gather facts and write the budgets. Return the seconds until the next check."""
-        child_runner = self.managed.child_runner
-        facts = child_runner.facts(FactsQuery(only_claims=()))
+        child_runner = self.managed.child_runner  # it gathers facts and runs playbooks
+        facts = child_runner.facts(FactsQuery(only_claims=()))  # skip all ObjectBucketClaims
         plan = budgets.plan(spec, facts)
         for step in plan.steps:
             log.info("the budgets change", why=step.changes[0].reason)
@@ -152,18 +155,23 @@ class BudgetLoop:
                 text = f"the disruption budgets are outdated: {why}"
                 self.tell(self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets")
                 raise StoreError(text)
+        # `plan.again` is the delay that the planner asks for. `facts.cluster` is None if the mons
+        # did not answer.
         return plan.again or (RESYNC_SECONDS if facts.cluster else drains.UNKNOWN_SECONDS)
 
 
 def _budget_settings(raw: Raw) -> CephClusterSpec:
+    """Parse only `disruptionManagement` and the OSDs' health check interval of a CephCluster."""
     interval = value_at(raw, "spec", "healthCheck", "daemonHealth", "osd", "interval")
     checks = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}} if interval else {}
-    given = mapping_at(raw, "spec", "disruptionManagement")
+    disruption_settings = mapping_at(raw, "spec", "disruptionManagement")
     try:
-        return CephClusterSpec.model_validate({"disruptionManagement": given, **checks})
+        return CephClusterSpec.model_validate(
+            {"disruptionManagement": disruption_settings, **checks}
+        )
     except ValueError:  # the pass reports the error; until it is fixed, use the defaults
-        wanted = {"managePodBudgets": bool(given.get("managePodBudgets"))}
-        return CephClusterSpec.model_validate({"disruptionManagement": wanted})
+        fallback_settings = {"managePodBudgets": bool(disruption_settings.get("managePodBudgets"))}
+        return CephClusterSpec.model_validate({"disruptionManagement": fallback_settings})
 
 
 def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
@@ -172,5 +180,5 @@ def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
     It leaves out what changes all the time, such as the number of PGs that are being scrubbed.
     """
     pgmap, pattern = pulse["pgmap"], spec.disruption_management.pg_healthy_regex
-    data = ok_to_stop.have_all_copies(pgmap), ok_to_stop.are_pgs_healthy(pgmap, pattern)
-    return pulse["osds"], pulse["hosts"], data
+    pg_health = ok_to_stop.have_all_copies(pgmap), ok_to_stop.are_pgs_healthy(pgmap, pattern)
+    return pulse["osds"], pulse["hosts"], pg_health

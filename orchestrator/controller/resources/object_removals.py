@@ -29,7 +29,10 @@ class Removals:
     `unlisted` is the error if the tenants' resources, such as OBCs, could not be listed in this
     pass. To "release" a resource means to remove its finalizer; until then it is `held`.
     `writer.isolate` calls a function for one resource. If that raises, it writes the error to the
-    resource's status and returns None.
+    resource's status and returns None. `writer.tell` writes an Event.
+
+    A resource has the Kubernetes object in `raw`, and the parsed object in `child`. It `is_unknown`
+    if it could not be parsed at all.
     """
 
     writer: ObjectWriter
@@ -37,6 +40,7 @@ class Removals:
 
     @property
     def indirect(self) -> IndirectDeletions:
+        """The handler for resources that were deleted indirectly, as with their namespace."""
         return IndirectDeletions(
             objects=self.writer.objects,
             try_write=self.writer.try_write,
@@ -57,8 +61,8 @@ class Removals:
         ]
         unique = []
         for resource in deleted:
-            release_if_shared = partial(self._release_if_shared, resource, remaining)
-            if self.writer.isolate(resource, release_if_shared) is False:  # None is an error
+            release_if_duplicate = partial(self._release_if_duplicate, resource, remaining)
+            if self.writer.isolate(resource, release_if_duplicate) is False:  # None is an error
                 unique.append(resource)
         return unique
 
@@ -79,7 +83,7 @@ class Removals:
 
         The checks run in a separate playbook, so that a failure can be attributed to this resource.
         """
-        remove = resource.kind.remove
+        remove = resource.kind.remove  # this function only plans the removal
         plan = remove(resource.child, facts) if remove else ObjectPlan()
         if plan.checks and cluster_plan.admin_host:
             step = ObjectStep(
@@ -112,6 +116,7 @@ class Removals:
         """
 
         def release(resource: ChildResource) -> None:
+            # The state is None if the removal is complete.
             if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
                 self.writer.release(resource)
 
@@ -132,7 +137,7 @@ class Removals:
             self.writer.release(resource)
         return state is None
 
-    def _release_if_shared(
+    def _release_if_duplicate(
         self, resource: ChildResource, remaining: Sequence[ChildResource]
     ) -> bool:
         """Remove the finalizer of a deleted resource if the resource has a duplicate.
@@ -141,12 +146,12 @@ class Removals:
         The pool must stay in Ceph for the other CephBlockPool. Returns whether there is a
         duplicate.
         """
-        shared = not resource.is_unknown and any(
+        has_duplicate = not resource.is_unknown and any(
             other.kind is resource.kind and _may_be_the_same(resource, other) for other in remaining
         )
-        if shared:
+        if has_duplicate:
             self.writer.release(resource)
-        return shared
+        return has_duplicate
 
     def _is_removable(self, resource: ChildResource, all_children: Sequence[ChildResource]) -> bool:
         """Return whether a deleted resource may be removed. If not, its status says why."""
@@ -155,6 +160,8 @@ class Removals:
                 resource, State(phase=Phase.DELETING, message=resource.problems)
             )
             return False
+        # `needed_by` has the kinds that may depend on this resource. If tenants own such a kind,
+        # and their resources could not be listed, we cannot rule out dependents.
         if self.unlisted and any(kind.name in resource.kind.needed_by for kind in OF_TENANTS):
             text = f"it waits until the objects that may depend on it are known: {self.unlisted}"
             self.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
@@ -173,7 +180,7 @@ def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
 
     If one of them cannot be parsed, their raw names are compared.
     """
-    name = deleted.kind.called(deleted.child)
+    name = deleted.kind.called(deleted.child)  # its name in Ceph
     if not other.is_unknown:
         with suppress(Exception):
             return other.kind.called(other.child) == name

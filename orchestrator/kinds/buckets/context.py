@@ -5,7 +5,8 @@ ObjectBucket. We trust these two objects because only an admin can edit them. A 
 claim, the Secret and the ConfigMap.
 
 `Raw` is a Kubernetes object as a dict. `Surroundings` has the operator's settings, and looks up
-other objects: in Kubernetes, or else in the manifest file.
+other objects: in Kubernetes, or else in the manifest file. `platform.stores_objects` is true in
+Kubernetes. `settings.serves_claims` is false if the operator is configured to ignore new claims.
 """
 
 import hashlib
@@ -146,7 +147,8 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
     """Return whether the ObjectBucket belongs to the claim.
 
     A claim that was restored from a backup, or applied again, has a new uid. We recognize it by
-    the bucket that it asks for.
+    the bucket that it asks for. If it names no bucket, it must have the same StorageClass, and
+    the bucket must either have existed before (`granted`) or fit its `generateBucketName`.
     """
     reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
     matching_fields = {
@@ -229,7 +231,7 @@ def _variables(data: Mapping[str, str]) -> dict[str, str]:
 
 
 def _has_keys(secret: Raw | None) -> bool:
-    """Return whether the Secret has both S3 keys, and they match its digest if it has one."""
+    """Return whether the Secret has both S3 keys, and they match its digest annotation, if any."""
     values = [_data(secret).get(name, "") for name in KEYS]
     stored_digest = text_at(secret, "metadata", "annotations", DIGEST_ANNOTATION)
     return all(values) and stored_digest in {

@@ -1,6 +1,7 @@
 """Detects port conflicts between a daemon and the other programs on its host.
 
 `host.held_ports` has the ports that are in use (`listens`) or reserved for a daemon.
+`daemon.described` has the settings of a daemon's last successful start.
 """
 
 import re
@@ -73,15 +74,17 @@ def _overlap(first: HeldPort, second: HeldPort) -> bool:
 
 
 def in_use(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
+    """Report that `subject` cannot get the port that the manifest's `field` asks for."""
     program = f" ({rival.program})" if rival.program and not rival.daemon else ""
     text = f"{subject}: {rival.daemon or 'another program'} uses port {rival.port}{program}; "
     text += f"choose another port in {field}, or free this one"
-    if program and rival.program == DaemonType.NFS.about.program:
+    if program and rival.program == DaemonType.NFS.about.program:  # an NFS server that is not ours
         text += f". {supervisor.STOP_PACKAGED_NFS}"
     return Reason(code="PortInUse", host=host.name, message=text)
 
 
 def contested(host: Host, name: str, rival: HeldPort) -> Reason:
+    """Report that the daemon `name` and another daemon are configured with the same port."""
     text = f"{name} and {rival.daemon} both have port {rival.port}, and after a reboot either may "
     text += "get it; give one of them another port, or delete its resource"
     return Reason(code="PortInUse", host=host.name, message=text)
@@ -90,7 +93,10 @@ def contested(host: Host, name: str, rival: HeldPort) -> Reason:
 def with_reserved_ports(
     view: View, daemons: Iterable[tuple[HostName, str]], wanted: Sequence[HeldPort]
 ) -> View:
-    """Return a view in which the ports are reserved for these daemons, to plan the next set."""
+    """Return a view in which the `wanted` ports are reserved for these daemons.
+
+    The daemons of the next resource are planned with this view, so they cannot get the same ports.
+    """
     changed = {}
     for host_name, name in daemons:
         host = view.hosts[host_name]

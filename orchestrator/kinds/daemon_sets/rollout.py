@@ -24,7 +24,7 @@ class Member:
     - `outage`: the message for the user if it is not serving
     - `work`: the change that it needs. `restarts` is True if that may stop its process.
     - `blocker`: why the safety gate does not let it stop now
-    - `postponed`: the reasons that report a change which its directive forbids now
+    - `postponed`: messages about changes that it needs, but that are not allowed at the moment
     - `rest`: set if the daemon is suspended, as on a host in maintenance
     """
 
@@ -49,26 +49,37 @@ def plan(
     removals: Sequence[DaemonChange],
     unseen: Sequence[str] = (),
 ) -> SetPlan:
-    """Put the changes in order. `unseen` has the ids of daemons on unreachable hosts."""
-    queue = sorted(
+    """Choose the changes for the next step, and list the others in `later`.
+
+    The step has all changes that interrupt no client. If there are none, it has one restart. If no
+    restart is needed either, it has the removals. Daemons that do not serve restart first, and the
+    ids in `wanted.last` restart last. `unseen` has the ids of daemons on unreachable hosts.
+    """
+    restart_queue = sorted(
         (member for member in members if member.work and member.restarts and not member.down),
         key=lambda member: (member.serves, member.daemon.id in wanted.last),
     )
-    restarts = [member.work for member in queue if member.work]
-    harmless = (
+    restarts = [member.work for member in restart_queue if member.work]
+    harmless_changes = (
         *creations,
-        *(member.work for member in members if member.work and member not in queue),
+        *(member.work for member in members if member.work and member not in restart_queue),
     )
-    awaited = _awaited(members, queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen])
+    awaited = _awaited(
+        members, restart_queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen]
+    )
     # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
     # including the work of all other resources.
     delays = [
-        gate.delay([member.daemon.name], member.blocker) for member in queue[:1] if member.blocker
+        gate.delay([member.daemon.name], member.blocker)
+        for member in restart_queue[:1]
+        if member.blocker
     ]
-    work = harmless or tuple(() if awaited or delays else restarts[:1])
-    surplus = () if work or awaited or delays else tuple(removals)
+    work = harmless_changes or tuple(() if awaited or delays else restarts[:1])
+    removals_now = () if work or awaited or delays else tuple(removals)
     later = tuple(
-        pending.change for pending in (*restarts, *removals) if pending not in (*work, *surplus)
+        pending.change
+        for pending in (*restarts, *removals)
+        if pending not in (*work, *removals_now)
     )
     blocked = [member.outage for member in members if member.outage and not member.rest]
     blocked += [reason for member in members for reason in member.postponed]
@@ -79,8 +90,8 @@ def plan(
         blocked.append(Reason(code="RestartWaits", message=text, transient=transient))
     return SetPlan(
         work=work,
-        surplus=surplus,
-        restarts=bool(work) and not harmless,
+        surplus=removals_now,
+        restarts=bool(work) and not harmless_changes,
         later=later,
         blocked=tuple(dict.fromkeys((*blocked, *delays))),
     )
@@ -102,7 +113,7 @@ def _awaited(
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
     """Return the reason that reports a daemon that runs but does not serve."""
-    if host.platform.places_daemons:
+    if host.platform.places_daemons:  # in Kubernetes
         pods = supervisor.pods_command(namespace, f"app=rook-ceph-{daemon.type}")
         text = f"{daemon.name} does not serve: {why}: {pods}"
         return Reason(code="NotServing", subject=daemon.subject, message=text, transient=True)
@@ -113,7 +124,7 @@ def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
         subject=daemon.subject,
         host=host.name,
         message=text,
-        transient=not daemon.stuck,
+        transient=not daemon.stuck,  # a stuck daemon recovers only by a restart
     )
 
 
@@ -122,7 +133,8 @@ def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
 
     An example is a gateway of an object store that was dropped from the manifest.
 
-    In Kubernetes there are no such outages, because daemons are deleted with their resource.
+    In Kubernetes (`stores_objects`) there are no such outages, because daemons are deleted with
+    their resource. Only daemons that we have set up count: they have a config hash in `record`.
     """
     for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
         for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):

@@ -20,23 +20,29 @@ from orchestrator.model.subjects import Noun, Subject
 
 def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     name, reason = child.key.name, f"it goes with {child.key}"
+    # Nothing is planned if the mons did not answer, or left out pools, filesystems or users.
     if facts.cluster is None or planning.is_unknown(facts):
         return ObjectPlan(blocked=(planning.UNKNOWN,))
+    # `unseen` has the ids of servers that have a Ceph user, but were not found on any host.
     if unseen := servers.unseen(name, facts):
         text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
         return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
-    present = servers.existing(name, facts)
+    existing_servers = servers.existing(name, facts)
     server_removals = [
-        servers.removal(server_id, host, reason) for server_id, (host, _) in present.items()
+        servers.removal(server_id, host, reason)
+        for server_id, (host, _) in existing_servers.items()
     ]
-    if facts.platform.places_daemons:
+    if facts.platform.places_daemons:  # in Kubernetes, one Ansible host removes all servers
         server_removals = [
             replace(removal, host=pod_daemons.ansible_host(facts)) for removal in server_removals
         ]
+    # These servers were set up by us and no longer exist, but their Ceph users do.
     leftover_user_ids = [
-        server_id for server_id in servers.recorded(name, facts) if server_id not in present
+        server_id
+        for server_id in servers.recorded(name, facts)
+        if server_id not in existing_servers
     ]
-    export_removals = list(exports.to_remove(name, (), facts))
+    export_removals = list(exports.to_remove(name, (), facts))  # `()`: no export is wanted
     changes = [
         *(export.change for export in export_removals),
         *(removal.change for removal in server_removals),
@@ -48,7 +54,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         changes.append(Change(action=Action.REMOVE, subject=subject, reason=remark))
     variables = {
         "nfs_exports": [dict(export.entry) for export in export_removals],
-        "nfs_former_servers": [*present, *leftover_user_ids],
+        "nfs_former_servers": [*existing_servers, *leftover_user_ids],
         "nfs_former_clusters": [name],
         "nfs_evict_dead_sessions": [name],
     }

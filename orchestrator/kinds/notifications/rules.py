@@ -1,6 +1,9 @@
 """Finds topics and notifications that Ceph would refuse, or that would never send an event.
 
 The messages never show the URI of an endpoint, because the URI may contain a password.
+
+A `Finding` has the field's path, a message, a remedy and optionally the wrong value. A `Rule` has a
+check and the fields that it reads. The check is skipped if one of these fields is invalid.
 """
 
 import re
@@ -18,6 +21,8 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 _SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
 _METADATA = re.compile(r"x-amz-[^A-Z]+")
 _LITERAL = re.compile(r"\\.|\[(?:\\.|[^\\\]])*\]?|\{\d+(?:,\d*)?\}", re.DOTALL)
+"""In a regular expression: an escaped character, a character class, or a count such as `{1,3}`."""
+# A Unicode escape, which a bytes pattern does not accept. The group is set if it fits in one byte.
 _CODE_POINT = re.compile(r"\\u(?:00([0-9a-fA-F]{2})|[0-9a-fA-F]{4})")
 _PYTHON_ONLY = re.compile(r"\(\?[^:=!]|\{")
 """Syntax that Python accepts and ECMAScript refuses, once `_LITERAL` matches are taken out."""
@@ -32,6 +37,7 @@ def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
             forms = " or ".join(f"{scheme}://HOST:PORT" for scheme in _SCHEMES[name])
             yield Finding(path, f"is not a URI for {name}", f"write {forms}")
             continue
+        # Kafka's "user" and "password" may come from Secrets instead of the URI.
         secret_references = logins.references(spec)
         has_user = bool(parts.username) or "user" in secret_references
         has_password = bool(parts.password) or "password" in secret_references
@@ -58,10 +64,10 @@ def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
 
 
 def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
-    for part, source in logins.references(spec).items():
-        if not given_secrets.is_secret_name(source.name):
-            path = ("endpoint", "kafka", f"{part}SecretRef", "name")
-            yield Finding(path, "must be the name of a Secret", "write that name", source.name)
+    for user_or_password, reference in logins.references(spec).items():
+        if not given_secrets.is_secret_name(reference.name):
+            path = ("endpoint", "kafka", f"{user_or_password}SecretRef", "name")
+            yield Finding(path, "must be the name of a Secret", "write that name", reference.name)
 
 
 def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:

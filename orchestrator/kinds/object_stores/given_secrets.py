@@ -19,7 +19,9 @@ from orchestrator.shared.kube_names import NAME_LIMIT
 class SecretDigests:
     """The digests of a value in a Kubernetes Secret.
 
-    `digest` goes into our config hash. `in_ceph` is the digest that the facts show for this value.
+    - `secret`, `uid`, `version`: the Secret's name, uid and resourceVersion
+    - `digest`: a hash of the uid and the value. It goes into our config hash.
+    - `in_ceph`: the digest that the facts show if Ceph has this value
     """
 
     secret: str
@@ -37,24 +39,26 @@ def is_secret_name(name: str) -> bool:
     return fits and all(letter.isalnum() or letter in "._-" for letter in name)
 
 
-def secret_in_same_namespace(resource: Raw, name: str, around: Surroundings) -> Raw | None:
+def secret_in_same_namespace(resource: Raw, name: str, surroundings: Surroundings) -> Raw | None:
+    """Return the Secret `name` in the resource's namespace. Always None outside Kubernetes."""
     namespace = text_at(resource, "metadata", "namespace")
-    readable = around.platform.has_secrets and is_secret_name(name)
-    return around.get("Secret", namespace, name) if readable else None
+    readable = surroundings.platform.has_secrets and is_secret_name(name)
+    return surroundings.get("Secret", namespace, name) if readable else None
 
 
-def read(resource: Raw, reference: Raw, around: Surroundings) -> SecretDigests | None:
+def read(resource: Raw, reference: Raw, surroundings: Surroundings) -> SecretDigests | None:
     """Read the value that `reference` names with its `name` and `key`.
 
     Return None if it is missing, and on hosts, where the values are in the inventory.
     """
     name = text_at(reference, "name")
-    secret = secret_in_same_namespace(resource, name, around)
+    secret = secret_in_same_namespace(resource, name, surroundings)
     if not (value := text_at(secret, "data", text_at(reference, "key"))):
         return None
     uid, version = (text_at(secret, "metadata", field) for field in ("uid", "resourceVersion"))
     digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
     in_ceph = contents.digest_of_data(value)
+    # The user may have applied the Secret without decrypting it first.
     problem = ciphertext.problem(base64.b64decode(value).decode(errors="replace"))
     encrypted = f"its key {text_at(reference, 'key')} {problem}" if problem else ""
     return SecretDigests(
@@ -69,7 +73,7 @@ def unusable_reason(
 
     `user` names the resource that needs the value, for the message.
     """
-    if not facts.platform.has_secrets:
+    if not facts.platform.has_secrets:  # on hosts, the values come from the inventory
         return unreadable_secrets.refusal(name, user, facts)
     if secret_value and secret_value.encrypted:
         unreadable = UnreadableSecret(problem=secret_value.encrypted, encrypted=True)

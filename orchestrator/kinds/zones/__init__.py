@@ -1,4 +1,15 @@
-"""The entries for CephObjectRealm, CephObjectZoneGroup and CephObjectZone in the table of kinds."""
+"""The entries for CephObjectRealm, CephObjectZoneGroup and CephObjectZone in the table of kinds.
+
+The less obvious fields of a `Kind`:
+
+- `refusals`, `warnings`: the validation rules that give errors, and those that give warnings
+- `fits`: checks that a spec is compatible with its CephCluster
+- `opened`: the paths in the spec where the API server keeps unknown fields
+- `effects`: the fields that have an effect. Setting any other field causes a warning.
+- `access`: returns the connection details for `orchestrator credentials`
+- `made`: lists the objects that we created; on hosts, only these can be deleted
+- `needed_by`: the kinds that depend on this kind, each with the field that refers to it
+"""
 
 from orchestrator.kinds import field_effects, sites
 from orchestrator.kinds.object_stores import rules as store_rules

@@ -26,7 +26,7 @@ OUTSIDER = "it is unreachable, and no group of the cluster's daemons names it"
 
 
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> View:
-    """Return a view with only the hosts that belong to the cluster.
+    """Return a view (the facts for the planners) with only the hosts that belong to the cluster.
 
     If that would leave no hosts, keep all of them. A machine with two names in the inventory
     appears only once in the result.
@@ -59,8 +59,13 @@ class _Inventory:
     facts: Facts
 
     def includes(self, host: Host) -> bool:
-        """Return whether a host belongs to the cluster."""
-        if not host.platform.has_inventory or self._is_member(host):
+        """Return whether a host belongs to the cluster.
+
+        In Kubernetes there is no inventory, and every node belongs to it. An unreachable host in no
+        daemon group is left out if the inventory has groups for mons and OSDs, unless a daemon is
+        missing that may be on this host.
+        """
+        if not host.platform.has_inventory or self._is_in_daemon_group(host):
             return True
         if host.reachable:
             return not is_localhost(host.name) or self._has_cluster_data(host)
@@ -72,7 +77,8 @@ class _Inventory:
         """Return whether to search this host for leftovers when the cluster is deleted.
 
         This is true for every host, with one exception: an admin's workstation (`localhost`)
-        that is outside the cluster.
+        that is outside the cluster. `host.name` is the name in the inventory, and `host.hostname`
+        is what the machine calls itself. If that is `localhost` too, the host is searched.
         """
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
@@ -120,7 +126,7 @@ class _Inventory:
             for kind in DaemonType
         }
 
-    def _is_member(self, host: Host) -> bool:
+    def _is_in_daemon_group(self, host: Host) -> bool:
         """Return whether the host is in an inventory group for daemons, such as `mons`."""
         return any(groups & set(host.groups) for groups in self._groups_by_daemon_type.values())
 
@@ -134,7 +140,7 @@ class _Inventory:
         """Whether `localhost` is the only host that may have daemons."""
         others = [host for host in self.facts.hosts.values() if not is_localhost(host.name)]
         return not others or (
-            self._has_mon_and_osd_groups and not any(map(self._is_member, others))
+            self._has_mon_and_osd_groups and not any(map(self._is_in_daemon_group, others))
         )
 
     def _has_cluster_data(self, host: Host) -> bool:

@@ -14,6 +14,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.upgrades import parts
 
+# `about.kept` is true for mons, mgrs and OSDs, which the CephCluster itself describes.
 OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
 """The types of daemons that belong to a CephFilesystem or another child resource."""
 
@@ -54,6 +55,7 @@ class Member:
 
     @property
     def record_name(self) -> str:
+        """The name under which the mons store its rotation state, such as `osd/osd.3`."""
         return f"{self.group}/{self.name}"
 
 
@@ -73,10 +75,12 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
     cluster_hosts = [
         host for host in facts.hosts.values() if host.reachable and host.conf.fsid == cluster.fsid
     ]
-    mons = tuple(host.name for host in cluster_hosts if host.daemons_of(DaemonType.MON))
-    admins = tuple(host.name for host in cluster_hosts if host.admin_keyring or host.name in mons)
-    yield Member(group="admin", name="client.admin", hosts=admins, shared=True)
-    yield Member(group="mon", name="mon.", hosts=mons, shared=True)
+    mon_hosts = tuple(host.name for host in cluster_hosts if host.daemons_of(DaemonType.MON))
+    admin_key_hosts = tuple(
+        host.name for host in cluster_hosts if host.admin_keyring or host.name in mon_hosts
+    )
+    yield Member(group="admin", name="client.admin", hosts=admin_key_hosts, shared=True)
+    yield Member(group="mon", name="mon.", hosts=mon_hosts, shared=True)
     for name, user in SERVICE_USERS.items():
         services = {
             host.name: service
@@ -84,6 +88,7 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             for service in host.services
             if service.name == name
         }
+        # `record` is the config hash of a service or daemon. It is empty unless we have set it up.
         if any(service.record for service in services.values()):
             hosts = tuple(host for host, service in services.items() if service.keyring)
             # The crash collector reads its keyring again for each report.
@@ -98,27 +103,29 @@ def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
         if not host.reachable:
             continue
         for daemon in host.daemons:
+            # An OSD whose uuid differs from that in the OSD map is not the OSD with this id.
             if not parts.is_managed(host, daemon) or daemon.osd_uuid != uuids.get(daemon.name, ""):
                 continue
-            blocker = ""
+            obstacle = ""
             if daemon.name in down:
-                blocker = "it is down"
+                obstacle = "it is down"
             elif daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon):
-                blocker = "its PVC was deleted"
-            yield _daemon(host, daemon, view.directive(host, daemon).rest, blocker)
+                obstacle = "its PVC was deleted"
+            # `rest` says why the daemon is suspended, for example for host maintenance, or is None.
+            yield _daemon(host, daemon, view.directive(host, daemon).rest, obstacle)
 
 
-def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: str) -> Member:
+def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
     is_osd_in_pod = daemon.type is DaemonType.OSD and supervisor.restarts_osd_for_key(host)
     if suspension:
-        blocker = suspension
+        obstacle = suspension
     elif not daemon.record:
-        blocker = "it is not taken over yet"
+        obstacle = "it is not taken over yet"
     elif not daemon.running or supervisor.awaits_process(host, daemon):
-        blocker = "it does not run"
+        obstacle = "it does not run"
     elif daemon.not_serving:
-        blocker = f"it does not serve: {daemon.not_serving}"
+        obstacle = f"it does not serve: {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
         name=daemon.type.about.entity(daemon.id),
@@ -128,7 +135,7 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, blocker: 
         restarts=not live or is_osd_in_pod,
         listed=daemon.type is not DaemonType.NFS,
         daemon=daemon.name,
-        obstacle=blocker,
+        obstacle=obstacle,
     )
 
 
@@ -136,15 +143,15 @@ def _members_without_host(cluster: Cluster, located: list[Member]) -> Iterator[M
     """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `located`.
 
     Such a daemon is on no reachable host, so its keyring cannot be updated. Its `Member`
-    gets a blocker, which prevents the key rotation.
+    gets an `obstacle`, which prevents the key rotation.
     """
     names = {member.name for member in located}
-    listed = (
+    daemons_in_ceph = (
         *(("mon", mon.name) for mon in cluster.mons),
         *(("mgr", name) for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
         *(("osd", str(osd.id)) for osd in cluster.osds),
     )
-    blocker = "it is not set up on any reachable host"
-    for group, daemon_id in listed:
+    obstacle = "it is not set up on any reachable host"
+    for group, daemon_id in daemons_in_ceph:
         if (name := f"{group}.{daemon_id}") not in names:
-            yield Member(group=group, name=name, has_key=group != "mon", obstacle=blocker)
+            yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)

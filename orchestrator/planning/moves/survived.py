@@ -28,37 +28,49 @@ def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
 def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     """Return the widest failure domain whose loss clients survive.
 
-    `warning` names the losses that the pools' CRUSH rules promise to survive, but that stop
-    clients.
+    A level is a CRUSH bucket type, such as `osd`, `host` or `rack`. The result has:
+
+    - `level`: the widest level that clients survive, together with all narrower ones; "" if none
+    - `warning`: the losses that the pools' CRUSH rules promise to survive, but that stop clients
+    - `noQuorum`: the levels at which one loss can end the mons' quorum
+    - `unknown`: only if we cannot tell whether clients survive the next wider level; it says why
     """
     evaluator = LossEvaluator(facts, cluster)
+    # `rules.alike` groups the pools that have the same CRUSH rule and sizes. `domain` is a group's
+    # failure domain. `by_rules` estimates from the CRUSH rules what the loss of some buckets does.
     rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
     without_loss = evaluator.by_rules([])
-    levels = {}  # for each level, narrowest first, the result of losing each of its buckets
+    # For each level, narrowest first, the result of losing each of its buckets.
+    results_by_level = {}
     for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains))):
         results = [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
-        levels[level] = results or [without_loss]
-    survived, unknown = "", ""
-    for level, results in levels.items():
+        results_by_level[level] = results or [without_loss]
+    widest_survived, unknown = "", ""
+    for level, results in results_by_level.items():
         if not all(result.survives for result in results):
             is_known_to_fail = any(result.stops or result.damage.may_stop for result in results)
             if not is_known_to_fail:
                 unknown = next(text for result in results for text in result.unknown)
             break
-        survived = level
+        widest_survived = level
     return {
-        "level": survived,
+        "level": widest_survived,
         "warning": "; ".join(
-            warning for level in levels for warning in _warnings(evaluator, level, levels[level])
+            warning
+            for level in results_by_level
+            for warning in _warnings(evaluator, level, results_by_level[level])
         ),
         "noQuorum": [
-            level for level in levels if not all(result.has_quorum for result in levels[level])
+            level
+            for level in results_by_level
+            if not all(result.has_quorum for result in results_by_level[level])
         ],
         **({"unknown": unknown} if unknown else {}),
     }
 
 
 def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult]) -> Iterator[str]:
+    """Yield what one loss can stop, if this level is the failure domain of a redundant pool."""
     pools = (
         pool for group in evaluator.rules.alike if group.domain == level for pool in group.pools
     )

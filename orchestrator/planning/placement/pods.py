@@ -89,8 +89,10 @@ def existing_pods(
     """Yield all daemons on the hosts, described as pods.
 
     Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
+    A daemon counts if it has data, runs, or was set up by us (`record` is then its config hash).
     """
-    # The id of an adopted MDS does not show its filesystem; `adopted_by` does.
+    # The id of an adopted MDS does not show its filesystem. `adopted_by` maps the daemon's name to
+    # the name of that filesystem.
     adopted_by = facts.adopted_by if isinstance(facts, View) else {}
     for host in facts.hosts.values():
         for daemon in host.daemons:
@@ -142,9 +144,11 @@ def extend_selector(
     ]
     if not added:
         return selector
-    more = LabelSelector.model_validate({"matchExpressions": tuple(added)})
+    added_selector = LabelSelector.model_validate({"matchExpressions": tuple(added)})
     return selector.model_copy(
-        update={"match_expressions": (*selector.match_expressions, *more.match_expressions)}
+        update={
+            "match_expressions": (*selector.match_expressions, *added_selector.match_expressions)
+        }
     )
 
 

@@ -28,9 +28,11 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
     if cluster is None:
         return
     target = releases.parse_version(upgrade.target) if upgrade else None
+    # `ciphers` is empty while the running release has only the old key type. `KEY_TYPES` contains
+    # the releases that have the new one.
     upcoming = not cluster.ciphers and target in known_versions.KEY_TYPES
     errors = {KEYS, TICKETS} if upcoming else health_checks.error_codes(cluster)
-    steps = {}
+    steps = {}  # for each health error, what the user must do
     # Ceph updates its health check a few seconds after the last rotation, so check the keys too.
     if KEYS in errors and (upcoming or not cluster.auth or _old_keys(cluster)):
         steps[KEYS] = _rotation_step(spec, view, _old_keys(cluster))
@@ -51,20 +53,22 @@ def _old_keys(cluster: Cluster) -> list[str]:
     return [user.entity for user in daemons if user.key_type != SECURE]
 
 
-def _rotation_step(spec: CephClusterSpec, facts: Facts, old_keys: list[str]) -> str:
-    ours = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
+def _rotation_step(spec: CephClusterSpec, facts: Facts, old_key_users: list[str]) -> str:
+    """Return what the user must do so that the keys of the old type are replaced."""
+    daemons_on_hosts = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
     all_seen = all(host.reachable for host in facts.hosts.values())
-    if old_keys and all_seen and not {"mon.", *ours} & set(old_keys):
+    if old_key_users and all_seen and not {"mon.", *daemons_on_hosts} & set(old_key_users):
         return (
-            f"replace the keys of {wording.join_limited(old_keys)} yourself, as no host has "
+            f"replace the keys of {wording.join_limited(old_key_users)} yourself, as no host has "
             "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"
         )
     policy = spec.security.cephx.daemon
-    reached = key_generations.group_status(facts, "osd").generation  # OSDs are rotated last
+    # OSDs are rotated last, so all daemons have reached their generation.
+    current_generation = key_generations.group_status(facts, "osd").generation
     missing = {
         f"keyType: {SECURE}": policy.key_type != SECURE,
         "keyRotationPolicy: KeyGeneration": policy.key_rotation_policy != "KeyGeneration",
-        f"keyGeneration: {reached + 1}": policy.key_generation <= reached,
+        f"keyGeneration: {current_generation + 1}": policy.key_generation <= current_generation,
     }
     if fields := ", ".join(field for field, is_missing in missing.items() if is_missing):
         return f"in spec.security.cephx.daemon set {fields}, and apply the manifest"

@@ -2,7 +2,10 @@
 
 There is one config-key entry ("record") for the full ratios, one for the mgr modules, and one for
 each pool. For each setting, it has `before` (the original value) and `ours` (the values that we
-set). Options of the config database are tracked separately, in `ceph/owned.py`.
+set). For example, the record `pool/images` may be
+`{"values": {"size": {"before": "2", "ours": ["3"]}}}`.
+
+Options of the config database are tracked separately, in `ceph/owned.py`.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ def without(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
 
 def read(client: CephClient) -> dict[str, EarlierRecord]:
     """Return all records by their scope, such as `pool/images`."""
+    # `parse` decodes the JSON values, and removes `intents.PREFIX` from the keys.
     stored = intents.parse(client.command("config-key dump", key=PREFIX))
     return {name.removeprefix(EARLIER_VALUES): record for name, record in stored.items()}
 
@@ -88,7 +92,7 @@ def recording(
         yield
         return
     stored = read(client)
-    during = with_changes(stored.get(scope, {}), current, wanted)
-    write(client, stored, {scope: during})
+    record_during_change = with_changes(stored.get(scope, {}), current, wanted)
+    write(client, stored, {scope: record_during_change})
     yield
-    write(client, {scope: during}, {scope: without(during, released)})
+    write(client, {scope: record_during_change}, {scope: without(record_during_change, released)})

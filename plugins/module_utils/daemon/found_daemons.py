@@ -5,6 +5,8 @@ and the systemd units. Each place may be incomplete or out of date. So a daemon 
 appears in at least one of them.
 
 A daemon's `record` is the hash of the settings with which we set it up, or "" if we never did.
+`described` has these settings, and `drifted` lists what has changed since. A daemon's "identity"
+is its type and id. Its `place` (from `layout`) has the names of its folder and its unit.
 """
 
 from __future__ import annotations
@@ -174,6 +176,7 @@ def _stopped_mon_ids(
 
     A mon's store may be opened only while the mon has no process.
     """
+    # A unit is `pausing` while systemd waits to restart its process.
     pausing = {name for name, unit in (states or {}).items() if unit.pausing}
     return {
         daemon.id
@@ -199,7 +202,7 @@ def removed_with_kept_data() -> list[dict[str, str]]:
     removed = {
         (daemon_type.name, daemon_id, match[2] or "")
         for daemon_type in daemon_types.TYPES.values()
-        for cluster in ("", layout.fsid())
+        for cluster in ("", layout.fsid())  # "" for packaged daemons, the fsid for containers
         for folder in (layout.removed_folder(cluster) / daemon_type.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _REMOVED_FOLDER_NAME.fullmatch(folder.name))
         and (daemon_id := daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY)))
@@ -208,6 +211,7 @@ def removed_with_kept_data() -> list[dict[str, str]]:
 
 
 def _has_content(folder: Path) -> bool:
+    """Return whether a data folder has more than a container's `unit.*` and `config` files."""
     try:
         return any(not path.name.startswith(("unit.", "config")) for path in folder.iterdir())
     except (FileNotFoundError, NotADirectoryError):
@@ -228,15 +232,20 @@ def _is_mkfs_unfinished(folder: Path) -> bool:
 def _all_identities(
     identities: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
-    loaded = {layout.parse_unit_name(name) for name, unit in (states or {}).items() if unit.wanted}
-    return sorted({*identities, *(identity for identity in loaded if identity)})
+    """Return `identities`, and those of the daemons whose unit is enabled or in use (`wanted`)."""
+    identities_of_used_units = {
+        layout.parse_unit_name(name) for name, unit in (states or {}).items() if unit.wanted
+    }
+    return sorted({*identities, *(identity for identity in identities_of_used_units if identity)})
 
 
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
     place, record = layout.of(kind, daemon_id), records.read(kind, daemon_id)
     folder = place.folder
-    unknown = unit_states.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
-    unit = (states or {}).get(place.unit, unknown)
+    fallback_unit = unit_states.Unit(
+        active=_UNKNOWN if states is None else "inactive", enabled=False
+    )
+    unit = (states or {}).get(place.unit, fallback_unit)
     daemon = _SUBCLASSES.get(kind, Daemon)(
         type=kind,
         id=daemon_id,

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 MAGIC = b"bluestore block device\n"
 BLOCK = 4096
-_UUID_TEXT = 36
+_UUID_TEXT_LENGTH = 36
 _SECRETS = frozenset({"osd_key"})
 
 
@@ -70,13 +70,13 @@ def uuid_of(head: bytes) -> str:
     """
     if not head.startswith(MAGIC):
         return ""
-    return head[len(MAGIC) :][:_UUID_TEXT].decode("ascii", "replace")
+    return head[len(MAGIC) :][:_UUID_TEXT_LENGTH].decode("ascii", "replace")
 
 
 def parse(head: bytes) -> Label | None:
     if not head.startswith(MAGIC):
         return None
-    cursor = _Cursor(head, len(MAGIC) + _UUID_TEXT + 1)
+    cursor = _Cursor(head, len(MAGIC) + _UUID_TEXT_LENGTH + 1)
     try:
         label = _decode(cursor)
         _verify_checksum(cursor, head[: cursor.position])
@@ -108,7 +108,7 @@ def _decode(cursor: _Cursor) -> Label:
     end = cursor.position + length
     osd_uuid = cursor.take(16).hex()
     (size,) = cursor.unpack("<Q")
-    cursor.unpack("<II")
+    cursor.unpack("<II")  # skip the creation time: seconds and nanoseconds
     description = cursor.string()
     meta: dict[str, str] = {}
     if cursor.position < end:

@@ -4,7 +4,8 @@ We run apt with separate package lists, sources and pins in a cache folder. So t
 apt configuration does not change, and somebody else's `apt upgrade` does not see the
 repository of the next Ceph release.
 
-The "named" repository is the Ceph repository that the inventory specifies.
+"The Ceph repository" is the one that the inventory specifies. The file `named.list` in the cache
+folder lists only this repository. `wanted` maps the name of each package to its version.
 """
 
 from __future__ import annotations
@@ -76,13 +77,13 @@ class Apt:
         its distribution's Ceph.
         """
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
-        self._write("sources.list", "")
-        self._write("preferences", "")
+        self._write_config_copy("sources.list", "")
+        self._write_config_copy("preferences", "")
         if self._repository:
-            source = self._source(self._repository)
+            source = self._source_line(self._repository)
             self._update_ceph_repository(source)
             if not self._host_has_ceph_repository():  # apt refuses one repository with two keys
-                self._write("sources.list", source)
+                self._write_config_copy("sources.list", source)
         return self._update()
 
     def _update(self, *options: str) -> str:
@@ -95,18 +96,18 @@ class Apt:
     def _update_ceph_repository(self, source: str) -> None:
         """Fetch only the Ceph repository's index, so that any error clearly comes from it."""
         (self._cache / "named.list").write_text(source)
-        if error := self._update(*self._only_our_repository, "--no-list-cleanup"):
+        if error := self._update(*self._only_ceph_repository_options, "--no-list-cleanup"):
             raise repository.RepositoryError(error)
 
     def _host_has_ceph_repository(self) -> bool:
         """Return whether the host's own apt sources already list the Ceph repository."""
         form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
         listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
-        ceph_indexes = self._apt(*listing, *self._only_our_repository).splitlines()
+        ceph_indexes = self._apt(*listing, *self._only_ceph_repository_options).splitlines()
         return set(ceph_indexes) <= set(self._apt(*listing).splitlines())
 
     @property
-    def _only_our_repository(self) -> tuple[str, str]:
+    def _only_ceph_repository_options(self) -> tuple[str, str]:
         path = self._cache / "named.list"
         return f"--option=Dir::Etc::SourceList={path}", "--option=Dir::Etc::SourceParts=/dev/null"
 
@@ -129,7 +130,8 @@ class Apt:
         self._install(wanted, "--download-only")
 
     def install(self, wanted: Mapping[str, str]) -> None:
-        records.FOLDER.mkdir(parents=True, exist_ok=True)
+        """Install the packages, without restarting Ceph's daemons."""
+        records.FOLDER.mkdir(parents=True, exist_ok=True)  # our state folder on the host
         with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
             self._install(wanted, f"--option=DPkg::Path={_path_without_restarts(folder)}")
 
@@ -139,7 +141,8 @@ class Apt:
         with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
             path = _path_without_restarts(folder)
             command = ["dpkg", "--configure", "--pending", *_KEEP_CONFIGURATION]
-            with contextlib.suppress(program.ProgramError):  # apt adds what dpkg lacks
+            # dpkg fails if dependencies are missing. `--fix-broken` below installs them.
+            with contextlib.suppress(program.ProgramError):
                 program.run(command, self._seconds, {**_ENVIRONMENT, "PATH": path})
             self._refuse_removals(self._install({}, "--fix-broken", "--simulate"))
             self._install({}, "--fix-broken", f"--option=DPkg::Path={path}")
@@ -147,9 +150,10 @@ class Apt:
     def _pin(self, wanted: Mapping[str, str]) -> None:
         """Pin all Ceph packages to the wanted version, so apt does not choose newer libraries."""
         pin = f"Package: src:ceph\nPin: version {next(iter(wanted.values()))}\nPin-Priority: 1001\n"
-        self._write("preferences", pin)
+        self._write_config_copy("preferences", pin)
 
     def _refuse_removals(self, simulated: str) -> None:
+        """Raise HostError if apt would remove a manually installed package that is no library."""
         removed = set(re.findall(r"^Remv ([^\s:]+)", simulated, re.MULTILINE))
         if not removed:
             return
@@ -176,7 +180,7 @@ class Apt:
                 f"apt-get install: {program.last_output_lines(error.output)}"
             ) from error
 
-    def _source(self, ceph_repository: repository.Repository) -> str:
+    def _source_line(self, ceph_repository: repository.Repository) -> str:
         trust = "[trusted=yes] " if ceph_repository.trusted else ""
         if ceph_repository.key:
             trust = f"[signed-by={self._fetch_key(ceph_repository.key)}] "
@@ -200,7 +204,7 @@ class Apt:
         armored = b"-----BEGIN PGP" in path.read_bytes()
         return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
 
-    def _write(self, name: str, our_text: str) -> None:
+    def _write_config_copy(self, name: str, our_text: str) -> None:
         """Write our own copy of the apt configuration file `name` to the cache folder.
 
         The copy has the text `our_text`, followed by the content of `/etc/apt/<name>`. apt still
@@ -250,5 +254,6 @@ def _codename() -> str:
 
 
 def _errors(error: program.ProgramError) -> str:
+    """Return apt's first three errors or warnings, without two that do not explain a failure."""
     lines = re.findall(r"^[EW]: (?!Download is performed|Target )(.*)", error.output, re.MULTILINE)
     return " ".join(lines[:3]) or program.last_output_lines(error.output)

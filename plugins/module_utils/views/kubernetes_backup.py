@@ -1,11 +1,16 @@
-"""Makes a backup of a cluster in Kubernetes. It runs in the operator's pod, which has age.
+"""Makes a backup of a cluster in Kubernetes. It runs in the operator's pod.
+
+That pod has the encryption tool `age`.
 
 It reads JSON and prints JSON. Beside `namespace`, the parameters are:
 
-- `recipients`: return the encrypted `archive` and its `summary`
+- `recipients`: encrypt for these public keys, and return the `archive` and its `summary`
 - `folder`, with `recipients`: save the archive there, and return the new `file`, if there is one
 - `record`: store a note in the cluster that the backup with this summary was saved
 - `pod`: run the request in this operator pod, instead of locally
+
+After a failure the answer has `silent` if the mons cannot be asked, and otherwise `error`. The
+value says why.
 """
 
 from __future__ import annotations
@@ -28,7 +33,7 @@ from . import in_pod
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_MEMORY = "/dev/shm"  # noqa: S108 - a fresh 0700 directory is made inside it
+_TMPFS = "/dev/shm"  # noqa: S108 - a fresh 0700 directory is made inside it
 _IN_OPERATOR = """set -e
 cd "$(python3 -c 'from orchestrator.ansible import content; print(content.root())')/plugins"
 python3 -m module_utils.views.kubernetes_backup"""
@@ -38,7 +43,7 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
     try:
         if parameters.get("pod"):
             return in_pod.ask(parameters["pod"], _IN_OPERATOR, {**parameters, "pod": None})
-        with tempfile.TemporaryDirectory(dir=_MEMORY) as private:
+        with tempfile.TemporaryDirectory(dir=_TMPFS) as private:
             os.environ["CEPH_CONF"] = f"{private}/ceph.conf"
             return _connect_and_work(parameters)
     except CephError as error:
@@ -51,9 +56,10 @@ def _connect_and_work(parameters: Mapping[str, Any]) -> dict[str, Any]:
     api = kubernetes_api.Api(parameters["namespace"])
     identity, mons = client_conf.load_and_write_conf(api)
     if not (identity.fsid and mons.mons):
-        return {"silent": "the namespace has none"}
+        return {"silent": "the namespace has none"}  # it has no mons
     with CephClient(name=identity.user) as client:
         if "record" in parameters:
+            # `intents.put` writes to the mons' config-key store.
             intents.put(client, backup_archive.RECORD, parameters["record"])
             return {}
         files, summary = backup_archive.collect(client, *saved_objects.read(api))

@@ -10,6 +10,7 @@
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
+      # `_crash_states` has the `crash_state` of each host in the play.
       when: "'present' in _crash_states"
 
     - name: Write or remove its keyring
@@ -19,6 +20,7 @@
         rolespec_validate: false
       vars:
         daemon_keyrings: ["{{ _crash_keyring }}"]
+  # `no_log` hides the error of the first task, so its message is shown here.
   rescue:
     - name: Say why there is no key
       ansible.builtin.fail:

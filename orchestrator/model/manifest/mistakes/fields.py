@@ -56,12 +56,16 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     return by_lower[matches[0]] if matches else ""
 
 
-def suggest_name(name: str, known: Collection[str], beside: Container[str]) -> str:
-    """Return "did you mean X?" for a known name similar to `name`, unless X is in `beside`."""
-    near = closest_match(name, known)
-    if not near or near in beside or _qualifier(name) not in {"", _qualifier(near)}:
+def suggest_name(name: str, known: Collection[str], present_names: Container[str]) -> str:
+    """Return "did you mean X?" for a known name similar to `name`, or "".
+
+    X is not suggested if the manifest already has it next to `name` (`present_names`), or if `name`
+    has a prefix such as `max` that X lacks.
+    """
+    closest = closest_match(name, known)
+    if not closest or closest in present_names or _qualifier(name) not in {"", _qualifier(closest)}:
         return ""
-    return f"did you mean {near}?"
+    return f"did you mean {closest}?"
 
 
 def _qualifier(name: str) -> str:

@@ -32,7 +32,7 @@ def illegal_character_error(text: str, source: str) -> Problem | None:
 
 
 def unrendered_template_error(text: str, source: str, unreadable: Iterable[int]) -> Problem | None:
-    """Return an error if a template, such as one of Helm, is why some lines are `unreadable`.
+    """Return an error if one of the `unreadable` lines has a template, such as a Helm chart's.
 
     The caller then reports only this error, because it causes all other errors. On other lines,
     `{{` is valid text, as in an alert rule of Prometheus.
@@ -40,16 +40,19 @@ def unrendered_template_error(text: str, source: str, unreadable: Iterable[int])
     lines = dict(enumerate(text.splitlines(), start=1))
     message, remedy = unfilled.IS_TEMPLATE
     for line in sorted(set(unreadable)):
-        if at := unfilled.find_template_position(lines.get(line, "")):
-            return Problem(source=source, line=line, column=at[1], message=message, remedy=remedy)
+        if position := unfilled.find_template_position(lines.get(line, "")):
+            return Problem(
+                source=source, line=line, column=position[1], message=message, remedy=remedy
+            )
     return None
 
 
 def explain_yaml_error(error: yaml.YAMLError, text: str, source: str) -> Problem:
+    """Return the parser's error as a `Problem`, or else the common mistake that caused it."""
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
     cause = _find_common_mistake(text.splitlines(), line)
-    if cause and cause[0] != line:
+    if cause and cause[0] != line:  # the parser's column belongs to another line
         column = 0
     line, message, remedy = cause or (line, *_parser_error_message(error))
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
@@ -65,7 +68,7 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
         return line, *TOO_DEEP
     if placeholder := unfilled.find_placeholder(lines[line - 1]):
         return line, *placeholder
-    return traces.find_syntax_error_cause(lines, line)
+    return traces.find_syntax_error_cause(lines, line)  # pasted characters or a Markdown fence
 
 
 def _depth_of_brackets(line: str) -> int:

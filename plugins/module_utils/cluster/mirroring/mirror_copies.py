@@ -24,7 +24,9 @@ if TYPE_CHECKING:
     Entry = Mapping[str, Any]
     Probe = Callable[[], Entry]
 
+# Problem codes. `UNMARKED`: the peer's filesystem is not marked as the copy of ours.
 NO_ANSWER, UNMARKED = "silent", "unmarked"
+# The timeouts for all probes and for connecting to a peer, and the lifetime of a probe's process.
 _SECONDS, _CONNECT_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
 _STATES = (
     "unknown",
@@ -42,7 +44,8 @@ def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
     """Run the probes in parallel child processes, and return their results.
 
     A probe that fails or takes over five seconds gives a dict with `problem` and `message`. A slow
-    probe is not killed, because a killed CephFS client blocks writers for a minute.
+    probe is not killed then, because a killed CephFS client blocks writers for a minute. An alarm
+    ends it after `_LIFE_SECONDS`.
     """
     children = {key: bindings.start(partial(_run_probe, probe)) for key, probe in probes.items()}
     until, answers = time.monotonic() + _SECONDS, {}
@@ -102,7 +105,11 @@ def images(places: Sequence[str]) -> Entry:
 
 
 def group_images(statuses: Sequence[Entry]) -> list[Entry]:
-    """Group the images by local and remote state. Return each group's most outdated image."""
+    """Group the images by local and remote state. Return each group's most outdated image.
+
+    `here` and `there` are the local and the remote state. `copied` is the time up to which the
+    image is copied.
+    """
     rows = [
         {
             "name": image["name"],
@@ -140,7 +147,7 @@ def _copied_until(site: Entry) -> str:
 def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     """Compare the snapshots of each directory with those at the peer."""
     with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
-        mirror_access.peer_filesystem(peer, access["filesystem"])
+        mirror_access.peer_filesystem(peer, access["filesystem"])  # raises if the peer lacks it
         # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
         with mirror_access.own_cluster() as own, mirror_access.mounted(own, filesystem) as mount:
             own_identity = mirror_source.identity(own.get_fsid(), mount.get_fscid())
@@ -151,6 +158,7 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
                 if not local_snapshots[path] and _is_directory_missing(mount, path)
             ]
         with mirror_access.mounted(peer, access["filesystem"]) as mount:
+            # An xattr on the root of the peer's filesystem says of which filesystem it is a copy.
             if mirror_source.source_of(mount) != own_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)

@@ -21,7 +21,11 @@ if TYPE_CHECKING:
 def with_privileges_if_needed(
     cluster: Cluster, live: Mapping[str, Any] | None, wanted: Object
 ) -> Object:
-    """Return the desired Deployment, with privileges if its pod needs them."""
+    """Return the desired Deployment, with privileges if its pod needs them.
+
+    `live` is the existing Deployment. If it is ready without privileges, it does not get them.
+    `cluster.operator` has the operator's settings.
+    """
     if not cluster.operator.get("privileged") or (live and _unprivileged(live) and _is_ready(live)):
         return wanted
     with_privileges = deepcopy(wanted)
@@ -36,11 +40,12 @@ def are_missing(cluster: Cluster, live: Mapping[str, Any]) -> bool:
 
 
 def _unprivileged(deployment: Mapping[str, Any]) -> list[Object]:
+    """Return the containers that explicitly have `privileged: false`."""
     pod = deployment["spec"]["template"]["spec"]
-    every = (*(pod.get("initContainers") or ()), *pod["containers"])
+    containers = (*(pod.get("initContainers") or ()), *pod["containers"])
     return [
         container
-        for container in every
+        for container in containers
         if (container.get("securityContext") or {}).get("privileged") is False
     ]
 
