@@ -24,10 +24,10 @@ def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still
     has RBD images. The plan then has no steps, and `plan.blocked` gives the reasons.
     """
-    known, outcome = workstation.deletable()
+    deletable_resources, outcome = workstation.deletable()
     ending.exit_if_no_facts(workstation, outcome)
     workstation.world.memory.mode = ObjectDeletion(
-        tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
+        tuple(_find_resource(name, kind, deletable_resources) for name, kind in wanted.items())
     )
     deletion, _ = workstation.plan()
     rehearsed = workstation.rehearse() if deletion.steps else ()
@@ -39,19 +39,25 @@ def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
 
 def parse_kind(name: str) -> Kind:
     """Return the Kind for an argument such as `CephBlockPool/replicapool`."""
-    word, _, called = name.partition("/")
-    kind = next((candidate for candidate in leaving.DELETABLE if candidate.answers_to(word)), None)
-    if kind is None or not called:
-        known = ", ".join(f"{candidate.name}/NAME" for candidate in leaving.DELETABLE)
-        raise click.UsageError(f"{name!r} is no object that can be deleted; use {known}")
+    kind_name, _, resource_name = name.partition("/")
+    kind = next(
+        (candidate for candidate in leaving.DELETABLE if candidate.answers_to(kind_name)), None
+    )
+    if kind is None or not resource_name:
+        accepted_forms = ", ".join(f"{candidate.name}/NAME" for candidate in leaving.DELETABLE)
+        raise click.UsageError(f"{name!r} is no object that can be deleted; use {accepted_forms}")
     return kind
 
 
 def _find_resource(argument: str, resource_kind: Kind, resources: Children) -> Child[Any]:
-    called = argument.partition("/")[2]
+    """Return the one resource that `KIND/NAME` means, or raise UsageError.
+
+    NAME may be the name of the resource, or its name in Ceph, which `Kind.called` returns.
+    """
+    resource_name = argument.partition("/")[2]
     of_kind = [child for child in resources if child.key.kind == resource_kind.name]
     matches = [
-        child for child in of_kind if called in {child.key.name, resource_kind.called(child)}
+        child for child in of_kind if resource_name in {child.key.name, resource_kind.called(child)}
     ]
     if len(matches) == 1:
         return matches[0]

@@ -52,7 +52,7 @@ def plan(  # noqa: PLR0913 - one for each option
     workstation.world.thorough = thorough
     computed_plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
-    dry_runs = workstation.rehearse() if diff else ()
+    dry_runs = workstation.rehearse() if diff else ()  # runs the steps in Ansible's check mode
     if output == "text":
         echo(plans.plan_text(workstation.cluster.key, computed_plan, verbose=verbose))
         if dry_runs:
@@ -67,10 +67,12 @@ def plan(  # noqa: PLR0913 - one for each option
                 {**documents.plan_document(computed_plan), **placement_document, **diffs}, output
             )
         )
-    if page:
+    if page:  # the HTML file that --report names
         forecast = computed_plan.forecast
         facts = daemons.gather_facts(workstation)
         if not (forecast and forecast.osds):
+            # The page shows the fill of each OSD, so ask the cluster for a forecast now. `edits`
+            # are the plan's changes that move data, and `pace` is the recent recovery rate.
             forecast = what_if.forecast(
                 sources.asker(workstation), list(computed_plan.edits), facts.pace
             )

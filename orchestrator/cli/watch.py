@@ -99,10 +99,10 @@ def watch(
         raise click.UsageError("--watch needs -f and -i; in Kubernetes the operator watches")
     if streams := list(filter(texts.is_stream, target.manifest.files())):
         where = texts.source_name(streams[0])
-        words = f"--watch reads the manifest again and again, but {where} can be read only once"
-        raise click.UsageError(f"{words}; save it to a file, and name that with -f")
-    # Prompt now, because later runs are unattended.
-    given = passwords.prompt_for_passwords(target.asked)
+        message = f"--watch reads the manifest again and again, but {where} can be read only once"
+        raise click.UsageError(f"{message}; save it to a file, and name that with -f")
+    # Prompt now, because later runs are unattended. `asked` says which passwords are needed.
+    ansible_passwords = passwords.prompt_for_passwords(target.asked)
     reader = Manifest(target=target)
     loop = Watch(
         manifest=str(target.manifest),
@@ -112,7 +112,7 @@ def watch(
         ways=Callbacks(
             files=partial(_files_to_watch, target.manifest),
             read=reader.read,
-            workstation=lambda cluster: reader.workstation(cluster, view, given),
+            workstation=lambda cluster: reader.workstation(cluster, view, ansible_passwords),
             run=run,
             conclude=_summarize_run,
             back_up=partial(_back_up_and_report, PassMetrics(interval=interval)),
@@ -124,11 +124,11 @@ def watch(
             f"a run follows each edit, or after {interval:g} s; Ctrl-C ends this"
         )
     try:
-        number = loop.until_ended()
+        signal_number = loop.until_ended()
     except UnusableError as error:
         ending.print_to_stderr(str(error))
         sys.exit(ending.USAGE)
-    sys.exit(ending.INTERRUPTED + number)
+    sys.exit(ending.INTERRUPTED + signal_number)
 
 
 def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
@@ -139,8 +139,8 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
 
 
 def _summarize_run(workstation: on_hosts.Workstation, result: Result) -> Conclusion:
-    code, words = ending.exit_code_and_messages(workstation, result)
-    return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
+    code, messages = ending.exit_code_and_messages(workstation, result)
+    return Conclusion(text="\n".join(messages), converged=code == ending.CONVERGED)
 
 
 def _back_up_and_report(

@@ -2,6 +2,8 @@
 
 The facts have no digests for such a Secret, so it looks absent. Check here before treating a Secret
 as missing or as removed.
+
+A problem that affects all Secrets is stored under the name `ALL`, which is the empty string.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -47,7 +49,10 @@ def is_about_secret(cause: Reason) -> bool:
 
 
 def notices(blocked: Iterable[Reason], facts: Facts) -> Iterator[Reason]:
-    """Yield a notice for each unreadable Secret that is not already named by a blocker."""
+    """Yield a notice for each unreadable Secret that is not already named by a blocker.
+
+    A problem of all Secrets is left out as soon as a blocker reports any unreadable Secret.
+    """
     named = {cause.subject for cause in blocked if is_about_secret(cause)}
     for name, unreadable in _by_name(facts).items():
         if Subject(Noun.SECRET, name) not in named and not (name == ALL and named):

@@ -1,6 +1,9 @@
 """Plans the restarts that a user has requested. The requests are in the mons' config-key store.
 
 These restarts run after all other work, one at a time, each after the previous daemon is back.
+
+`roster.rows` returns one `Row` for each Ceph daemon. `row.serves` says whether the daemon does its
+work, and is None if that is unknown, as on an unreachable host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -22,7 +25,10 @@ CODE = "RestartWaits"
 
 
 class RestartVariables(TypedDict):
-    """The variables of the role `restart`. With a misspelt name, it would skip `ok-to-stop`."""
+    """The variables of the role `restart`. `restart_asks` makes it ask Ceph's `ok-to-stop` first.
+
+    They are typed because the role would skip that check if the name were misspelt.
+    """
 
     restart_daemon: str
     restart_asks: bool
@@ -53,6 +59,7 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the restart of the next daemon that is requested."""
+    # `with_clients` has all hosts of the inventory, without decommissioned OSDs and hosts.
     spec, layout, facts = inputs.spec, inputs.layout, inputs.views.with_clients
     if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
         return NOTHING
@@ -106,18 +113,20 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     """Yield why this request cannot be carried out yet, apart from the checks of the gate."""
     if not host.reachable:
         yield f"{host.name} cannot be used"
-    is_failed_osd = daemon.failed and daemon.osd_uuid and not daemon.claim
+    is_failed_osd = daemon.failed and daemon.osd_uuid and not daemon.claim  # not on a PVC
     if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
         yield "its disk is missing"
-    directive = view.directive(host, daemon)
-    if suspension := directive.rest:
+    directive = view.directive(host, daemon)  # what an upgrade or a maintenance requires of it
+    if suspension := directive.rest:  # why it is suspended, for example for maintenance
         yield suspension
     elif not daemon.record:  # we have never set it up
         yield "it is not taken over"
+    # A `held` daemon is pinned to its version, because a restart would upgrade it too early.
     if directive.held or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(view)
     own_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
+    # A daemon that may be serving restarts only if its peers can take over. OSDs have no standbys.
     if (
         own_row.serves is not False
         and own_row.type != DaemonType.OSD

@@ -15,12 +15,17 @@ Question = Mapping[str, Sequence[str]]
 """The names of daemons, each with the names of its edited settings."""
 
 Ask = Callable[[Question], Mapping[str, StartObstacle]]
+"""Asks Kubernetes. The result says, by daemon name, what would keep the daemon from starting."""
 
 
 def plan_with_answers(
     facts: Facts, plan: Plan, plan_again: Callable[[Facts], Plan], ask: Ask, *, all_steps: bool
 ) -> tuple[Facts, Plan]:
-    """Return facts and a plan whose first step stops no daemon that could not start again."""
+    """Return facts and a plan whose first step stops no daemon that could not start again.
+
+    With `all_steps`, this holds for every step. The answers are kept in `facts.start_obstacles`,
+    where None means that nothing is in the way. After a new obstacle, we plan again.
+    """
     while True:
         steps = plan.steps if all_steps else plan.steps[:1]
         changes = (change for step in steps for change in step.changes)
@@ -51,7 +56,10 @@ def with_answers(facts: Facts, question: Question, ask: Ask) -> Facts:
 def _question(changes: Iterable[Change]) -> Question:
     """Return the daemons that the changes stop, if their next pod resembles the present one.
 
-    A repair or an update without known edits may bring any pod, or none. The module asks then.
+    `change.stops` is the name of the daemon, and `change.edits` names its changed settings.
+
+    For a repair or an update without known edits, we cannot tell what the next pod will be, or
+    whether there will be one. These are left out, and the Ansible module checks them when it runs.
     """
     return {
         change.stops: change.edits

@@ -141,7 +141,7 @@ if TYPE_CHECKING:
 
 _PAUSE_SECONDS = 0.5
 _MGR_TRIES = 10
-_GROUP = "fs subvolumegroup create"
+_CREATE_GROUP_COMMAND = "fs subvolumegroup create"
 
 _SERVING = ("up:active", "up:standby")
 _FILESYSTEM: dict[str, dict[str, Any]] = {
@@ -168,17 +168,17 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             command for filesystem in wanted for command in filesystems.commands(filesystem, None)
         )
         return commands.result([command.shown for command in new])
-    done: list[str] = []
+    command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing = observe(client)
         deadline = None if module.check_mode else time.monotonic() + module.params["wait"]
         failures: list[Failure] = []
         for filesystem in wanted:
-            failures += _ensure_filesystem(client, filesystem, existing, done, deadline)
+            failures += _ensure_filesystem(client, filesystem, existing, command_log, deadline)
         for filesystem in module.params["removed"]:
-            failures += _remove_filesystem(client, filesystem, existing, done, deadline)
+            failures += _remove_filesystem(client, filesystem, existing, command_log, deadline)
         serving = _serving(client) if wanted and not (failures or module.check_mode) else []
-    return {**commands.result_or_fail(module, done, failures), "serving": serving}
+    return {**commands.result_or_fail(module, command_log, failures), "serving": serving}
 
 
 def _serving(client: CephClient) -> list[str]:
@@ -203,6 +203,7 @@ def _ensure_filesystem(
     """
     try:
         if wanted["taken_over"] and wanted["name"] in existing:
+            # Note in the mons that we adopted the filesystem with this id, as in `taken-3`.
             text = f"{TAKEN_PREFIX}{existing[wanted['name']]['id']}"
             if deadline is not None:
                 made_objects.write_record(client, "CephFilesystem", wanted["name"], text)
@@ -226,8 +227,8 @@ def _remove_filesystem(
 ) -> Iterator[Failure]:
     """Delete a filesystem and its pools. If that is not possible, yield the reason.
 
-    Nothing is deleted if the filesystem has the option `preserve`, or in check mode
-    (`deadline=None`).
+    Nothing is deleted in check mode (`deadline=None`). With the option `preserve`, nothing is
+    deleted either, but subvolumes still cause a failure if the filesystem has an active MDS.
     """
     name = filesystem["name"]
     if filesystem["preserve"] and not existing.get(name, {}).get("active"):
@@ -299,7 +300,7 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
         return  # only CSI needs the group
     groups = _list_groups(client, name) or ()
     if not any(group["name"] == "csi" for group in groups):  # create resets owner and mode
-        client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
+        client.command(_CREATE_GROUP_COMMAND, target="mgr", vol_name=name, group_name="csi")
 
 
 def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON

@@ -42,6 +42,7 @@ INVENTORY_FIELDS = (
 """These fields of a host come from the inventory. The host itself doesn't report them."""
 
 ESSENTIAL = QuorumFacts.__required_keys__
+"""`fsid`, `quorum_names` and `mons`. Without one of them, the whole cluster state is ignored."""
 
 _MAX_LENGTH = 300
 
@@ -97,14 +98,16 @@ def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Fa
     )
 
 
-def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
+def _updated_host(old: Host, outcome: Outcome, fallback_offers: Offers | None) -> Host:
     """Return the host's new facts from the outcome of a playbook run.
 
     The facts include the packages that are available in the host's repositories. If the outcome
-    lacks this information, the argument `offers` is used instead.
+    lacks this information, `fallback_offers` is used instead.
     """
     host = _host_from_outcome(Member(name=old.name, **_inventory_fields(old)), outcome)
-    return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
+    return replace(
+        host, packages=replace(host.packages, offers=host.packages.offers or fallback_offers)
+    )
 
 
 def _host_from_outcome(member: Member, outcome: Outcome) -> Host:
@@ -184,11 +187,15 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 def reporting_host(outcome: Outcome) -> HostName | None:
     """Return the first host that sent a readable cluster state. Malformed reports are skipped."""
-    hosts = (name for name, report in outcome.reports.items() if _has_mons(report.get("cluster")))
+    hosts = (
+        name
+        for name, report in outcome.reports.items()
+        if _has_readable_mons(report.get("cluster"))
+    )
     return next(hosts, None)
 
 
-def _has_mons(cluster: object) -> bool:
+def _has_readable_mons(cluster: object) -> bool:
     if not isinstance(cluster, Mapping):
         return False
     return parse_cluster({key: cluster.get(key) for key in ESSENTIAL}) is not None

@@ -49,6 +49,7 @@ class Drift:
 
 
 def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
+    """Return how the bucket and user in Ceph differ from the claim. Empty until both are made."""
     if not binding.ready:
         return Drift()
     store = contents.of_store(binding.store, facts)
@@ -57,7 +58,7 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
     delivered_key_digest = bindings.context_of(claim).key_digest
     if delivered_key_digest:  # the claim has a Secret
         key_is_revoked = user is not None and delivered_key_digest not in user.keys
-    else:
+    else:  # `revoked` lists the claims whose applications have keys that Ceph no longer knows
         key_is_revoked = names.qualified(claim) in store.revoked
     lost_grant, foreign_owner = False, ""
     if binding.granted:
@@ -90,17 +91,23 @@ def _changed_keys(
         ]
         if not _is_same_policy(bucket.policy, str(policy), grantees):
             yield "bucketPolicy"
-    # A binding that was stored by an earlier release has no lifecycle digest.
+    # Both `lifecycle` fields are digests: the bucket has that of its present rules, and the binding
+    # that of the rules as Ceph stored them when we applied `bucketLifecycle`. A binding that was
+    # stored by an earlier release has no digest, so any rules count as intact.
     intact = bucket.lifecycle and binding.lifecycle in {"", bucket.lifecycle}
     if "bucketLifecycle" in wanted and not intact:
         yield "bucketLifecycle"
-    present = {
+    versioning_and_lock = {
         BUCKET_VERSIONING: bucket.versioning,
         BUCKET_LOCK: ENABLED if bucket.object_lock else "",
         BUCKET_RETENTION: bucket.retention,
     }
-    asked = claim.spec.additional_config
-    yield from (key for key, text in present.items() if key in wanted and asked[key] != text)
+    unconverted_config = claim.spec.additional_config
+    yield from (
+        key
+        for key, text in versioning_and_lock.items()
+        if key in wanted and unconverted_config[key] != text
+    )
 
 
 def _changed_quota_keys(
@@ -113,7 +120,10 @@ def _changed_quota_keys(
 
 
 def _is_same_policy(present: str, wanted: str, grantees: Sequence[str]) -> bool:
-    """Return whether two policies are equal, ignoring statements that grant other claims access."""
+    """Return whether two policies are equal, ignoring statements that grant other claims access.
+
+    The `Sid` of such a statement is the name of the user who gets the access.
+    """
 
     def is_grant(name: str) -> bool:
         return name.startswith(OBC_USER_PREFIXES) or name in grantees

@@ -1,7 +1,10 @@
 """Compares a set of daemons with their Deployments. The scheduler chooses their nodes.
 
-A daemon's `record` is the hash of the configuration that we deployed it with. The `rest` of its
-directive is set while it is suspended, for example during maintenance.
+`wanted.describe(id)` returns the input for the Ansible role that sets up one daemon. Its key
+`record` has the hash of the wanted configuration, and `daemon.record` is the hash that we deployed.
+
+A daemon's directive is what an upgrade or a maintenance requires of it. `directive.rest` says why
+the daemon is suspended, and is None if it is not.
 """
 
 from dataclasses import replace
@@ -19,13 +22,13 @@ from orchestrator.planning.daemons import postponed_edits
 def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPlan:
     """Plan one Deployment for each id. `starting` is the reason to report if one has no pod."""
     ansible_host = pod_daemons.ansible_host(view)
-    pending = {
+    change_by_id = {
         entry["id"]: DaemonChange(change=change, host=ansible_host, entry=entry)
         for entry in map(wanted.describe, wanted.ids)
         for change in pod_daemons.plan_change(wanted.type, entry, view, wanted.reason)
     }
     members = [
-        _member(wanted, view, (host, daemon), pending.get(daemon.id), starting)
+        _member(wanted, view, (host, daemon), change_by_id.get(daemon.id), starting)
         for host, daemon in wanted.present
         if daemon.id in wanted.ids
     ]
@@ -39,7 +42,7 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         for host, daemon in wanted.present
         if daemon.id not in wanted.ids and not view.directive(host, daemon).rest
     ]
-    creations = [work for work in pending.values() if work.change.action is Action.CREATE]
+    creations = [work for work in change_by_id.values() if work.change.action is Action.CREATE]
     ordered = rollout.plan(wanted, members, creations, removals)
     postponed_removals = (
         postponed_edits.reason(f"{daemon.name} (its removal)", suspension)
@@ -56,14 +59,20 @@ def _member(
     work: DaemonChange | None,
     starting: Reason | None,
 ) -> rollout.Member:
+    """Describe the state of an existing daemon for `rollout`, which orders the changes.
+
+    `work` is the change that the daemon needs, if any.
+    """
     host, daemon = placed
-    down = daemon.running_seconds < 0
-    why = daemon.not_serving or ("no pod runs" if down else wanted.blocker(daemon))
-    outage = rollout.outage(host, daemon, why, view.namespace) if why else None
+    down = daemon.running_seconds < 0  # it is -1 if no pod runs
+    why_not_serving = daemon.not_serving or ("no pod runs" if down else wanted.blocker(daemon))
+    outage = (
+        rollout.outage(host, daemon, why_not_serving, view.namespace) if why_not_serving else None
+    )
     if down:  # if it needs a change, the error of that change is more useful
         outage = None if work else starting or outage
     directive = pod_daemons.directive(view, host, daemon)
-    record = wanted.describe(daemon.id)["record"]
+    wanted_hash = wanted.describe(daemon.id)["record"]
     # A Deployment without a config hash was created by Rook. Taking it over only writes
     # annotations, and restarts nothing.
     return rollout.Member(
@@ -73,6 +82,6 @@ def _member(
         work=work,
         restarts=bool(daemon.record),
         blocker=gate.start_blocker(view, daemon.name),
-        postponed=tuple(postponed_edits.reasons(daemon, directive, record)),
+        postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
         rest=directive.rest,
     )

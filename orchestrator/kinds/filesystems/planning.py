@@ -3,8 +3,10 @@
 One run creates the pools, then the MDS daemons, and then the filesystem itself.
 
 A filesystem `is_ours` if we created it or took it over. In the plan of its MDS daemons, `work` has
-those to set up or restart now, and `surplus` those to remove. `about(key, ...)` attributes changes
-or reasons to the resource with that key.
+those to set up or restart now, `surplus` those to remove, and `later` the changes that follow one
+at a time. `about(key, ...)` attributes changes or reasons to the resource with that key.
+
+`view.platform.places_daemons` is true in Kubernetes, where the MDS daemons run in pods.
 """
 
 from collections.abc import Iterator
@@ -53,6 +55,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     if view.cluster is not None and view.cluster.filesystems is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     filesystems = [_ComparedFilesystem(child, wanted, view) for child in children]
+    # A blocked filesystem stays in the plan if it is ours, so that its MDS are still repaired.
     plannable = [
         filesystem for filesystem in filesystems if filesystem.is_ours or not filesystem.is_blocked
     ]
@@ -122,8 +125,8 @@ def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
         reasons = (*filesystem.blocked, *filesystem.pool_plan.blocked)
         if not filesystem.is_ours and not all(reason.transient for reason in reasons):
             yield from (f"mds.{name}" for name in filesystem.mds.wanted)
-            named = by_resource(DaemonType.MDS, "-", view).get(filesystem.name, ())
-            yield from (daemon.name for _, daemon in named)
+            existing_daemons = by_resource(DaemonType.MDS, "-", view).get(filesystem.name, ())
+            yield from (daemon.name for _, daemon in existing_daemons)
 
 
 def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
@@ -164,8 +167,11 @@ def _mds(child: Child[FilesystemSpec], wanted: Objects, view: View) -> Daemons:
 class _ComparedFilesystem:
     """Compares a CephFilesystem with the filesystem of the same name in Ceph, if it exists.
 
-    `is_blocked` is true if the filesystem cannot be created or changed now. The MDS daemons of an
-    existing filesystem are still repaired in that case.
+    - `is_blocked`: the filesystem cannot be created or changed now. The MDS daemons of an existing
+      filesystem are still repaired in that case.
+    - `ranks`: the change of `max_mds`, which may have to wait while an MDS has a health warning
+    - `settings`: the section, name and value of each MDS option to set in the mon config database
+    - `differences`: the changes to the filesystem itself, such as its creation or a new data pool
     """
 
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, view: View) -> None:
@@ -189,7 +195,9 @@ class _ComparedFilesystem:
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
         )
         self._takeover_errors = () if takeover.is_allowed(child) else self._takeover_blockers()
-        self._outages = tuple(
+        # We do not undo it if an admin has taken the filesystem offline, or has removed it and
+        # left its metadata in the pool.
+        self._admin_blockers = tuple(
             outages.closed(self.existing)
             if self.existing
             else outages.removed(self.name, [pool.name for pool in self.pools], view.cluster)
@@ -255,11 +263,11 @@ class _ComparedFilesystem:
 
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from self._takeover_errors
-        yield from self._outages
+        yield from self._admin_blockers
         yield from self.name_comparison.blocked
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
-        placed = len(self.mds.wanted) - self.mds.plan.lacking
+        placed = len(self.mds.wanted) - self.mds.plan.lacking  # `lacking` MDS have no host
         if self.existing is None and not self.spec.data_pools:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
@@ -280,6 +288,7 @@ class _ComparedFilesystem:
     def changes(self) -> Iterator[Change]:
         yield from (work.change for work in self.work)
         for section, name, value in self.settings:
+            # The options of an MDS that is set up in this run are not listed as separate changes.
             if section not in {work.change.subject for work in self.work}:
                 reason = f"{value}, for filesystem {self.name}"
                 subject = Subject(Noun.OPTION, f"{section}/{name}")
@@ -321,7 +330,7 @@ class _ComparedFilesystem:
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
         standbys = server.active_count if server.active_standby else 0
-        if self.existing and self.mds.adopted:
+        if self.existing and self.mds.adopted:  # another tool set up its MDS; keep its setting
             standbys = self.existing.standbys_wanted
         return {
             "name": self.name,
@@ -461,6 +470,7 @@ def _pool_entries(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
 
 def _removal_variables(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]:
     """Return the role variables that remove the Ceph users and options of surplus MDS daemons."""
+    # The subject of the change, such as `mds.files-a`, is also the name of the daemon's Ceph user.
     users = [work.change.subject for filesystem in filesystems for work in filesystem.surplus]
     settings = [
         setting for filesystem in filesystems for setting in filesystem.mds.leftover_settings(users)

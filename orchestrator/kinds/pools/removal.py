@@ -34,7 +34,7 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     Built-in pools such as `.mgr` are never removed. They hold the state of Ceph and its gateways,
     and several CephBlockPools may name the same built-in pool.
     """
-    if child.spec.name:
+    if child.spec.name:  # only a built-in pool has `spec.name`
         return ObjectPlan()
     name = planning.pool_name(child)
     if facts.cluster is None or facts.cluster.pools is None:
@@ -42,12 +42,13 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     if not _has_leftovers(name, facts.cluster):
         return ObjectPlan()
     exists = any(pool.name == name for pool in facts.cluster.pools)
+    # In Kubernetes, a pool that we neither created nor took over stays in Ceph.
     if (
         facts.platform.deletes_like_rook
         and exists
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
-        if facts.cluster.made is None:
+        if facts.cluster.made is None:  # our markers of what we created could not be read
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(Subject(Noun.POOL, name))
     change = Change(
@@ -62,14 +63,16 @@ def _deletion(child: Child[BlockPoolSpec], facts: Facts, change: Change) -> Obje
     name = planning.pool_name(child)
     if blockers := forced_deletion_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
-    emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
-    after = after_deletion(mirroring.pool_target(child), facts)
+    force_variables = {"pools_emptied": [name]} if is_forced(child, facts) else {}
+    mirroring_cleanup_roles = after_deletion(mirroring.pool_target(child), facts)
     return ObjectPlan(
-        changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}, **after}
+        changes=(change,),
+        roles={planning.ROLE: {VARIABLE: [name], **force_variables}, **mirroring_cleanup_roles},
     )
 
 
 def forced_deletion_blockers(child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
+    """Return a blocker if the deletion is forced but the mgr module `rbd_support` has failed."""
     if not is_forced(child, facts):
         return ()
     return failed_modules.blocking_reasons(facts, "rbd_support", f"{FORCED} of {child.key}")

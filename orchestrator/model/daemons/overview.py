@@ -1,7 +1,11 @@
 """Builds `status.overview`: serving daemons, unreachable hosts, and open requests.
 
 A value that Ceph does not report this time keeps its previous value, so each count has a timestamp
-(`stamp`).
+(`stamp`). A row of `overview.daemons` looks like this:
+
+    {"type": "mon", "wanted": 3, "running": 2, "down": ["c"], "lastChecked": "..."}
+
+The parameter `dashboard` is the name of the Secret with the dashboard's certificate.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -63,7 +67,11 @@ def serving(facts: Facts) -> dict[DaemonType, ServingById]:
 def wanted_by_cluster(
     spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]
 ) -> dict[DaemonType, int]:
-    """Return how many mons, mgrs and OSDs the CephCluster asks for. Selected blank disks count."""
+    """Return how many mons, mgrs and OSDs the CephCluster asks for.
+
+    The wanted OSDs are those that exist, plus those that the selected blank disks will get. If
+    there are PVCs (`facts.claims`), the device sets' total count replaces a lower existing number.
+    """
     wanted = {DaemonType.MON: spec.mon.count, DaemonType.MGR: spec.mgr.count}
     if facts.cluster and (osds := in_maps(facts.cluster).get(DaemonType.OSD)) is not None:
         blank_devices = (device.wanted for device in devices if device.state is State.SELECTED)
@@ -88,14 +96,17 @@ def after_gathering_facts(
     stamp: str,
     dashboard: str = certificates.DASHBOARD,
 ) -> dict[str, Any]:
-    """Return the status with a new overview."""
+    """Return the status with a new overview.
+
+    `silentHosts` lists the unreachable hosts, but not those on which only a task has failed.
+    """
     unreachable = [
         host for host in facts.hosts.values() if not (host.reachable or host.failed_in_run)
     ]
     overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in unreachable]}
     if facts.requests.are_known:
         overview["requests"] = list(_open_requests(facts))
-        if (backup := facts.requests.last_backup) and backup.made:
+        if (backup := facts.requests.last_backup) and backup.made:  # `made` is its time
             overview["lastBackup"] = backup.made
     if facts.cluster:
         overview = _with_backfill_progress(overview, facts.cluster, facts.pace)
@@ -115,7 +126,8 @@ def with_counts(
     """
     counts = {kind: _count(serving_by_id, stamp) for kind, serving_by_id in serving(facts).items()}
     if facts.cluster and facts.platform.places_daemons:
-        # These replicas share one Deployment in the facts, so take their number from Ceph.
+        # In Kubernetes, several RGW or rbd-mirror pods share one Deployment, which the facts list
+        # as one daemon. So take the number of running ones from `ceph versions` in the status.
         versions = status.get("ceph", {}).get("versions", {})
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
             if counts[kind]["running"] and (by_version := versions.get(kind)):
@@ -158,7 +170,7 @@ def _with_backfill_progress(overview: Status, cluster: Cluster, rate: int) -> di
 
 
 def numbers(status: Status) -> list[Status]:
-    """Return the counts without their times, and the certificates."""
+    """Return the daemon counts and certificates without `lastChecked`, to compare two statuses."""
     overview = status.get(FIELD, {})
     rows = (*overview.get("daemons", ()), *overview.get("certificates", ()))
     return [{**row, "lastChecked": ""} for row in rows]
@@ -201,6 +213,7 @@ def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
 
 
 def _is_id_reused(request: OsdRequest, facts: Facts) -> bool:
-    old = {request.uuid, decommissioning.DESTROYED}
+    """Return whether a new OSD, with another uuid, now has the id that the request names."""
+    original_or_destroyed = {request.uuid, decommissioning.DESTROYED}
     osds = facts.cluster.osds if facts.cluster else ()
-    return any(osd.id == request.id and osd.uuid not in old for osd in osds)
+    return any(osd.id == request.id and osd.uuid not in original_or_destroyed for osd in osds)

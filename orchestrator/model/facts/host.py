@@ -184,6 +184,16 @@ class Host:
     - `firewall_managed`: the inventory allows the Ansible roles to open ports
     - `firewall_unmanaged`: the inventory says that the admin's own firewall rules allow Ceph
     - `volumes_error`: why the logical volumes could not be listed; `osds_lvm` is then incomplete
+    - `boot_ticks`: when the first process started, in clock ticks after the kernel
+    - `wants_reboot`: /run/reboot-required exists, or a kernel was installed since the boot
+    - `binaries`: the installed programs of Ceph, such as `ceph-mon`
+    - `put_aside`: removed daemons whose data folder was renamed and kept
+    - `recovering`: an unfinished recovery of the cluster has created its first mon here
+    - `unfinished`: devices that we began to prepare for OSDs, but did not finish
+    - `services`: auxiliary services, such as `crash` and `logrotate`
+    - `addons`: programs that we run beside Ceph, such as haproxy
+    - `bucket_files`: by ObjectBucketClaim, the digest of the file with its address and keys
+    - `interfaces`: the network interface of each address, such as `{"10.1.2.3/24": "eth0"}`
 
     In Kubernetes:
 

@@ -2,6 +2,10 @@
 
 Two clusters may share a host, so we compare fsids. A mon or OSD has the fsid in its own data.
 For a mgr, we use the fsid in the host's ceph.conf.
+
+The `record` of a daemon or service is the hash of the configuration that we applied, and is empty
+if we did not set it up. `drifted` lists our configuration files that are missing or were changed.
+`host.put_aside` lists removed daemons whose data folder was renamed and kept.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -19,6 +23,8 @@ class ClusterParts:
 
     - `disks`: the path and the OSD id of each disk
     - `devices`, `volumes`: the paths of the raw OSDs, and the uuids of the LVM OSDs
+    - `services`: the names of the auxiliary services that we set up, such as `crash`
+    - `conf`: whether the host has a ceph.conf of this cluster that is at least partly ours
     - `keys`: whether the host has the cluster's admin keyring
     - `old_data`: the data of daemons that were removed earlier
     - `crashes`: the number of crash dumps
@@ -86,7 +92,7 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
     volumes = {
         osd.uuid: osd for osd in host.osds_lvm if osd.fsid == fsid and osd.uuid not in claimed
     }
-    raw = {
+    raw_osd_id_by_path = {
         disk.stable_path: disk.osd.id
         for disk in host.devices
         if disk.osd
@@ -95,12 +101,12 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
         and disk.osd.uuid not in volumes
         and disk.osd.uuid not in claimed
     }
-    disks = (*raw.items(), *((osd.path, osd.id) for osd in volumes.values()))
+    disks = (*raw_osd_id_by_path.items(), *((osd.path, osd.id) for osd in volumes.values()))
     daemons = tuple(daemon for daemon in host.daemons if _is_ours(host, daemon, fsid))
     old_data = tuple(folder for folder in host.put_aside if folder.fsid == fsid)
-    member = host.conf.fsid == fsid or bool(daemons or disks or old_data)
+    has_traces_of_cluster = host.conf.fsid == fsid or bool(daemons or disks or old_data)
     is_our_host = _is_host_of(host, fsid)
-    # Kubernetes removes the budgets with the CephCluster.
+    # BUDGETS stands for the PodDisruptionBudgets. Kubernetes removes them with the CephCluster.
     services = [
         service.name for service in host.services if service.record and service.name != BUDGETS
     ]
@@ -110,13 +116,13 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
         host=host,
         daemons=daemons,
         disks=disks,
-        devices=tuple(raw),
+        devices=tuple(raw_osd_id_by_path),
         volumes=tuple(volumes),
         services=tuple(services) if is_our_host else (),
         conf=host.conf.fsid == fsid and host.conf.ours != "nothing",  # we wrote some of it
         keys=host.admin_keyring and is_our_host,
         old_data=old_data,
-        crashes=host.crash_dumps if member and is_our_host else 0,
+        crashes=host.crash_dumps if has_traces_of_cluster and is_our_host else 0,
     )
 
 

@@ -2,6 +2,8 @@
 
 Each of these hosts sees an empty disk, and all hosts create their OSDs at the same time. Only a
 person can say which host should have the disk.
+
+A skipped disk is marked as `missed`, which means that the manifest seems to select it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -41,7 +43,7 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
     }
     all_decisions = [decision for decisions in decisions_by_host.values() for decision in decisions]
     for decision in all_decisions:
-        for path in _other_devices(decision):
+        for path in _db_and_wal_paths(decision):
             if shared := shared_by_path.get((decision.host, path)):
                 skipped = mark_skipped(
                     decision, ("SharedDisk", f"it needs {path}: {shared.reason}")
@@ -60,7 +62,7 @@ def _group_by_identity(
     by_identity: dict[Identity, list[Decision]] = {}
     for host, decisions in decisions_by_host.items():
         tree = Tree(host=facts.hosts[host])
-        needed = {path for decision in decisions for path in _other_devices(decision)}
+        needed = {path for decision in decisions for path in _db_and_wal_paths(decision)}
         for decision in decisions:
             is_written = _gets_first_osd(decision) or decision.disk.stable_path in needed
             identity = _identity(decision.disk, tree) if is_written else None
@@ -69,7 +71,7 @@ def _group_by_identity(
     return by_identity
 
 
-def _other_devices(decision: Decision) -> tuple[str, ...]:
+def _db_and_wal_paths(decision: Decision) -> tuple[str, ...]:
     """Return the paths of the DB and WAL devices that the new OSD would use."""
     wanted = decision.wanted
     return tuple(filter(None, (wanted.metadata_device, wanted.wal_device))) if wanted else ()
@@ -84,7 +86,7 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
 
     Return None if these values do not identify a single disk.
     """
-    for _ in range(LEVELS):
+    for _ in range(LEVELS):  # the maximum depth of stacked devices, such as LVM on multipath
         parent = tree.parent(disk) if disk.parent else None
         if parent is None:
             break

@@ -27,7 +27,10 @@ def propose(inputs: Inputs) -> Proposal:
     The step saves the mon addresses, the cephx caps and each host's ceph.conf. Nothing is saved
     twice. A host without daemons, such as a client, is included only if the plan changes that host.
 
-    If a part of the original state is unknown, no step may run at all.
+    If a part of the original state is unknown, no step may run at all (`vetoes`).
+
+    `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
+    needs saving. A host `is_untouched` if another tool configured it and we have not changed it.
     """
     facts, layout = inputs.views.usable, inputs.layout_for_prerequisites
     if not (inputs.outlook.has_steps and layout.fsid and layout.admin_host):
@@ -43,6 +46,7 @@ def propose(inputs: Inputs) -> Proposal:
     is_state_unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
     if is_state_unknown and hosts:
         return Proposal(blocked=(UNANSWERED,), vetoes=True)
+    # `requests` is what we keep in the mons' config-key store. `adoption` is the saved state.
     must_record = cluster and not is_state_unknown and not cluster.requests.adoption
     located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if must_record and cluster and not located_mons.issuperset(cluster.quorum_names):

@@ -18,11 +18,15 @@ DEFAULT = 20
 """The release of a new cluster whose manifest names none: the newest that the tests run."""
 
 OLDEST_IN_PODS: Version = (18, 2, 0)
+"""The oldest version that is supported in Kubernetes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A bug in the versions from `first` up to, but not including, `fixed`."""
+    """A bug in the versions from `first` up to, but not including, `fixed`.
+
+    `effect` is text for messages, such as "activates OSDs very slowly". `source` is a URL or a CVE.
+    """
 
     first: Version
     fixed: Version
@@ -51,7 +55,7 @@ class Since:
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """The last version of a release, and its end of life. That is planned unless it `has_ended`."""
+    """A major release's latest version and end of life. Unless `has_ended`, the date is a plan."""
 
     latest: Version
     end_of_life: date
@@ -126,6 +130,7 @@ ELASTIC_SHARED_BLOBS = Fault(
     (19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools", f"{_TRACKER}70390"
 )
 READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
+"""This bug needs `csi.readAffinity`, so we ignore that setting with these versions."""
 
 BAD_FOR_GATEWAYS = (
     Fault((19, 2, 6), (19, 2, 7), "rejects presigned S3 uploads with an unsigned Content-Type"),
@@ -134,8 +139,10 @@ BAD_FOR_GATEWAYS = (
 """These bugs lose no data, so we warn only when an upgrade would bring them to gateways."""
 
 OWN_SIGNATURES = Fault((19, 2, 6), (19, 2, 7), "can reject the requests of its own zones")
+"""This bug affects the signed requests between the gateways of a multisite realm."""
 
 RAW_OSD_ID = Fault((19, 2, 0), (19, 2, 1), "gives a new OSD without LVM another id")
+"""With this bug, a raw OSD that replaces an old one cannot keep the old OSD's id."""
 
 KEY_TYPES = Since(((19, 2, 6), (20, 2, 4)))
 """Cephx has the key type aes256k, and reports HEALTH_ERR for daemons with older keys."""

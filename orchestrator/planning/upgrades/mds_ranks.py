@@ -31,6 +31,10 @@ class RankChange:
 
     @property
     def waits(self) -> bool:
+        """Whether this is a decrease that must wait until the warnings end or are accepted.
+
+        It waits only if a mon has a version that requires the confirmation flag.
+        """
         if self.wanted >= self.present or not self._warnings:
             return False
         mons = releases.count_daemons_by_version(self.cluster, DaemonType.MON)
@@ -38,6 +42,7 @@ class RankChange:
 
     @property
     def confirmed(self) -> bool:
+        """Whether `max_mds` changes now, so that we pass the confirmation flag."""
         return self.wanted != self.present and not self.waits
 
     def blocking_reasons(self) -> Iterator[Reason]:
@@ -68,7 +73,11 @@ class RankChange:
 def health_blockers(
     spec: CephClusterSpec, cluster: Cluster, part: Part
 ) -> Iterator[UpgradeBlocker]:
-    """Yield a blocker while a filesystem may not go down to one rank, as an upgrade needs."""
+    """Yield a blocker while a filesystem may not go down to one rank, as an upgrade needs.
+
+    `part.waiting` names the MDS daemons that still have the old version. Only filesystems in which
+    one of them is active are checked.
+    """
     for filesystem in cluster.filesystems or ():
         if any(f"mds.{name}" in part.waiting for name in filesystem.active):
             change = RankChange(

@@ -1,7 +1,7 @@
 """Takes over a cluster from cephadm: pauses cephadm, and then disables its mgr module.
 
 Pausing alone is not enough, because the module would still write ceph.conf. `parameters` are those
-of the Ansible module.
+of the Ansible module. The functions `pause` and `disable` return a description of what they did.
 """
 
 from __future__ import annotations
@@ -31,17 +31,20 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """
     if not state.is_on(client.command("mgr dump")):
         return []
-    keys, options = state.current(client), client.command("config dump")
-    if blocker := next(state.takeover_blockers(keys, options), ""):
+    cephadm_entries, options = state.current(client), client.command("config dump")
+    if blocker := next(state.takeover_blockers(cephadm_entries, options), ""):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
+    # An intent is a note of ours in the mons' config-key store. If this one exists, an earlier run
+    # has saved the original state, which must not be overwritten.
     if CEPHADM_INTENT not in intents.read_all(client):
-        text = json.dumps({"config-key": keys, "config": options}, indent=1)
+        text = json.dumps({"config-key": cephadm_entries, "config": options}, indent=1)
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         takeover = {
-            "paused": keys.get("pause") == "true",
+            "paused": cephadm_entries.get("pause") == "true",
             "daemons": without_osds(parameters["daemons"]),
         }
         intents.put(client, CEPHADM_INTENT, takeover)
+    # `ceph orch pause` works only if cephadm is the orchestrator backend. `wait` retries it.
     if any(
         (option["name"], option["value"]) == (state.BACKEND, state.MODULE) for option in options
     ):
@@ -55,6 +58,7 @@ def _send_pause(client: CephClient) -> str:
 
 
 def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+    """Drop the OSDs from `daemons`, which has cephadm's service name by host and daemon name."""
     return {
         host: {name: service for name, service in services.items() if not name.startswith("osd.")}
         for host, services in daemons.items()
@@ -62,6 +66,7 @@ def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str
 
 
 def disable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
+    """Unset the orchestrator backend, disable the mgr module cephadm, and wait for the mgrs."""
     before = client.command("mgr dump")
     if not state.is_on(before):
         return []

@@ -25,11 +25,25 @@ if TYPE_CHECKING:
 
 
 def collect() -> dict[str, Any]:
-    """Return the section `containers` of ceph_host_info, which documents the fields."""
+    """Return the section `containers` of the result of ceph_host_info.
+
+    - `image`: the host's image; `in_use`: whether new daemons run from it
+    - `pulled`: an image that was pulled but is not used yet; `unused`: former images
+    - `has_commands`: whether the wrapper that runs Ceph's commands in the image is installed
+    - `services`: the name of cephadm's service for each container
+    - `others`: the units and states of the containers that we leave alone
+    - `made_here`: the containers that have our start script
+    - `own_confs`: whether any container has its own copy of ceph.conf
+    - `obstacles`: what blocks a takeover
+
+    `host_image.record()` reads our state file. `host_image.root()` is the folder with the image's
+    files.
+    """
     saved_images, places = host_image.record(), layout.containers()
     if not layout.accepts_containers():
         return {}
     image = _image_if_on_host(saved_images.get("image"))
+    # If we have not chosen an image yet, as before an adoption, describe that of the daemons.
     if "image" not in saved_images and (root := host_image.root()):
         image = images.describe(host_image.name(), host_image.name(), root)
     return {
@@ -97,13 +111,16 @@ def _blockers() -> Iterator[str]:
 
 
 def drift(place: layout.Place) -> list[str]:
-    """Describe each of the container's files that is missing or was changed."""
-    lost = [] if (place.folder / "config").is_symlink() else [f"{place.folder}/config"]
+    """Describe each of the container's files that is missing or was changed.
+
+    Its file `config` must be a symlink. A regular file counts as changed.
+    """
+    wrong_paths = [] if (place.folder / "config").is_symlink() else [f"{place.folder}/config"]
     try:
-        lost += (file.path for file in container_setup.lacking_files([place]))
+        wrong_paths += (file.path for file in container_setup.lacking_files([place]))
     except HostError as error:
         return [str(error)]
-    return [f"{path}: {'changed' if Path(path).exists() else 'missing'}" for path in lost]
+    return [f"{path}: {'changed' if Path(path).exists() else 'missing'}" for path in wrong_paths]
 
 
 def why_outdated(place: layout.Place, unit: Unit) -> str:
@@ -112,6 +129,7 @@ def why_outdated(place: layout.Place, unit: Unit) -> str:
         return "its image is not that of the manifest"
     module = Path(container_unit.ORCH_MODULE, "module.py")
     if place.fsid and place.type == "mgr" and unit.active == "active" and module.exists():
+        # The host has our mgr module for `ceph orch`. Check whether the running container sees it.
         with suppress(OSError):
             if not any(Path(f"/proc/{pid}/root{module}").exists() for pid in unit.processes()):
                 return "its container lacks the module for `ceph orch`"

@@ -1,4 +1,8 @@
-"""Parses a CephCluster, and derives the names, labels and owner of its Kubernetes objects."""
+"""Parses a CephCluster, and derives the names, labels and owner of its Kubernetes objects.
+
+A parameter `kind` is a daemon type, such as `mon`. Only `Cluster.kind` is a Kubernetes kind. `live`
+is an object as the API server has it.
+"""
 
 from __future__ import annotations
 
@@ -22,10 +26,13 @@ RECORD = f"{GROUP}/record"
 DESCRIBED = f"{GROUP}/described"
 """This annotation has the settings behind the hashes as JSON, so that a plan can show changes."""
 APPLIED = f"{GROUP}/last-applied"
+"""This annotation has the object as we last wrote it, so that edits by others can be found."""
 SETTINGS = f"{GROUP}/settings"
 """This annotation has a hash of the manifest's pod settings, such as image and placement."""
 HOST = f"{GROUP}/host"
+"""This annotation names a daemon's node. It is read if the pod is not pinned to a node."""
 RESTART_ON = f"{GROUP}/restart-on"
+"""This pod annotation changes with the settings that an OSD reads only at its start."""
 BESIDE = f"{GROUP}/beside"
 """This annotation of a Deployment lists other objects that its daemon needs.
 
@@ -246,7 +253,7 @@ def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings:
 
 
 def described(live: Mapping[str, Any], part: str) -> dict[str, Any]:
-    """Return one part of the annotation that `describe` has written, or {}."""
+    """Return the setting `part`, such as `own`, from the annotation DESCRIBED, or {}."""
     try:
         return dict(json.loads(live["metadata"]["annotations"][DESCRIBED])[part])
     except (KeyError, TypeError, ValueError):
@@ -300,17 +307,17 @@ def deployment_name(kind: str, daemon_id: str) -> str:
 
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     """Return the selector labels of a daemon's Deployment. The selector is immutable."""
-    common = {"app": app(kind), "rook_cluster": cluster.namespace}
+    common_labels = {"app": app(kind), "rook_cluster": cluster.namespace}
     daemon_id = id_to_label(kind, daemon_id)
     if kind == "osd":
-        return {**common, "ceph-osd-id": daemon_id}
+        return {**common_labels, "ceph-osd-id": daemon_id}
     extra_labels = {
         "mon": {"mon_cluster": cluster.namespace},
         "mgr": {"instance": daemon_id},
         "nfs": {"instance": daemon_id.rpartition("-")[2]},
     }
     return {
-        **common,
+        **common_labels,
         kind: daemon_id,
         "ceph_daemon_id": daemon_id,
         **extra_labels.get(kind, {}),

@@ -70,7 +70,7 @@ class MonMap:
 
     `highest` is Rook's maxMonId. It is the highest id of any mon that was ever in quorum. The
     id is stored as a number: 0 for mon a, 1 for mon b, and so on (`letters.place` converts it).
-    `out` names the mons that are out of quorum.
+    `out` names the mons that are out of quorum. `external` is Rook's externalMons.
     """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
@@ -89,7 +89,11 @@ class MonMap:
 
 
 def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
-    """Parse the data of the mon endpoints ConfigMap, written by Rook or by this operator."""
+    """Parse the data of the mon endpoints ConfigMap, written by Rook or by this operator.
+
+    Its key `data` looks like `a=10.0.0.1:6789,b=10.0.0.2:6789`. Its key `mapping` is JSON with the
+    node of each mon: `{"node": {"a": {"Name": ..., "Hostname": ..., "Address": ...}}}`.
+    """
     given = data or {}
     nodes = _nodes(given.get("mapping") or "")
     mons = {}
@@ -128,8 +132,8 @@ def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
     pod = deployment["spec"]["template"]["spec"]
     mon_containers = (candidate for candidate in pod["containers"] if candidate["name"] == "mon")
     container: Mapping[str, Any] = next(mon_containers, {})
-    words = container.get("args") or []
-    addresses = [word[len(_ADDRESS) :] for word in words if word.startswith(_ADDRESS)]
+    arguments = container.get("args") or []
+    addresses = [word[len(_ADDRESS) :] for word in arguments if word.startswith(_ADDRESS)]
     msgr1_ports = [port for port in container.get("ports") or [] if port["name"] == "tcp-msgr1"]
     return Mon(
         name=str((deployment["metadata"].get("labels") or {}).get("mon") or ""),
@@ -241,20 +245,20 @@ def identity_secrets(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) 
 
     The first is `rook-ceph-mon`. Its existence shows that the namespace has a cluster.
     """
-    admin = keyring.render(ADMIN, admin_key, _ADMIN_CAPS)
-    mons = keyring.render("mon.", mon_key, {"mon": "allow *"}) + admin
+    admin_keyring = keyring.render(ADMIN, admin_key, _ADMIN_CAPS)
+    mon_keyring = keyring.render("mon.", mon_key, {"mon": "allow *"}) + admin_keyring
     values = {
         "fsid": fsid,
         "mon-secret": mon_key,
         "ceph-username": ADMIN,
         "ceph-secret": admin_key,
     }
-    first = secret(cluster, MON_SECRET, values)
-    first["metadata"]["finalizers"] = [DISASTER_PROTECTION]
+    mon_secret = secret(cluster, MON_SECRET, values)
+    mon_secret["metadata"]["finalizers"] = [DISASTER_PROTECTION]
     return [
-        first,
-        keyring_secret(cluster, kubernetes_mon.KEYRING, mons),
-        keyring_secret(cluster, ADMIN_KEYRING, admin),
+        mon_secret,
+        keyring_secret(cluster, kubernetes_mon.KEYRING, mon_keyring),
+        keyring_secret(cluster, ADMIN_KEYRING, admin_keyring),
     ]
 
 
@@ -270,10 +274,12 @@ def keyring_name(entity: str) -> str:
         return kubernetes_mon.KEYRING
     if entity == ADMIN:
         return ADMIN_KEYRING
-    known = _SECRET_NAMES.get(entity) or kubernetes_csi.secret_name(entity)
-    kind, daemon_id = daemon_types.of_entity(entity)
-    of_daemon = kind.secret(daemon_id) if kind.name in daemon_types.TYPES else ""
-    return known or of_daemon or f"rook-ceph-{entity.replace('.', '-')}-keyring"
+    fixed_name = _SECRET_NAMES.get(entity) or kubernetes_csi.secret_name(entity)
+    daemon_type, daemon_id = daemon_types.of_entity(entity)
+    daemon_secret_name = (
+        daemon_type.secret(daemon_id) if daemon_type.name in daemon_types.TYPES else ""
+    )
+    return fixed_name or daemon_secret_name or f"rook-ceph-{entity.replace('.', '-')}-keyring"
 
 
 def secret(cluster: Cluster, name: str, values: Mapping[str, str]) -> Object:

@@ -2,8 +2,12 @@
 
 Each function names the structure in Ceph's sources that it reads.
 
-A `Reader` returns the fields in their order, and a call whose result is unused skips a field. In
-`structure(N)`, N is the newest version of that structure that we can read.
+A `Reader` returns the fields in their order, and a call whose result is unused skips a field.
+
+- `structure(N)` returns a reader for a nested structure; N is the newest version that we can read
+- `number(CODE)` reads an integer; CODE is a format of the module `struct`, such as `I` for uint32
+- `flag()`, `text()` and `texts()` read a bool, a string and a list of strings
+- `mapping(read)` reads a map with string keys, and calls `read` for each value
 """
 
 from __future__ import annotations
@@ -17,8 +21,10 @@ Place = tuple[str, str]
 
 _RIGHTS = {1: "read", 2: "write", 3: "*"}
 _OPERATIONS = {1: "read", 2: "write", 4: "delete"}
+# The first version of each structure that has the named feature.
 _ZONE_WITH_ACCOUNTS, _USER_WITH_ACCOUNT, _KEY_WITH_STATE, _QUOTA_IN_BYTES = 15, 23, 3, 2
 _PERSISTENT_TOPICS = 5
+# Bits in the flags of a bucket.
 _VERSIONED, _VERSIONS_SUSPENDED, _OBJECT_LOCK = 0x2, 0x4, 0x20
 
 
@@ -56,17 +62,19 @@ def zone_layout(data: bytes) -> dict[str, str]:
 def _placement(outer: Reader) -> dict[str, str]:
     """Decode RGWZonePlacementInfo."""
     placement = outer.structure(8)
-    index, _standard, extra = placement.text(), placement.text(), placement.text()
+    index, _standard, multipart_pool = placement.text(), placement.text(), placement.text()
     placement.number("I")  # type of the index
     placement.skip(texts=1)  # compression
     classes = placement.structure(1).mapping(lambda entry: entry.structure(1))
+    # A storage class has an optional data pool. The flag says whether one follows.
     pools = {
         f"class {name}": ":".join(_place(entry)) for name, entry in classes.items() if entry.flag()
     }
-    return {"index": index, "uploads": extra, **pools}
+    return {"index": index, "uploads": multipart_pool, **pools}
 
 
 def _place(outer: Reader) -> Place:
+    """Decode rgw_pool into the pool's name and the namespace."""
     pool = outer.structure(10)
     return pool.text(), pool.text()
 
@@ -76,7 +84,7 @@ def user(data: bytes) -> dict[str, Any]:
     outer = Reader(data)
     outer.skip(texts=1)
     info = outer.structure(23)
-    info.number("Q")
+    info.number("Q")  # the obsolete auid
     info.skip(texts=2)  # the first key
     fields: dict[str, Any] = {"display_name": info.text()}
     info.skip(texts=4)  # email, the first key for Swift, id
@@ -113,12 +121,14 @@ def placement_rule(text: str) -> dict[str, str]:
 
 
 def _secret(outer: Reader) -> str:
+    """Decode RGWAccessKey, and return its secret key, or "" if the key is not active."""
     key = outer.structure(4)
     _name, secret, _subuser = key.text(), key.text(), key.text()
     return secret if key.version < _KEY_WITH_STATE or key.flag() else ""
 
 
 def _quota(outer: Reader) -> dict[str, int]:
+    """Decode RGWQuotaInfo. -1 means no limit. Return {} if the quota is disabled."""
     quota = outer.structure(3)
     kibibytes, objects, enabled = quota.number("q"), quota.number("q"), quota.flag()
     size = quota.number("q") if quota.version >= _QUOTA_IN_BYTES else kibibytes * 1024
@@ -134,8 +144,8 @@ def account(data: bytes) -> dict[str, Any]:
 
 def bucket_ids(data: bytes) -> tuple[str, str]:
     """Decode RGWBucketEntryPoint into the bucket's marker and the id of its present instance."""
-    names = Reader(data).structure(10).structure(10)
-    names.skip(texts=1)
+    names = Reader(data).structure(10).structure(10)  # rgw_bucket
+    names.skip(texts=1)  # the bucket's name
     return names.text(), names.text()
 
 
@@ -148,7 +158,7 @@ def bucket(data: bytes) -> dict[str, Any]:
     info.skip(texts=1)  # zone group
     info.number("Q")  # time of creation
     fields: dict[str, Any] = {"owner": owner, **placement_rule(info.text())}
-    info.flag()
+    info.flag()  # has an instance object
     fields |= _quota(info)
     if flags & _VERSIONED:
         fields["versioning"] = "Suspended" if flags & _VERSIONS_SUSPENDED else "Enabled"
@@ -166,12 +176,12 @@ def _retention(info: Reader) -> str:
     if info.flag():
         info.skip(texts=1)  # Swift's versioning
     info.number("Q")  # time of creation
-    info.mapping(lambda search: search.number("I"))
+    info.mapping(lambda search: search.number("I"))  # settings of the metadata search
     info.number("B")  # state of the resharding
     info.skip(texts=1)  # its next instance
     lock = info.structure(1)
-    lock.flag()
-    if not lock.flag():
+    lock.flag()  # enabled
+    if not lock.flag():  # whether a rule with a default retention follows
         return ""
     default = lock.structure(1).structure(1)
     mode, days, years = default.text(), default.number("i"), default.number("i")
@@ -183,7 +193,7 @@ def topic(outer: Reader) -> dict[str, Any]:
     info = outer.structure(4)
     info.skip(structures=1)  # owner
     name, target, _arn, opaque = info.text(), info.structure(7), info.text(), info.text()
-    target.skip(texts=2)
+    target.skip(texts=2)  # two obsolete fields: bucket name and object prefix
     endpoint, arguments, _topic, _secret = (
         target.text(),
         target.text(),
@@ -197,12 +207,14 @@ def topic(outer: Reader) -> dict[str, Any]:
 
 def topics(data: bytes) -> dict[str, dict[str, Any]]:
     """Decode rgw_pubsub_topics: all topics in one object, as before Ceph 19."""
-    every = Reader(data).structure(2)
-    return every.mapping(lambda entry: topic(entry if every.version > 1 else entry.structure(1)))
+    all_topics = Reader(data).structure(2)
+    return all_topics.mapping(
+        lambda entry: topic(entry if all_topics.version > 1 else entry.structure(1))
+    )
 
 
 def notifications(data: bytes) -> list[dict[str, Any]]:
-    """Decode rgw_pubsub_bucket_topics."""
+    """Decode rgw_pubsub_bucket_topics. The key of each entry is `NOTIFICATION_TOPIC`."""
     entries = Reader(data).structure(1).mapping(_notification)
     return [
         {**entry, "topic": key.removeprefix(f"{entry['name']}_")} for key, entry in entries.items()
@@ -213,8 +225,8 @@ def _notification(outer: Reader) -> dict[str, Any]:
     entry = outer.structure(3)
     entry.skip(structures=1)  # a copy of the topic
     events, name, filters = entry.texts(), entry.text(), entry.structure(2)
-    of_keys = filters.structure(1)
-    rules = {rule: of_keys.text() for rule in ("prefix", "suffix", "regex")}
+    key_filter = filters.structure(1)
+    rules = {rule: key_filter.text() for rule in ("prefix", "suffix", "regex")}
     return {
         "name": name,
         "events": events,

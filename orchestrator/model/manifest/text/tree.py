@@ -42,7 +42,7 @@ def read(text: str, source: str) -> Reading:
     if unprintable := syntax.illegal_character_error(text, source):
         return Reading((), (unprintable,))
     builder = _Builder(source)
-    unreadable: list[int] = []
+    suspect_lines: list[int] = []
     try:
         for event in yaml.parse(json_text.as_yaml(text.removeprefix("\ufeff")), Loader=_LOADER):
             builder.take(event)
@@ -51,16 +51,23 @@ def read(text: str, source: str) -> Reading:
     except yaml.YAMLError as error:
         builder.problems.append(syntax.explain_yaml_error(error, text, source))
         # The parser looks ahead, so the cause may be anywhere after the last value that it gave.
-        unreadable.extend(range(builder.line + 1, builder.problems[-1].line))
-    unreadable.extend(problem.line for problem in builder.problems)
-    if unreadable and (template := syntax.unrendered_template_error(text, source, unreadable)):
+        suspect_lines.extend(range(builder.line + 1, builder.problems[-1].line))
+    # If a line with an error has template syntax, report only that the template was not rendered.
+    suspect_lines.extend(problem.line for problem in builder.problems)
+    if suspect_lines and (
+        template := syntax.unrendered_template_error(text, source, suspect_lines)
+    ):
         return Reading((), (template,))
     return Reading(tuple(builder.documents), tuple(builder.problems))
 
 
 @dataclass(slots=True)
 class _Frame:
-    """A list or mapping whose end was not read yet."""
+    """A list or mapping whose end was not read yet.
+
+    In a mapping, `key` is the key whose value comes next. `skip` is true if that key was not a
+    scalar, so that its value must be dropped.
+    """
 
     node: Items | Fields
     anchor: str | None
@@ -222,6 +229,7 @@ class _Builder:
 
 
 def _begins_next_object(key: Scalar, document: Node) -> bool:
+    """Return whether `key` repeats `apiVersion` or `kind` in a document with kind and metadata."""
     written = document.values if isinstance(document, Fields) else {}
     return key.text in {"apiVersion", "kind"} and {key.text, "kind", "metadata"} <= written.keys()
 

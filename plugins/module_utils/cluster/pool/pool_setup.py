@@ -1,6 +1,10 @@
 """Lists the commands that create or update a pool.
 
 The functions are pure: they run no command.
+
+In the `wanted` pool, `data_chunks` is set only for erasure coding, and `steps` only if the CRUSH
+rule needs its own steps. `owner` is a tag that names the owning resource, such as
+`CephFilesystem=files`.
 """
 
 from __future__ import annotations
@@ -109,18 +113,20 @@ def _creation_commands(wanted: Pool, existing_rules: Collection[str]) -> Iterato
     confirmation = (
         {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
     )
-    given = _creation_arguments(wanted["parameters"])
+    initial_arguments = _creation_arguments(wanted["parameters"])
     if wanted["data_chunks"]:
         profile = f"{name}_ecprofile"
-        values = {"name": profile, "profile": _profile(wanted), "force": True}
+        values = {"name": profile, "profile": _erasure_code_profile(wanted), "force": True}
         yield Command("osd erasure-code-profile set", values)
         kind = {"pool_type": "erasure", "erasure_code_profile": profile}
-        yield Command("osd pool create", {"pool": name, **kind, **given, **confirmation})
+        yield Command(
+            "osd pool create", {"pool": name, **kind, **initial_arguments, **confirmation}
+        )
         return
     if name not in existing_rules:
         yield _new_rule(name, wanted)
     kind = {"pool_type": "replicated", "rule": name, "size": wanted["size"]}
-    yield Command("osd pool create", {"pool": name, **kind, **given, **confirmation})
+    yield Command("osd pool create", {"pool": name, **kind, **initial_arguments, **confirmation})
 
 
 def _creation_arguments(parameters: Mapping[str, Any]) -> dict[str, Any]:
@@ -135,13 +141,13 @@ def _creation_arguments(parameters: Mapping[str, Any]) -> dict[str, Any]:
 
 def _initial_parameters(parameters: Mapping[str, Any]) -> dict[str, Any]:
     return {
-        name: number(parameters[name])
-        for name, number in _AT_CREATION.items()
+        name: convert(parameters[name])
+        for name, convert in _AT_CREATION.items()
         if name in parameters
     }
 
 
-def _profile(wanted: Pool) -> list[str]:
+def _erasure_code_profile(wanted: Pool) -> list[str]:
     values = {
         "k": wanted["data_chunks"],
         "m": wanted["coding_chunks"],
@@ -218,7 +224,8 @@ def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[
     """Yield the command that tags a pool with the name of the resource that owns it.
 
     The tag is stored in the pool's application metadata. A pool that somebody else created gets
-    a tag only when we adopt the pool. That tag contains `=taken`.
+    a tag only when we adopt the pool. That tag has `=taken` after the resource's kind and name,
+    as in `CephFilesystem=files=taken`.
     """
     tag, current_tag = wanted["owner"], existing.get("owner")
     is_adoption = "taken" in tag.split("=")[2:]
