@@ -27,6 +27,7 @@ This must be less than 30 seconds. Kubernetes kills the pod 30 seconds after SIG
 """
 
 BUSY_SECONDS = 2.0
+"""The delay before the next attempt if an earlier pass of the same cluster is still running."""
 
 Pass = Callable[[ManagedCluster, Token], PassResult]
 
@@ -104,6 +105,7 @@ class Worker:
             self.queue.done(key, self._next_pass_delay(key, pass_result), hold=pass_result.backoff)
 
     def _next_pass_delay(self, key: ClusterKey, pass_result: PassResult) -> float | None:
+        """Return the seconds until the next pass, or None if it waits for a trigger."""
         if pass_result.backoff:
             return self.backoff.failed(key)
         if pass_result.ending is not Ending.CANCELED:
@@ -111,7 +113,9 @@ class Worker:
         return pass_result.again
 
     def _run_pass_with_metrics(self, key: ClusterKey) -> PassResult:
-        if self.managed_cluster_of(key):  # a first pass that never ends must raise an alert too
+        # Create the time series before the pass, so that an alert also fires if the first pass
+        # never ends. Calling `labels` is enough to create one.
+        if self.managed_cluster_of(key):
             self.metrics.pass_interval.labels(key.namespace, key.name).set(RESYNC_SECONDS)
             self.metrics.last_good_pass.labels(key.namespace, key.name)
         began = time.monotonic()
@@ -121,9 +125,9 @@ class Worker:
         self.metrics.passes.labels(key.namespace, key.name, pass_result.ending.value).inc()
         self.metrics.pass_seconds.labels(key.namespace, key.name).observe(seconds)
         if pass_result.ending is not Ending.GONE and self.managed_cluster_of(key):
-            current = pass_result.ending is Ending.CONVERGED
-            self.metrics.ready.labels(key.namespace, key.name).set(current)
-            if current:
+            is_converged = pass_result.ending is Ending.CONVERGED
+            self.metrics.ready.labels(key.namespace, key.name).set(is_converged)
+            if is_converged:
                 self.metrics.last_good_pass.labels(key.namespace, key.name).set_to_current_time()
         log.info(
             "pass ended",

@@ -2,6 +2,12 @@
 
 We use Rook's names for phases and conditions, because other tools wait for these names. The status
 and its timestamps change only when the state of the resource changes.
+
+`kind` describes a resource kind. `kind.called(child)` is a resource's name in Ceph, `kind.reported`
+returns its own status fields, and `kind.profile` its ClientProfile for CSI drivers. For a kind that
+holds data, `kind.contents` is the prefix of a condition, such as `Pool` in `PoolDeletionIsBlocked`.
+
+A `Failure` is an error of a run. Each of its `causes` names the Ceph object that it is about.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -23,6 +29,7 @@ from orchestrator.status import condition_times
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
+"""The type of the condition that says whether something, such as a dependent, blocks a deletion."""
 
 
 class Phase(StrEnum):
@@ -114,8 +121,8 @@ def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, A
     fields = kind.reported(child, facts)
     if kind.profile is None:
         return fields
-    known = {"clusterID": kind.profile(child).cluster_id}
-    return {**fields, "info": {**(fields.get("info") or {}), **known}}
+    cluster_id_field = {"clusterID": kind.profile(child).cluster_id}
+    return {**fields, "info": {**(fields.get("info") or {}), **cluster_id_field}}
 
 
 def state_after_removal(
@@ -218,6 +225,7 @@ def without_private_messages(
 
 
 def _subjects(remaining: ObjectPlan) -> set[str]:
+    """Return the Ceph objects that a plan checks or changes, with the parents of changed ones."""
     return {
         *remaining.checked,
         *(subject for change in remaining.changes for subject in change.subject.lineage),
@@ -275,23 +283,28 @@ def _conditions(
     if state.risks:
         name, safe, reason, text = state.risks
         yield name, str(safe), reason, text
-    if new_and_empty := losses.condition((), state.lost or ()):
-        yield new_and_empty
+    if loss_condition := losses.condition((), state.lost or ()):
+        yield loss_condition
     if replicating := replication.condition(state.replications):
         yield replicating
     deletion_types = {condition[0] for condition in state.held}
-    for kind, blocked, reason, text in state.held:
-        yield kind, str(blocked), reason, text
+    for condition_type, blocked, reason, text in state.held:
+        yield condition_type, str(blocked), reason, text
     for condition in before:
-        kind = str(condition.get("type"))
+        condition_type = str(condition.get("type"))
         if (
-            kind.endswith(DEPENDENTS)
-            and kind not in deletion_types
+            condition_type.endswith(DEPENDENTS)
+            and condition_type not in deletion_types
             and condition.get("status") == "True"
         ):
-            yield kind, "False", _unblocked_reason(kind), "nothing blocks the deletion any more"
+            yield (
+                condition_type,
+                "False",
+                _unblocked_reason(condition_type),
+                "nothing blocks the deletion any more",
+            )
 
 
-def _unblocked_reason(kind: str) -> str:
-    contents = kind.removesuffix(DEPENDENTS)
+def _unblocked_reason(condition_type: str) -> str:
+    contents = condition_type.removesuffix(DEPENDENTS)
     return f"{contents}Empty" if contents else "ObjectHasNoDependents"

@@ -31,6 +31,8 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
     if objects.cluster.deleting:
         return ValidationResult()
     objects = assumptions.without_host_dependencies(objects)
+    # `known_inputs` are the kinds of information that the user's files provide. `inventory.tells`
+    # adds the keys and values of Secrets, if the inventory shows them.
     if inventory is None:
         objects, known_inputs = assumptions.without_placements(objects), {Input.MANIFESTS}
         facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
@@ -51,7 +53,7 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
     ]
     mistakes = (
         *filter(_blocks_every_cluster, blocked),
-        *(why for why in notices if why.code in codes.GRAVE),
+        *(why for why in notices if why.code in codes.GRAVE),  # notices that count as errors
     )
     warnings = tuple(why for why in (*blocked, *notices) if why not in mistakes)
     return ValidationResult(mistakes=mistakes, warnings=warnings)
@@ -71,10 +73,16 @@ def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
 
 
 def _follows_from_files(reason: Reason, known_inputs: Collection[Input]) -> bool:
+    """Return whether the user's files alone cause the reason, so that real hosts would have it too.
+
+    `codes.OF_REFERENCES` are the codes of resources that wait for another resource. `codes.NEEDS`
+    maps other codes to the input that must be known; a code that it lacks depends on real hosts.
+    """
     if reason.code in codes.OF_REFERENCES:
         return reason.dangling
     return codes.NEEDS.get(reason.code) in known_inputs
 
 
 def _blocks_every_cluster(reason: Reason) -> bool:
+    # The codes in `codes.DOUBTFUL`, such as NodeNotFound, may be harmless on a real cluster.
     return not (reason.dangling or reason.transient or reason.code in codes.DOUBTFUL)

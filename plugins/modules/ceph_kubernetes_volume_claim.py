@@ -93,27 +93,30 @@ class PvcReconciler:
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
         self._fsid, self._program, self._check = parameters["fsid"], parameters["program"], check
-        self._encryption = parameters["encryption_program"]
+        self._encryption_program = parameters["encryption_program"]
         self.actions: list[str] = []
 
     def prepare(self, request: Mapping[str, Any]) -> None:
         """Create the missing PVCs of one OSD (data, DB, WAL), and the Job that prepares it."""
-        name, index = request["job"]["device_set"], request["index"]
-        labels = {kubernetes_volume_claims.SET: name, kubernetes_volume_claims.INDEX: index}
+        device_set, index = request["job"]["device_set"], request["index"]
+        labels = {kubernetes_volume_claims.SET: device_set, kubernetes_volume_claims.INDEX: index}
         pvcs = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
-        live = {kubernetes_volume_claims.role_of(pvc): pvc for pvc in pvcs}
+        existing_by_role = {kubernetes_volume_claims.role_of(pvc): pvc for pvc in pvcs}
         claims = {}
         for role, template in request["templates"].items():
-            if role in live:
-                claims[role] = live[role]
+            if role in existing_by_role:
+                claims[role] = existing_by_role[role]
             else:
-                new_pvc = kubernetes_volume_claims.for_osd(self._cluster, name, index, template)
+                new_pvc = kubernetes_volume_claims.for_osd(
+                    self._cluster, device_set, index, template
+                )
                 claims[role] = self._create(new_pvc)
         names = {role: pvc["metadata"]["name"] for role, pvc in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
             job, data = {**request["job"], "volumes": names}, claims["data"]
             if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
                 self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
+            # The Job runs a Python program, whose source is passed to this module as an option.
             program = self._encryption if job.get("key_store") else self._program
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
@@ -168,7 +171,7 @@ class PvcReconciler:
         if claim := self._api.get(_KIND, request["name"]):
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
             body = kubernetes_key_rotation.cron_job(
-                self._cluster, request, claim, version, self._encryption
+                self._cluster, request, claim, version, self._encryption_program
             )
             if self._api.ensure(body, check=self._check):
                 self.actions.append(f"write {body['kind']} {body['metadata']['name']}")

@@ -106,16 +106,16 @@ def _osds(host: OsdHost) -> dict[str, Any]:
     required = {
         "osd_devices": [_device(device) for device in host.devices],
         "osd_crush_location": host.crush_location,
-        "osd_record": host.record,  # the settings to store on the host, to detect later changes
+        "osd_record": host.record,  # the config hash to store on the host, to detect later changes
     }
     optional = {
-        "osd_first_place": host.first_place,
+        "osd_first_place": host.first_place,  # the CRUSH location of new OSDs before they start
         "osd_claimed": list(host.claimed),  # OSDs on PVCs
-        "osd_ignored_uuids": list(host.ignored),
-        "osd_restarts": list(host.restarts),
-        "osd_restart_on": host.restart_on,
-        "osd_rekeyed": _rekeyed_osds(host),
-        "osd_renewed": list(host.renewed),
+        "osd_ignored_uuids": list(host.ignored),  # OSDs that must not run on this host
+        "osd_restarts": list(host.restarts),  # OSDs whose startup settings have changed
+        "osd_restart_on": host.restart_on,  # stands for those startup settings
+        "osd_rekeyed": _rekeyed_osds(host),  # OSDs whose key has changed in Ceph
+        "osd_renewed": list(host.renewed),  # OSDs that restart to use a new key or a larger device
     }
     if host.classes:
         required |= _device_class_variables(host)
@@ -151,13 +151,14 @@ def _removal_entry(daemon: RemovedDaemon) -> tuple[str, RemovedId]:
 
     Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
     """
+    # `daemon.data` says whether its data folder is kept, renamed or deleted.
     entry: RemovedId = {"id": daemon.id, "data": str(daemon.data)}
     if daemon.type in REMOVING:
         return f"{daemon.type}_removed", entry
     removal: DaemonRemoval = {
         **entry,
         "type": str(daemon.type),
-        "data_dir": daemon.type.about.folder(daemon.id),
+        "data_dir": daemon.type.about.folder(daemon.id),  # `about` describes the daemon type
         "state": "absent",
     }
     return "daemon_removed", removal
@@ -181,13 +182,14 @@ def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: F
 
 
 def _daemon(target: PlacedDaemon) -> dict[str, Any]:
-    """Return a daemon's id, the settings to store on its host (`record`), and its limits."""
+    """Return a daemon's id, the config hash to store on its host (`record`), and its limits."""
     limits = target.resources.limits
     entry = {"id": target.id, "record": target.record}
     return {**entry, "resources": limits} if limits else entry
 
 
 def _device_class_variables(host: OsdHost) -> dict[str, Any]:
+    """Return the settings for each device class, and the class that Ceph reports for each OSD."""
     return {
         "osd_resources": {
             name: {

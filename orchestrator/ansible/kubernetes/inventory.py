@@ -32,9 +32,10 @@ def step_inventory(
     """Build the Ansible inventory for one step of the plan.
 
     `pods` maps a node to a pod that can access its disks. The tasks for such a node run in that
-    pod.
+    pod. `cluster` describes the CephCluster for the roles. `variables.targets` are the nodes that
+    the step works on.
     """
-    named = {
+    node_variables = {
         str(name): {**values, **connection_variables(cluster, pods.get(name, ""))}
         for name, values in variables.hosts.items()
     }
@@ -42,7 +43,7 @@ def step_inventory(
     return {
         "all": {
             "hosts": {
-                **named,
+                **node_variables,
                 str(OPERATOR): connection_variables(cluster, pods.get(OPERATOR, "")),
             },
             "vars": {
@@ -87,8 +88,8 @@ def local_connection_variables() -> dict[str, Any]:
 def extra_variables(variables: Variables, facts_hosts: list[str]) -> dict[str, Any]:
     """Return the extra variables for a run: the variables of its step, and a few fixed ones.
 
-    The admin host is always the operator itself. Locks on hosts are always off, because the
-    operator's Lease already prevents concurrent runs.
+    The admin host, which runs Ceph's commands, is always the operator itself. Locks on hosts are
+    always off, because the operator's Lease already prevents concurrent runs.
     """
     return {
         **variables.extra,

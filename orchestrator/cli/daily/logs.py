@@ -15,7 +15,7 @@ from orchestrator.cli.daily import daemons
 from orchestrator.console.output import echo
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
-_USUAL_LINES = 200
+_DEFAULT_TAIL_LINES = 200
 
 
 def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | None) -> int:
@@ -58,7 +58,7 @@ class _Command(click.Command):
 @click.option(
     "--tail",
     type=click.IntRange(min=-1),
-    help=f"So many last lines; -1 for all. Default: {_USUAL_LINES}, or all with --since.",
+    help=f"So many last lines; -1 for all. Default: {_DEFAULT_TAIL_LINES}, or all with --since.",
 )
 @click.option(
     "-o",
@@ -77,12 +77,13 @@ def logs(  # noqa: PLR0913 - one for each option
 
     workstation = daemons.quiet_workstation(target)
     facts = daemons.gather_facts(workstation)
+    # A row describes one daemon or auxiliary process. NAME may match several, but must mean one.
     rows = daemons.named([*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon)
     row = rows[0]
     if any(other.name != row.name for other in rows):
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")
     if tail is None:
-        tail = -1 if since else _USUAL_LINES
+        tail = -1 if since else _DEFAULT_TAIL_LINES
     with daemons.opened_shell(target, workstation) as shell:
         shell.connect([row.host] if row.host else [])
         command = shell.log(row, since=since, tail=tail, follow=follow)

@@ -30,7 +30,11 @@ from orchestrator.stores.kubernetes.objects import ChildResource
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reporter:
-    """The reports of one pass. `view` is the progress display of the command line, if any."""
+    """Writes the statuses and Events of one pass.
+
+    `writer.tell` writes one Event. `managed` is the CephCluster that the resources belong to.
+    `view` is the progress display of the command line, if any.
+    """
 
     writer: ObjectWriter
     managed: ManagedCluster
@@ -44,12 +48,18 @@ class Reporter:
         *,
         ran: tuple[Step, Outcome] | None = None,
     ) -> None:
-        """Write the daemon counts to the CephCluster's status, and pass the plan to the view."""
-        counts, stamp = overview.wanted_by_resources(wanted), timestamp(self.managed.world.now())
-        dashboard = certificates.of_dashboard(wanted.cluster.spec)
+        """Write the daemon counts to the CephCluster's status, and pass the plan to the view.
+
+        `ran` is the step that has just run, with its outcome.
+        """
+        wanted_counts, stamp = (
+            overview.wanted_by_resources(wanted),
+            timestamp(self.managed.world.now()),
+        )
+        dashboard_certificate = certificates.of_dashboard(wanted.cluster.spec)
 
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
-            new = overview.with_counts(old, facts, counts, stamp, dashboard)
+            new = overview.with_counts(old, facts, wanted_counts, stamp, dashboard_certificate)
             return old if overview.numbers(new) == overview.numbers(old) else new
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
@@ -64,7 +74,10 @@ class Reporter:
         facts: Facts,
         plan: Plan,
     ) -> None:
-        """Write the plan's notes as Events."""
+        """Write the plan's notices as Events, each on the resource that it is about.
+
+        The CephCluster gets only the notice that the cluster as a whole has too many PGs.
+        """
         replication_notices = grouped(
             replicated.notices(wanted, facts), lambda notice: notice.object
         )
@@ -83,6 +96,7 @@ class Reporter:
         announce(self.writer.tell, self.managed.source.latest, cluster_notices)
 
     def warn_of_risks(self, step: Step) -> None:
+        """Write a warning Event on the CephCluster if the step has changes that carry a risk."""
         key = self.managed.key
         text = "; ".join(change.warning for change in step.changes if change.risk)
         if text and (
@@ -93,6 +107,7 @@ class Reporter:
     def warn_of_losses(
         self, valid: Sequence[ChildResource], plans: Mapping[ObjectKey, ObjectPlan]
     ) -> None:
+        """Write a warning Event for each thing that Ceph has lost and that the plan re-creates."""
         for resource in valid:
             for notice in losses.notices(losses.planned(plans[resource.child.key].changes)):
                 self.writer.tell(resource.raw, WARNING, notice.code, notice.message)
@@ -105,7 +120,7 @@ class Reporter:
         failures: Sequence[Failure],
     ) -> set[Phase | None]:
         """Write the status of each resource, and return their phases. None stands for an error."""
-        profiles = self.writer.list_profiles(resources)
+        profiles = self.writer.list_profiles(resources)  # the ClientProfiles for CSI drivers
         public_failures = states.without_private_messages(failures, plans.values())
 
         def report(resource: ChildResource) -> Phase:
@@ -116,6 +131,7 @@ class Reporter:
             return self.writer.write_profile_and_status(resource, profiles, state)
 
         not_ready_first = sorted(resources, key=lambda resource: resource.ready)
+        # `isolate` reports an error in the resource's own status, so that the others go on.
         return {
             self.writer.isolate(resource, partial(report, resource)) for resource in not_ready_first
         }

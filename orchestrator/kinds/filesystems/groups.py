@@ -2,6 +2,9 @@
 
 An entry in the mons' config-key store (`cluster.made`) marks each group that we manage. The current
 settings of a group are read from an MDS (`cluster.files.trees`).
+
+A `child` is one resource of this kind. `about(key, reasons)` assigns reasons to a resource. A
+reason is `dangling` if the manifest refers to something that does not exist.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -54,7 +57,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             if not blockers:
                 changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, view))
-    on_hosts = () if view.platform.stores_objects else children
+    children_outside_kubernetes = () if view.platform.stores_objects else children
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},
@@ -62,7 +65,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         notices=(
             *(
                 reason
-                for child in on_hosts
+                for child in children_outside_kubernetes
                 for reason in about(child.key, _ignored_field_notices(child))
             ),
             *_unread_notices(children, view),
@@ -82,15 +85,17 @@ def stored_records(cluster: Cluster) -> Mapping[str, str]:
     The result maps `<kind>/<filesystem>/<group>` to a hash of the group's settings. While a
     group is still being created, the value is `new`.
 
-    If a filesystem was deleted, its groups are gone too, so they are left out.
+    If a filesystem was deleted, its groups are gone too, so they are left out. To detect this, the
+    stored value ends with the filesystem's id: it is `<hash>-<id>`, or `taken-<hash>-<id>` for a
+    group that we took over.
     """
     ids = {existing.name: str(existing.id) for existing in cluster.filesystems or ()}
     hashes = {}
     for key, text in (cluster.made or {}).items():
         kind, _, name = key.partition("/")
-        settings, _, filesystem = text.rpartition("-")
-        if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
-            hashes[key] = settings.removeprefix(TAKEN_PREFIX)
+        settings_hash, _, filesystem_id = text.rpartition("-")
+        if kind == KIND and filesystem_id == ids.get(name.partition("/")[0]):
+            hashes[key] = settings_hash.removeprefix(TAKEN_PREFIX)
     return hashes
 
 
@@ -127,10 +132,12 @@ def _stored_hash(child: Child[GroupSpec], facts: Facts) -> str:
 
 
 def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
+    """Return whether the group's settings in the manifest have changed since we applied them."""
     return _stored_hash(child, facts) not in ("", NEW_MARK, module_input(child)["record"])
 
 
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
+    """Return the creation or update that the group needs, or None if it matches the manifest."""
     name, filesystem = group_name(child), child.spec.filesystem_name
     stored_hash, limit = _stored_hash(child, facts), _quota_text(_quota_bytes(child.spec))
     subject = Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem))
@@ -143,7 +150,7 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
         return creation
     in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
     group = in_ceph.get(name)
-    if group is None and name in in_ceph:
+    if group is None and name in in_ceph:  # the MDS was asked, and the group is gone
         return losses.mark(creation)
     reason = ", ".join(_differences(child.spec, group)) if group else ""
     if not reason and _is_edited(child, facts):
@@ -183,6 +190,7 @@ def _pool_blockers(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> It
     existing = known.filesystems(facts.cluster).get(name)
     pools = set(existing.data_pools if existing else ())
     for described in wanted.named(planning.KIND, name):
+        # The manifest may add data pools. The first of its pools is the metadata pool.
         pools.update(data.name for data in planning.wanted_pools(name, described.spec)[1:])
     if pool not in pools:
         text = (
@@ -193,6 +201,7 @@ def _pool_blockers(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> It
 
 
 def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Iterator[Reason]:
+    """Yield a notice for each group whose current settings could not be read from an MDS."""
     errors = facts.cluster.files.tree_errors if facts.cluster else {}
     for child in children:
         if (name := child.spec.filesystem_name) in errors:
@@ -203,9 +212,8 @@ def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Itera
 def _reset_options(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
     """Return the options that reset fields which were removed from the manifest to their defaults.
 
-    This is not done for a group that we took over.
-
-    Such a group keeps the settings that its manifest does not name.
+    With `exact`, the module removes other pin types, and a quota that the manifest no longer has.
+    A group that we took over is not reset: it keeps the settings that its manifest does not name.
     """
     if not _is_edited(child, facts) or takeover.was_taken_over(record_key(child), facts.cluster):
         return {}
@@ -258,7 +266,10 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
 
 
 def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
-    """Return the subvolume group as input for the Ansible module `ceph_subvolume_group`."""
+    """Return the subvolume group as input for the Ansible module `ceph_subvolume_group`.
+
+    `pinning` is the pin type and `pinned` its value. `record` is the hash of the settings.
+    """
     spec = child.spec
     pin_type, value = (spec.pinning.chosen or SPREAD)[0]
     settings = {

@@ -90,8 +90,8 @@ def _check_schedules(spec: FilesystemSpec) -> Iterator[Finding]:
 
 def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
     section = spec.mirroring or FilesystemMirroring()
-    named = section.peers and section.peers.secret_names
-    if not section.enabled and (named or section.snapshot_schedules):
+    peer_secret_names = section.peers and section.peers.secret_names
+    if not section.enabled and (peer_secret_names or section.snapshot_schedules):
         yield Finding(("mirroring",), "has no effect, as it is not enabled", "add enabled: true")
     if not section.enabled and spec.status_check != StatusCheck():
         yield Finding(("statusCheck",), "has no effect, as mirroring is not enabled", "remove it")
@@ -104,6 +104,8 @@ def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
 
 
 _POOLS = ("metadataPool.**", "dataPools.**")
+# The second argument of a Rule names the fields that its check reads; `**` covers all nested ones.
+# The check is skipped if one of these fields is invalid.
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_check_pools, _POOLS),
     Rule(_check_replicated_pools, _POOLS),

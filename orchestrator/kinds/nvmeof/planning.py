@@ -16,10 +16,11 @@ from orchestrator.planning.upgrades import directives
 from orchestrator.shared.stored import NVMEOF_IMAGE_OPTION
 
 KIND = "CephNVMeOFGateway"
-_LONGEST_SERVICE = 63
+_MAX_SERVICE_NAME_LENGTH = 63
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """Return the plan for all CephNVMeOFGateways. Outside Kubernetes, each gets only a notice."""
     advice_on_hosts = "the gateway exists only as a container. Clients can map RBD images directly"
     return workloads.plan_each(
         wanted.of(KIND), facts, lambda child: _plan_gateways(child, wanted, facts), advice_on_hosts
@@ -34,7 +35,7 @@ def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Fact
         workloads.describe(child, _name(child, index), _settings(child, index), cluster_settings)
         for index in range(child.spec.instances)
     ]
-    # In an upgrade, mons, mgrs and OSDs get the new image first.
+    # In an upgrade, no gateway restarts until all mons, mgrs and OSDs run the image's version.
     return workloads.plan(child, entries, facts, may_restart=not directives.is_image_ahead(facts))
 
 
@@ -45,8 +46,12 @@ def _name(child: Child[NvmeofGatewaySpec], index: int) -> str:
 def _blocking_reasons(
     child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
+    """Yield a reason if the last gateway's name is invalid for a Service, or the pool is missing.
+
+    The reason for the pool is `dangling` if no CephBlockPool describes that pool.
+    """
     label, service = workloads.label(child), _name(child, child.spec.instances - 1)
-    if "." in service or len(service) > _LONGEST_SERVICE:
+    if "." in service or len(service) > _MAX_SERVICE_NAME_LENGTH:
         text = f"{label}: {service} cannot be a Service; choose a short name without dots"
         yield Reason(code="WorkloadImpossible", message=text)
     if child.spec.pool not in known.pools(facts.cluster):

@@ -1,4 +1,16 @@
-"""Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways."""
+"""Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways.
+
+A `ComparedStore` holds the comparison of one store with the cluster:
+
+- `stored`: the plan for its pools
+- `entry`: its input for the role `object_stores`, which creates realm and zone
+- `adopted`: the ids of gateways that another tool created; such a store keeps its zone
+- `gateways.present`: the existing gateways, each as (host, daemon)
+- `gateways.plan`: the gateways to deploy (`work`) and to remove (`surplus`), and the changes that
+  follow in a later plan (`later`)
+
+`about` assigns changes, reasons or a plan to the resource with the given key.
+"""
 
 from collections.abc import Iterator, Mapping
 from enum import Enum, auto
@@ -59,6 +71,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     external_stores = (
         store for store in wanted.of(KIND) if not store.deleting and store.key not in local
     )
+    # Store the digest of each certificate that pods use, so that a renewal restarts them.
     certificate_plans = (
         store.secrets.plan_certificate_note(is_served=store.is_rolled_out).about(store.key)
         for store in compared
@@ -86,7 +99,7 @@ class Usability(Enum):
 
 
 def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
-    """Return a dict that says for each object store whether it will exist after this run.
+    """Return for each object store whether users and buckets can be created in it in this run.
 
     The keys are the names of the stores in the manifest.
     """
@@ -126,11 +139,11 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
     An external store is Ready even without its admin Secret, so the message names that Secret if it
     is missing.
     """
-    lacks = external.plan(store, facts).notices if is_external(store.spec) else ()
+    missing_secret_notices = external.plan(store, facts).notices if is_external(store.spec) else ()
     return "; ".join(
         (
             f"{subject} waits for its object store {store.key.name}",
-            *(notice.message for notice in lacks),
+            *(notice.message for notice in missing_secret_notices),
         )
     )
 
@@ -175,7 +188,8 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
             continue
         yield store
         if not store.blocked:
-            provided_pools.add(RGW_ROOT_POOL)
+            provided_pools.add(RGW_ROOT_POOL)  # only the first store that is not blocked creates it
+        # On hosts, the next store gets a view in which this store's ports count as taken.
         if isinstance(store.gateways, Gateways):
             view = store.gateways.on_hosts.view_with_ports
 
@@ -190,12 +204,14 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
 
     The pools come first, because `radosgw-admin` would create missing pools with its own settings.
     """
-    stored = [
+    pool_entries = [
         pool
         for store in stores
         for pool in store.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
     ]
-    roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
+    roles: dict[str, Mapping[str, Any]] = (
+        {pools.ROLE: {pools.VARIABLE: pool_entries}} if pool_entries else {}
+    )
     if zones := [store.entry for store in stores if not store.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
     if secret_settings := [

@@ -11,7 +11,11 @@ from orchestrator.model.names import OsdId
 from orchestrator.shared.wording import format_duration
 
 Edit = Mapping[str, Any]
-"""A change of Ceph's maps, as the option `question` of the module ceph_host_info describes it."""
+"""A change of Ceph's maps, such as `{"key": "the drain", "osd": 3, "reweight": 0}`.
+
+Edits with the same `key` form a group, and are evaluated together. The option `question` of the
+module ceph_host_info describes all fields.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +93,8 @@ class Forecast:
     - `no_upmaps`: why the backfill cannot be throttled with upmap entries
     - `error`, `transient`: why there is no answer, and whether waiting helps
     - `estimate`: why the places of the PGs, and so all figures, are only an estimate
-    - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
+    - `asked`: the edits for which the forecast was computed
+    - `pace`: the cluster's recovery rate in bytes per second; 0 if unknown
     - `flags`: cluster flags that stop data movement, such as `nobackfill`
     """
 
@@ -106,9 +111,11 @@ class Forecast:
     flags: tuple[str, ...] = ()
 
     def answers(self, edits: Sequence[Edit]) -> bool:
+        """Return whether this forecast covers all of these edits."""
         return all(edit in self.asked for edit in edits)
 
     def blocker(self, key: str) -> str:
+        """Return why the group of edits with this key must not be applied now, or ""."""
         if self.transient and any(edit["key"] == key for edit in self.asked):
             return f"it is not known yet whether there is capacity for the data ({self.error})"
         return self.harms.get(key, "")
@@ -127,6 +134,8 @@ class Move:
     - `unborn`: new OSDs that are out, or have not started
     - `waiting_pgs`: PGs whose backfill has not been started. `stuck_pgs` of them need an OSD that
       is down.
+    - `most_bytes`: the highest value that `bytes_left` has had
+    - `is_time`: whether the time of day is within the hours in which backfill may start
     - `maintenances`: the hosts whose OSDs may stop at any moment; the backfill pauses for them
     - `due`: whether the module ceph_move has work to do, such as starting the `next_pgs`
     """
@@ -148,4 +157,5 @@ class Move:
 
 
 def time_text(recovered_bytes: int, pace: float) -> str:
+    """Describe how long the recovery of these bytes takes at `pace` bytes per second."""
     return f"about {format_duration(recovered_bytes / pace)}" if pace else "not known yet"

@@ -7,7 +7,11 @@ An admin may have set the location in the mons' config database, or with a locat
 do not add `crush_location`, because it would override the admin's choice.
 
 `buckets.places(host)` has the CRUSH host buckets that contain the host's OSDs. It includes "" if an
-OSD is in no host bucket.
+OSD is in no host bucket. `buckets.osds(host)` maps each of these OSDs to its bucket, and
+`buckets.is_called(host, name)` says whether the bucket `name` is named after the host.
+
+A `line` is a value of `crush_location`, such as `root=default host=a`. `LOCATION` is the name of
+that option, `UPDATE` is `osd_crush_update_on_start`, and `DECIDING` has both and the location hook.
 """
 
 from collections.abc import Iterator, Mapping
@@ -67,6 +71,7 @@ def osd_move(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) ->
 
 
 def _is_map_unknown(facts: Facts) -> bool:
+    """Return whether Ceph failed to answer the query for its OSDs or for its config database."""
     return bool(facts.cluster and {"osds", "config"} & set(facts.cluster.unanswered))
 
 
@@ -95,6 +100,7 @@ def _admin_location_options(buckets: Buckets, host: Host) -> Iterator[tuple[str,
     osd_sections = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *osd_sections}:
+            # `crush_location` in the section [osd] is the line that we write, so it is ignored.
             yield from _location_options(
                 options, ignored_option=LOCATION if section == "osd" else ""
             )

@@ -113,6 +113,7 @@ _IDENTITY_LOST = Reason(
     message=f"the Secret {MON_SECRET} is missing, or has no fsid. Restore it; its keys are "
     "also in the Secret rook-ceph-mons-keyring. The daemons go on, and nothing was changed",
 )
+# This advice is appended to the message about an unreachable host that may not be a mon host.
 NO_MEMBER = (
     ". If this host is no part of the cluster, put the cluster's hosts into groups mons, mgrs, osds"
 )
@@ -170,7 +171,7 @@ def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
             if MON_SECRET in mon.lost_secrets:
                 yield _IDENTITY_LOST
                 return
-            if mon.problem:
+            if mon.problem:  # why the mon's data cannot be read
                 text = f"{mon.name} does not tell its cluster: {mon.problem}"
             else:
                 text = (
@@ -220,6 +221,7 @@ def _identify_new_cluster(
     if unreachable:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
     existing_osd = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
+    # In Kubernetes (`has_secrets`), the advice to restore the Secret applies even if OSDs exist.
     if stored and stored.established and (facts.platform.has_secrets or not existing_osd):
         build_reason = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
         return Unknown(reasons=(build_reason(stored.fsid),))

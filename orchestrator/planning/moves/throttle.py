@@ -2,7 +2,14 @@
 
 The Ansible module `ceph_move` does the work. Its action "hold" pins PGs to their present OSDs with
 upmap entries, and "advance" releases a few PGs at a time. `cluster.move` is the state of the
-throttled backfill in progress. An edit is a change to the OSD map or CRUSH map that moves data.
+throttled backfill in progress.
+
+An edit is a change to the OSD map or CRUSH map that moves data. Its `key` names its group:
+`edits.NEW` adds OSDs, `edits.OUT` drains them, and `edits.OF_OSDS` changes their weights or device
+classes.
+
+A `Pace` is the share of objects that may be misplaced, and the hours in which backfill may start.
+`facts.pace` and `forecast.pace` are something else: recovery rates in bytes per second.
 """
 
 from collections.abc import Collection
@@ -45,16 +52,16 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     planned = step_edits.of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
-    new = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
+    new_osd_edits = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
     move, effective_pace = cluster.move or Move(), requested_pace or Pace()
     upmap_obstacle = plan.forecast.no_upmaps if plan.forecast else ""
-    if (drains or new) and upmap_obstacle:
+    if (drains or new_osd_edits) and upmap_obstacle:
         text = (
             f"backfill cannot be throttled: {upmap_obstacle}. "
             "Or remove the annotations that set a pace"
         )
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
-        return _without(plan, [*drains, *new])
+        return _without(plan, [*drains, *new_osd_edits])
     edits_of_moving_osds = [
         edit for edit in planned if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds
     ]
@@ -64,6 +71,7 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
             plan, forecast=replace(plan.forecast, pace=facts.pace * effective_pace.part_of_day)
         )
     up = {osd.id for osd in cluster.osds if osd.up}
+    # These edits mark a running OSD `in` again, and leave its CRUSH weight as it is.
     returning = [
         edit
         for edit in planned
@@ -73,10 +81,10 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
         plan = _without(plan, returning)
         hold = _hold_step(plan.layout, effective_pace, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
-    expects_osds = bool(new or (requested_pace and _awaits_pvcs(wanted.spec, facts)))
+    expects_osds = bool(new_osd_edits or (requested_pace and _awaits_pvcs(wanted.spec, facts)))
     if expects_osds:
         plan = _with_hold_step(
-            plan, cluster, effective_pace, [edit["osd"] for edit in new if "osd" in edit]
+            plan, cluster, effective_pace, [edit["osd"] for edit in new_osd_edits if "osd" in edit]
         )
     has_new_drain = any(edit["osd"] not in move.osds for edit in drains)
     has_pace_changed = pace.stored(cluster) != effective_pace
@@ -85,8 +93,8 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     if not move.error and (has_new_drain or (must_advance and not waits_for_first_osd)):
         advance = _advance_step(plan.layout, move, effective_pace, is_new=has_new_drain)
         plan = _with_step(plan, advance)
-    is_outdated = has_pace_changed and move.osds and not move.error
-    return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
+    is_progress_outdated = has_pace_changed and move.osds and not move.error
+    return plan if is_progress_outdated else _with_progress(plan, cluster, facts.pace)
 
 
 def _without(plan: Plan, dropped: Collection[Edit]) -> Plan:
@@ -105,7 +113,11 @@ def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
 
 
 def _with_hold_step(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
-    """Return the plan in which the throttle is set before each step that creates OSDs."""
+    """Return the plan in which the throttle is set before each step that creates OSDs.
+
+    `replaced` has the ids that new OSDs take over from replaced ones. The plan stays as it is if
+    the throttle is set already, and its stored state has all of these ids.
+    """
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
         return plan
@@ -165,9 +177,12 @@ def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
     """
     if (move := cluster.move) is None:
         return plan
+    # `plan.again` is the number of seconds until the next pass.
     plan = replace(plan, again=min(plan.again or _POLL_SECONDS, _POLL_SECONDS))
     text = pace.progress_text(move, cluster, rate)
+    # The backfill pauses on request, outside its allowed hours, and for hosts in maintenance.
     is_paused = pace.requested_state(cluster) == "pause" or not move.is_time or move.maintenances
+    # `move.unborn` has the new OSDs that were out or not started when the backfill was inspected.
     is_starting = any(osd.up and osd.in_ and osd.id in move.unborn for osd in cluster.osds)
     if move.error or ((move.waiting_pgs or move.moving_pgs or is_starting) and not is_paused):
         reason = Reason(code="DataMoving", message=text, transient=move.transient or not move.error)

@@ -1,7 +1,8 @@
 """Restarts daemons whose host has changed its runtime (packages or containers) or its image.
 
-Such a daemon gets a directive whose `renewal` says why it is redeployed. Each planner then restarts
-it by its usual rules, so no planner has to handle containers itself.
+A directive says what an operation requires of one daemon. Such a daemon gets a directive whose
+`renewal` says why it is redeployed. Each planner then restarts it by its usual rules, so no planner
+has to handle containers itself.
 
 `daemon.record` is empty if another tool set the daemon up, and we have not adopted it yet.
 """
@@ -65,16 +66,20 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
     """
     why = _runtime_change(host, daemon)
     if not why and not view.upgrade:
-        why = daemon.outdated
+        why = daemon.outdated  # why its container must be recreated although no setting changed
     version = releases.parse_version(daemon.version)
     keeps_version = version is None or version == releases.parse_version(host.ceph_version)
-    is_known = view.cluster is not None and "osds" not in view.cluster.unanswered
-    may_stop = (is_known and keeps_version) or not daemon.running
+    is_osd_map_known = view.cluster is not None and "osds" not in view.cluster.unanswered
+    may_stop = (is_osd_map_known and keeps_version) or not daemon.running
     return why if may_stop or view.directive(host, daemon).upgrade_to else ""
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Report the restarts that will follow an adoption, and the daemons that are not converted."""
+    """Report what happens to running daemons of other tools that do not match their host's runtime.
+
+    A daemon that this plan adopts (`outlook.taken_over`) restarts in a later plan. The others are
+    in no manifest, so they are not converted and get only a notice.
+    """
     hosts, adopted = inputs.views.with_clients.hosts.values(), inputs.outlook.taken_over
     foreign = [
         (host, daemon, why)

@@ -40,7 +40,7 @@ def mark_daemons_for_upgrade(
     """
     view = View.of(facts)
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
-    if wanted is None and facts.platform.has_one_image:
+    if wanted is None and facts.platform.has_one_image:  # in Kubernetes
         return _with_directives(view, _pin_for_unknown_image)
     if wanted is None:
         return view
@@ -48,6 +48,7 @@ def mark_daemons_for_upgrade(
         return _with_directives(
             view, lambda host, daemon: _pin_without_quorum(host, daemon, wanted)
         )
+    # `ORDER` lists the daemon types in the order in which they are upgraded.
     progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_is_unfinished(part, facts, wanted) for part in progress):
         return view
@@ -131,14 +132,20 @@ def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directiv
     This rule applies while Ceph does not answer, because the safe order of upgrades is then
     unknown. A broken daemon may still restart, so that it can be repaired.
     """
+    # `daemon.drifted` lists our configuration files that are missing or were changed.
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
-    changes = (
+    restart_would_upgrade = (
         parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
     )
-    return Directive(held=works and changes)
+    return Directive(held=works and restart_would_upgrade)
 
 
 def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Directive:
+    """Decide whether a daemon is upgraded now, is pinned, or is not affected by the upgrade.
+
+    `host.ceph_version` is the version that a restart would give it. `daemon.left_alone` means that
+    it has Rook's label `do-not-reconcile`.
+    """
     if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
         return Directive()
     if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
@@ -148,8 +155,8 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
         return Directive()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
-    stopped = any(not down or not blocker.transient for blocker in upgrade.obstacles)
-    if daemon.type is upgrade.current and not stopped:
+    is_blocked = any(not down or not blocker.transient for blocker in upgrade.obstacles)
+    if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
     return Directive(held=True)
 
@@ -164,4 +171,5 @@ def _versions(facts: Facts) -> Iterator[Version]:
 def _osd_release(cluster: Cluster, wanted: Version) -> str:
     """Return the release that `require-osd-release` gets at the end, or "" if it stays."""
     name = releases.NAMES.get(wanted[0], "")
+    # The names of Ceph's releases are in alphabetical order, so the greater name is the newer one.
     return name if name > cluster.required_osd_release else ""

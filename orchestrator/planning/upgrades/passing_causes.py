@@ -1,4 +1,7 @@
-"""Finds the known, passing cause of a health problem. No override is advised for such a problem."""
+"""Finds a known, temporary cause of a health problem, such as a mon that has just started.
+
+If such a problem delays an upgrade, the user should wait, so we do not advise skipping the checks.
+"""
 
 from collections.abc import Iterator
 
@@ -32,9 +35,11 @@ def of_daemons(kind: DaemonType, facts: Facts) -> str:
 
 def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
     for host, daemon in facts.daemons(kind) if kind is not DaemonType.MDS else ():
+        # The node is cordoned, and the daemon has no running pod.
         if host.cordon and supervisor.awaits_process(host, daemon):
             yield f"{host.name} is drained"
     for request in decommissioning.maintenances(facts):
+        # A maintenance counts only if it concerns daemons of this type.
         if {DaemonType.MON: request.mons, DaemonType.OSD: request.osds}.get(kind):
             yield f"{request.host} is in maintenance"
     if kind is DaemonType.MON:

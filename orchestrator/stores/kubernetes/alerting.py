@@ -23,6 +23,7 @@ from orchestrator.stores.kubernetes.connection import (
 from orchestrator.stores.kubernetes.external_metrics import has_wanted_values, is_ours
 
 PROMETHEUS_RULE = Kind(SERVICE_MONITOR.api_version, "PrometheusRule")
+# Each entry is (kind, name). `PROBE` names the objects of our probe exporter.
 OBJECTS = (
     (PROMETHEUS_RULE, OUR_RULES),
     (PROMETHEUS_RULE, CEPH_RULES),
@@ -36,7 +37,10 @@ OBJECTS = (
 _ROOKS_RULES = "prometheus-ceph-rules"
 """The PrometheusRule in which Rook's chart and examples have Ceph's alerts."""
 _HASH = "ceph-orchestrator/hash"
-"""The annotation that shows that a field was removed, which a comparison of values cannot."""
+"""The annotation with a hash of the object as we wrote it.
+
+We compare only the fields that we want, so without it we would not notice that one was dropped.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +65,7 @@ class Alerting:
             for kind in (DEPLOYMENT, SERVICE)
         )
         if self.connection.get(PROMETHEUS_RULE, namespace, _ROOKS_RULES):
-            ceph_groups = ()
+            ceph_groups = ()  # Rook's PrometheusRule has Ceph's alerts, so we do not add them again
             self._delete(PROMETHEUS_RULE, CEPH_RULES)
         image = running_image(self.raw) or cluster.spec.ceph_version.image
         # The rules come first: they then report a pod that Kubernetes refuses.

@@ -59,7 +59,8 @@ def set_versioning_and_lock(
 ) -> None:
     """Set versioning, object lock and the default retention.
 
-    Only the retention is cleared when its key is removed from the OBC.
+    `changed` names the keys of `config` that must be applied. Only the retention is cleared when
+    its key is removed from the OBC.
     """
     if BUCKET_VERSIONING in changed and (status := config.get(BUCKET_VERSIONING)):
         body = _document("VersioningConfiguration", f"<Status>{status}</Status>")
@@ -78,6 +79,7 @@ def set_versioning_and_lock(
 
 
 def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
+    """Enable object lock. `retention` is the XML element `DefaultRetention`, or "" for none."""
     rule = f"<Rule>{retention}</Rule>" if retention else ""
     body = _document(
         "ObjectLockConfiguration", f"<ObjectLockEnabled>Enabled</ObjectLockEnabled>{rule}"

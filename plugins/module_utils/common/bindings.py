@@ -27,6 +27,7 @@ _START = (
 
 
 def start(work: Work) -> child.Child:
+    """Run `work` in a child process. It gets a channel, which is a socket to this process."""
     image = host_image.root()
     if image is None:
         return child.Child(work)
@@ -58,8 +59,9 @@ def _exec_image_python(image: Path, work: bytes, channel: child.Channel) -> None
     work_fd = os.memfd_create("work", 0)  # not a file or argument: it may contain keys
     os.pwrite(work_fd, work, 0)
     channel.end.set_inheritable(True)
+    # `sources` is the folder from which this module's top-level package can be imported.
     sources = Path(__file__).parents[__name__.count(".")]
-    image_view.enter(image)
+    image_view.enter(image)  # from here on, this process sees the image's files
     words = ["python3", "-I", "-c", _START, *map(str, (sources, work_fd, channel.end.fileno()))]
     os.execvpe(words[0], words, {**os.environ, **image_view.ENVIRONMENT})  # noqa: S606
 

@@ -35,7 +35,8 @@ def check(daemon: Daemon) -> None:
     That is the case if the package's unit is missing, the data would have to move to another
     filesystem, or the target folder is not empty.
     """
-    needs_package = not daemon.fsid and daemon.type != "nfs"  # we write the units of the others
+    # Only the unit of a daemon from packages must exist. We write those of containers and of NFS.
+    needs_package = not daemon.fsid and daemon.type != "nfs"
     if needs_package and not systemctl.show([daemon.unit])[daemon.unit].loaded:
         raise HostError(
             f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
@@ -57,6 +58,8 @@ def check(daemon: Daemon) -> None:
 def move(daemon: Daemon) -> None:
     """Stop the daemon, remove its old unit files, and move its data folder to the new path."""
     old, new = layout.of(daemon.type, daemon.id), daemon.place
+    # Remove the daemon at its old place, but keep its data and the file that records its setup.
+    # A tmpfs is unmounted further down, so that its keyrings can be saved first.
     former = [replace(daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data="keep")]
     changes = removal.difference(removal.observe(former), former)
     removal.apply(replace(changes, records=[], unmount=[]), _STOP_SECONDS)
@@ -99,7 +102,10 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
 
 
 def fix_folder_owner(daemon: Daemon) -> None:
-    """Correct the owner of the daemon's folder. The uid of `ceph` may differ in the image."""
+    """Correct the owner of the daemon's folder. The uid of `ceph` may differ in the image.
+
+    This is needed only on a host for which we have chosen an image (`host_image.record()`).
+    """
     folder = Path(daemon.data_dir)
     if (
         not host_image.record()

@@ -118,7 +118,10 @@ def _is_new(osd: Mapping[str, Any]) -> bool:
 
 
 def _last_start_if_new(osd: Mapping[str, Any]) -> int:
-    """Return the epoch in which a `new` OSD's id was last up, under an earlier OSD, or else 0."""
+    """Return the epoch in which the id of a `new` OSD was last up, or else 0.
+
+    Such an epoch exists only if the OSD has taken over the id of a destroyed OSD.
+    """
     return int(osd["up_from"]) if "new" in osd["state"] and not osd["up"] else 0
 
 
@@ -162,6 +165,7 @@ def _check_and_prepare(
     """
     try:
         inspection = blank.inspect_device(entry["path"])
+        # `osd_ids` are the ids of replaced OSDs, which the new OSDs should take over.
         ids, epoch = osds.reusable(entry["osd_ids"]) if entry.get("osd_ids") else ([], 0)
         plan = planner.plan({**entry, "osd_ids": ids}, inspection)
         with device_hold.verify_and_keep_open(plan.inspections):
@@ -202,9 +206,12 @@ def _command(
     """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
         return ceph_volume_commands.raw(plan.settings)
-    osd = str(uuid.uuid4())
-    volumes = {share.kind: osd_volumes.provide(share, osd, record.output) for share in plan.shares}
-    return ceph_volume_commands.volume(plan.settings, number, osd, volumes)
+    osd_uuid = str(uuid.uuid4())
+    # A share is the part of a device that one volume of the OSD gets, such as its data or its DB.
+    volumes = {
+        share.kind: osd_volumes.provide(share, osd_uuid, record.output) for share in plan.shares
+    }
+    return ceph_volume_commands.volume(plan.settings, number, osd_uuid, volumes)
 
 
 def _describe_missing_osds(

@@ -1,6 +1,10 @@
 """Lists the Ceph versions available to a host, and installs one without daemon restarts.
 
 `names` are Ceph's own packages. `others` are packages of other projects, such as NFS-Ganesha.
+
+A `version` is one of Ceph, such as `18.2.7`. A `full` version is that of a package, such as
+`18.2.7-1`. `source` is the user's setting for an additional repository, and `release` replaces
+`{release}` in its URL. The result `named_failed` means that this repository could not be read.
 """
 
 from __future__ import annotations
@@ -121,14 +125,17 @@ def _conflict(
     installed = manager.installed()
     try:
         _refuse_older_release(installed, version)
-        known = [name for name in names if name in offered]
-        manager.resolve({**_packages_to_install(manager, known, version, installed), **others})
+        available_names = [name for name in names if name in offered]
+        manager.resolve(
+            {**_packages_to_install(manager, available_names, version, installed), **others}
+        )
     except HostError as error:
         return " ".join(str(error).split())
     return ""
 
 
 def _newest(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict[str, str]:
+    """Map each package to its newest full version, which the package manager lists first."""
     return dict(reversed(manager.offered(names))) if names else {}
 
 
@@ -144,11 +151,15 @@ def locked_package_manager(
     name = manager_name()
     if not name:
         raise HostError("this host has neither apt nor dnf; install Ceph's packages yourself")
-    named = repository.parse(source, name, release)
+    extra_repository = repository.parse(source, name, release)
     managed_file.make_folder(str(CACHE), "root", 0o755)
     with os.fdopen(os.open(CACHE / "lock", os.O_CREAT | os.O_RDWR, 0o600)) as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        yield apt.Apt(CACHE, named, seconds) if name == "apt" else dnf.Dnf(named, seconds)
+        yield (
+            apt.Apt(CACHE, extra_repository, seconds)
+            if name == "apt"
+            else dnf.Dnf(extra_repository, seconds)
+        )
 
 
 def _versions(
@@ -190,16 +201,18 @@ def ensure(
     """
     before, interrupted = manager.installed(), bool(_unfinished())
     lacking = sorted(set(others) - set(manager.installed_of(others)))
-    current = all(_ceph_version(before.get(name, "")) == version for name in names)
-    if current and not interrupted and not lacking:
+    has_wanted_version = all(_ceph_version(before.get(name, "")) == version for name in names)
+    if has_wanted_version and not interrupted and not lacking:
         return {"changed": False, "packages": before}
     _refuse_older_release(before, version)
     wanted = _packages_to_install(manager, names, version, before, manager.refresh())
-    wanted |= _others_to_install(manager, lacking)  # last: apt pins Ceph to the first version
+    # These must come last, because apt takes the version for Ceph's packages from the first entry.
+    wanted |= _others_to_install(manager, lacking)
     if check and not interrupted:
         manager.resolve(wanted)
     if not check:
-        # Units that this installation, or an interrupted one, brings along are disabled afterwards.
+        # Find the `_UNUSED_UNITS` that this installation adds, or that an interrupted one has
+        # added. They are disabled after the installation.
         new_units = set(_record().get("new_units", ()))
         if lacking:
             new_units.update(_units_not_yet_installed())
@@ -268,6 +281,7 @@ def _packages_to_install(
     installed: Mapping[str, str],
     refresh_error: str = "",
 ) -> dict[str, str]:
+    """Return the full version to install for `names` and for the installed Ceph packages."""
     versions = _versions(manager, names, installed)
     offered = versions.get(version, {})
     lacking = [name for name in names if name not in offered]

@@ -3,6 +3,10 @@
 Only the master zone of a realm may change users. So in another zone, each command is
 sent as a request to the admin API of the master zone. The next sync then copies the
 user to the local zone. A store with external gateways gets the same requests.
+
+`words` are the arguments of `radosgw-admin`, such as `("user", "info", "--uid=alice")`. `user` has
+the user's `name`, and says where it lives: `store`, `realm`, `zonegroup`, `zone` and `external`.
+`zone` is empty if the store has its own zone, which is named after the store.
 """
 
 from __future__ import annotations
@@ -80,6 +84,7 @@ def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
                 return master.request(*request).decode()
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
+            # Use the text with which `radosgw-admin` reports a missing user.
             raise HostError(f"the RGW has {object_users.UNKNOWN}") from None
         raise
     return object_stores.run_for_user(user, words)
@@ -125,7 +130,7 @@ def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
     try:
         admin.change("metadata", "put", f"user:{name}", document=stored)
     except HostError as error:
-        if ": rc 17: " not in str(error):
+        if ": rc 17: " not in str(error):  # the exit code 17 is EEXIST
             raise
         raise HostError("another user has one of its access keys; choose another key") from None
 

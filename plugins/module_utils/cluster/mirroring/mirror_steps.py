@@ -31,7 +31,7 @@ class Session:
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self.client, self.check = client, check
         self.done: list[str] = []
-        self._until = 0.0
+        self._retry_deadline = 0.0
 
     def do(self, text: str, action: Callable[[], object]) -> None:
         """Run `action`, except in check mode, and add its description `text` to `done`."""
@@ -53,9 +53,9 @@ class Session:
                 answer = self.client.command(prefix, target="mgr", **arguments)
             except CephError as error:  # noqa: PERF203 - it is tried again
                 if self.check and _is_not_ready(error) and error.refused:
-                    return {}  # the real run turns the module on first
-                self._until = self._until or time.monotonic() + _TIMEOUT_SECONDS
-                if not _is_not_ready(error) or time.monotonic() > self._until:
+                    return {}  # the mgr module may be off; only a run without check mode enables it
+                self._retry_deadline = self._retry_deadline or time.monotonic() + _TIMEOUT_SECONDS
+                if not _is_not_ready(error) or time.monotonic() > self._retry_deadline:
                     raise
                 time.sleep(_PAUSE_SECONDS)
                 if error.errno == errno.ETIMEDOUT:
@@ -71,7 +71,9 @@ def _is_not_ready(error: CephError) -> bool:
 class Peers(ABC):
     """Adds the mirror peers in the manifest, and removes peers that were deleted from it.
 
-    We store these fields for each peer:
+    `name` is the mirrored pool or filesystem. A `wanted` entry is a peer from the manifest, with
+    its bootstrap `token`. `record` is our entry in the mons' config-key store. Its list `peers` has
+    these fields for each peer:
 
     - `secret`: the name of the Secret with the peer's token
     - `digest`: the digest of the imported token
@@ -145,6 +147,7 @@ class Peers(ABC):
             self.remove(uuid)
 
     def _remove_others(self, sites: set[str]) -> None:
+        """Remove the peers that we added for other sites than these, unless they are `kept`."""
         leaving = (peer for peer in self.record.listed("peers") if peer["site"] not in sites)
         removable_uuids = {peer["uuid"] for peer in leaving if not peer["kept"]}
         for uuid in sorted(removable_uuids & set(self.uuids())):

@@ -26,7 +26,10 @@ _VERSION = "ceph.rook.io/v1"
 
 
 def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
-    """Build a user's Secret. An annotation stores a digest of the values, to detect later edits."""
+    """Build a user's Secret. An annotation stores a digest of the values, to detect later edits.
+
+    The Secret's data is `entry["keys"]`, the user's keys, and `entry["texts"]`, all other values.
+    """
     values = {**entry["texts"], **entry["keys"]}
     built = kubernetes_identity.secret(cluster, entry["name"], values)
     built["metadata"] = {
@@ -86,6 +89,7 @@ def _secret_report(live: Mapping[str, Any]) -> Object:
         "name": str(live["metadata"]["name"]),
         "owner": owner_uid(live),
         "values": {key: owned.digest(value) for key, value in values.items()},
+        # The values are intact if they still match the digest in the Secret's annotation.
         "intact": kubernetes_cluster.record(live) == _digest(values),
     }
 

@@ -30,26 +30,30 @@ def with_store(
     - a copy of `daemon`, with the extra field `claim` if the mon uses a PVC
     - the PVC to create, or None
 
-    A mon with a Deployment or a PVC keeps its kind of store. Other mons follow the template.
-    A mon that Rook created on a PVC stays free to move between nodes.
+    A mon with a Deployment or a PVC keeps its kind of store. Other mons get a PVC if the manifest
+    has a `volumeClaimTemplate` for them. `claim["pinned"]` says whether the pod gets a node
+    selector. A mon that Rook created on a PVC has none, and stays free to move between nodes.
     """
     mon = str(daemon["id"])
     name = kubernetes_cluster.deployment_name("mon", mon)
-    live = api.get("Deployment", name)
-    pod = live["spec"]["template"]["spec"] if live else {}
-    if live and not kubernetes_volume_claims.mounted_by(pod):
+    deployment = api.get("Deployment", name)
+    pod = deployment["spec"]["template"]["spec"] if deployment else {}
+    if deployment and not kubernetes_volume_claims.mounted_by(pod):
         return dict(daemon), None
     claim = api.get(kubernetes_volume_claims.KIND, name)
     template = None if claim else _template(api, cluster, node)
-    if not claim and (live or template is not None):
+    if not claim and (deployment or template is not None):
         _require_other_mon(api, mon)
     if not claim and template is None:
         return dict(daemon), None
     if claim and "deletionTimestamp" in claim["metadata"]:
-        daemon = {**daemon, "restart": False}  # only the running pod delays the PVC's deletion
-    pinned = not live or bool(kubernetes_cluster.pinned_node(pod))
-    new = None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
-    return {**daemon, "claim": {"name": name, "pinned": pinned}}, new
+        # The PVC is terminating. Only the running pod delays its deletion, so it must not restart.
+        daemon = {**daemon, "restart": False}
+    pinned = not deployment or bool(kubernetes_cluster.pinned_node(pod))
+    new_claim = (
+        None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
+    )
+    return {**daemon, "claim": {"name": name, "pinned": pinned}}, new_claim
 
 
 def _require_other_mon(api: Api, mon: str) -> None:
