@@ -53,6 +53,8 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps for the add-ons, and announce those that new daemons will need."""
     objects, layout = inputs.objects, inputs.layout
+    # `with_clients` has all hosts that are not decommissioned. `exclude` marks those that belong to
+    # another cluster as unreachable.
     view, _ = foreign_hosts.exclude(inputs.views.with_clients)
     ignored = tuple(_ignored_annotation_notices(objects, view))
     if view.platform.has_services or layout.admin_host is None:
@@ -62,6 +64,7 @@ def propose(inputs: Inputs) -> Proposal:
         _proposal_for_current_daemons(layout, groups, objects, view) if view.cluster else NOTHING
     )
     proposal = replace(proposal, notices=(*ignored, *proposal.notices))
+    # Add what the daemons that other planners will create, such as new RGWs, are going to need.
     if planned_daemons := new_daemons.with_own_ports(
         inputs.outlook.new_daemons, inputs.spec, layout.mons
     ):
@@ -100,6 +103,7 @@ def _with_later_work(
     addon_changes = (
         change for group in groups for part in _now_and_later(view, group) for change, _ in part
     )
+    # `orch_backend` is our mgr module. If the cluster exists, `proposal` has its changes already.
     module_changes = (
         () if view.cluster else orch_backend.enable_or_disable_changes(objects.cluster, view)
     )
@@ -179,6 +183,7 @@ def _port_field(addon: Addon, port: int) -> str:
     The monitoring ports are fixed, so there the other program's port must change.
     """
     fields = {"port": addon_requests.PORT, "secure_port": addon_requests.SECURE_PORT}
+    # `shown` has the add-on's settings that appear in a plan, among them its ports.
     return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
 
@@ -199,7 +204,9 @@ def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Pa
     )
     for name, addons in grouped(new, lambda addon: addon.host.name).items():
         host = view.hosts[name]
+        # `offers` is the answer of the host's repositories, or None if they were not asked yet.
         if _is_usable(view, host) and host.packages.manager == "dnf" and not host.packages.offers:
+            # In a PackageRequest, `names` are Ceph's own packages and `others` are all other ones.
             others = tuple(sorted({package for addon in addons for package in addon.packages}))
             yield name, PackageRequest(names=(), others=others, release=_release(host))
 
@@ -232,6 +239,7 @@ def _now_and_later(view: View, group: Group) -> tuple[list[Work], list[Work]]:
         for addon in group.addons
         if _is_usable(view, addon.host) and (change := _change(addon))
     ]
+    # A `late` add-on waits until the other add-ons of its group need no more work.
     early: list[Work] = [(change, addon) for change, addon in pending if not addon.late]
     late: list[Work] = [(change, addon) for change, addon in pending if addon.late]
     if early or any(addon.host.failed_in_run for addon in group.addons):
@@ -294,11 +302,13 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
 
 
 def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
+    """Build the step that runs the role `addons`, with the variables for each host."""
     hosts: dict[HostName, dict[str, Any]] = {}
     for change, addon in work:
         host = facts.hosts[change.host or HostName("")]
         variables = hosts.setdefault(host.name, {"addons_release": _release(host)})
         if addon:
+            # `entry` describes the add-on in the format of the module `ceph_addon`.
             variables.setdefault("addons_wanted", []).append(addon.entry)
         else:
             variables.setdefault("addons_removed", []).append(change.subject.name)
@@ -307,6 +317,7 @@ def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host or HostName(""),
+        # If our mgr module changes, `restarts` adds a role that requests a restart of the mgrs.
         roles={**orch_backend.restarts([addon for _, addon in work if addon], facts), "addons": {}},
         hosts=hosts,
     )

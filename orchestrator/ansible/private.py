@@ -28,6 +28,7 @@ def long_lived_directory(owner: object, processes: Processes) -> Path:
     """
     processes.end_leftovers()
     path = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))
+    # `keep` registers the directory, so that the next process can remove it after a crash.
     weakref.finalize(owner, _remove, path, processes.keep(path))
     return path
 
@@ -37,6 +38,6 @@ def base_directory() -> Path:
     return TMPFS if os.access(TMPFS, os.W_OK) else Path(tempfile.gettempdir())
 
 
-def _remove(path: Path, record: Run) -> None:
+def _remove(path: Path, registration: Run) -> None:
     shutil.rmtree(path, ignore_errors=True)
-    record.forget()
+    registration.forget()

@@ -70,38 +70,48 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[s
 
 def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield a row for each daemon type: how many run, their versions, and which are missing."""
-    counts = {row["type"]: row for row in (status.get(overview.FIELD) or {}).get("daemons", ())}
+    # Each row has `wanted` and `running` as numbers, and the ids of the daemons that are `down`.
+    summaries_by_type = {
+        row["type"]: row for row in (status.get(overview.FIELD) or {}).get("daemons", ())
+    }
     versions = ceph.get("versions") or {}
-    if not ceph and not any("running" in count for count in counts.values()):
+    if not ceph and not any("running" in count for count in summaries_by_type.values()):
         return  # no cluster was ever seen
-    for kind in counts or (kind for kind in versions if kind != "overall"):
-        count, by_version = counts.get(kind, {}), versions.get(kind, {})
+    for kind in summaries_by_type or (kind for kind in versions if kind != "overall"):
+        type_summary, by_version = summaries_by_type.get(kind, {}), versions.get(kind, {})
         text = ", ".join(
             f"{number} on {_version_number(name)}" for name, number in by_version.items()
         )
-        if count:
+        if type_summary:
             release = f"Ceph {_version_number(*by_version)}" if len(by_version) == 1 else text
-            text = _count_text(count, _HEALTHY_STATE.get(kind, "serving"))
-            text += f", {release}" if release and count.get("running") else ""
-        text = f"was {text}" if _is_unreachable(ceph) and "running" in count else text
-        age = _staleness_suffix(count.get("lastChecked", ""), outdated=_is_unreachable(ceph))
-        yield kind, "; ".join((text, *_missing(kind, count, status))) + age
+            text = _count_text(type_summary, _HEALTHY_STATE.get(kind, "serving"))
+            text += f", {release}" if release and type_summary.get("running") else ""
+        text = f"was {text}" if _is_unreachable(ceph) and "running" in type_summary else text
+        age = _staleness_suffix(type_summary.get("lastChecked", ""), outdated=_is_unreachable(ceph))
+        yield kind, "; ".join((text, *_missing(kind, type_summary, status))) + age
 
 
-def _count_text(count: Mapping[str, Any], state: str) -> str:
-    running, wanted = count.get("running", "?"), count.get("wanted")
+def _count_text(type_summary: Mapping[str, Any], state: str) -> str:
+    running, wanted = type_summary.get("running", "?"), type_summary.get("wanted")
     if wanted is None:
         return f"{running} {state}"
-    if count.get("running", 0) > wanted:
+    if type_summary.get("running", 0) > wanted:
         return f"{running} {state}, {wanted or 'none'} in the manifest"
     return f"{running} of {wanted} {state}"
 
 
-def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:
+def _missing(
+    kind: str, type_summary: Mapping[str, Any], status: Mapping[str, Any]
+) -> Iterator[str]:
     """Yield a text for the daemons of one type that are down, or may be on unreachable hosts."""
-    down, unreachable = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
-    unseen = count.get("wanted", 0) - count.get("running", 0) - len(down)
-    if unreachable and unseen > 0 and "running" in count and len(down) < overview.MOST_NAMES:
+    # `silentHosts` lists the unreachable hosts.
+    down, unreachable = (
+        type_summary.get("down", ()),
+        (status.get(overview.FIELD) or {}).get("silentHosts"),
+    )
+    unseen = type_summary.get("wanted", 0) - type_summary.get("running", 0) - len(down)
+    # The list `down` is cut off at MOST_NAMES. If it is that long, `unseen` may be too high.
+    if unreachable and unseen > 0 and "running" in type_summary and len(down) < overview.MOST_NAMES:
         yield f"{unseen} not seen, perhaps on {wording.join_limited(unreachable, _MOST_NAMES)}"
     if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
         since = dict.fromkeys(down, "") | {mon.get("name"): str(mon.get("since")) for mon in mons}
@@ -109,7 +119,8 @@ def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> 
     elif down:
         more = " and others" if len(down) > _MOST_NAMES else ""
         yield f"down: {', '.join(f'{kind}.{name}' for name in down[:_MOST_NAMES])}{more}"
-    if kind == "mgr":  # Ceph still lists them for 30 seconds
+    # Ceph still lists a mgr for 30 seconds after its host has failed.
+    if kind == "mgr":
         for name in (status.get("mgr") or {}).get("unreachable") or ():
             yield f"the host of mgr.{name} is unreachable"
 
@@ -122,15 +133,18 @@ def _hosts_and_requests(
     A host in maintenance is not listed as unreachable, because it may well be switched off.
     """
     unreachable, requests = summary.get("silentHosts", ()), summary.get("requests", ())
-    planned = {request["host"] for request in requests if request["goal"] == "maintenance"}
-    if failed := [host for host in unreachable if host not in planned]:
+    hosts_in_maintenance = {
+        request["host"] for request in requests if request["goal"] == "maintenance"
+    }
+    if failed := [host for host in unreachable if host not in hosts_in_maintenance]:
         yield "unreachable", wording.join_limited(failed, _MOST_NAMES)
     age = _staleness_suffix("", outdated=_is_unreachable(ceph))
     for operation in summary.get("operations", ()):
         yield operation["kind"], f"{_operation_text(operation)}{age}"
     if "operations" in summary:
         return
-    for request in requests:  # a status of release 0.2 has only these
+    # A status that release 0.2 of this project wrote has no `operations`, only `requests`.
+    for request in requests:
         host, goal = request["host"], request["goal"]
         if goal == "maintenance":
             yield goal, f"{host}{age}{', which is unreachable' if host in unreachable else ''}"
@@ -147,6 +161,7 @@ def _operation_text(operation: Mapping[str, str]) -> str:
 
 
 def _version_number(version: str) -> str:
+    """Return `19.2.3` for `ceph version 19.2.3 (...)`. Return any other text as it is."""
     words = version.split()
     return words[2] if words[:2] == ["ceph", "version"] and len(words) > 2 else version  # noqa: PLR2004
 
@@ -179,6 +194,7 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield rows for the failure that the cluster survives, and for a throttled backfill."""
     if survival := summary.get("survives"):
+        # `level` is a type of failure domain, such as `host`, of which any one may be lost.
         level, warning = survival.get("level", "").replace("osd", "OSD"), survival.get("warning")
         text = f"the loss of any one {level}" if level else "perhaps no further loss"
         if unknown := survival.get("unknown"):

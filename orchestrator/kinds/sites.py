@@ -48,6 +48,8 @@ class MultisiteEntry:
     - Zone group: the word `made`, and its realm.
     - Zone: a hash of its settings, its realm, its zone group, and a hash of its endpoints.
     - Object store: its realm, its zone group and its zone.
+
+    `taken` is true if somebody else created the resource and we took it over.
     """
 
     words: tuple[str, ...]
@@ -59,9 +61,11 @@ class MultisiteEntry:
 
     @property
     def finished(self) -> bool:
+        """Whether the resource is complete. Until then, NEW_MARK stands in place of the hash."""
         return self.words[0] != NEW_MARK
 
 
+# `derived` caches the result.
 @derived
 def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """Return our entries in the mons for one resource kind. The keys are the resource names.
@@ -71,8 +75,11 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """
     root, entries = known.pools(cluster).get(RGW_ROOT_POOL), {}
     for name, stored in known.records(kind, cluster).items():
+        # A stored value has the form `<text>-<pool id>`. `valid_text` returns the text, or None if
+        # the pool is gone or has another id now.
         if (text := known.valid_text(stored, root)) is not None:
-            # A store's entry begins with its realm's name, which may look like the takeover prefix.
+            # ZONE_STORE is the kind of an object store's entry. Such an entry begins with the
+            # realm's name, which may look like the takeover prefix.
             content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
             entries[name] = MultisiteEntry(tuple(content.split("/")), taken=content != text)
     return entries
@@ -104,6 +111,7 @@ def is_external(store: str, cluster: Cluster | None) -> bool:
 
 
 def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
+    """Return the resource with this kind and name from the manifest (`wanted`), or None."""
     return next(iter(wanted.named(kind, name)), None)
 
 
@@ -150,6 +158,7 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
 
 def shared_pool(store: str, cluster: Cluster | None) -> str:
     """Return the shared metadata pool of a standalone store that we set up, or ""."""
+    # The entry of such a store has the form `<hash of sharedPools>/<metadata pool>`.
     record = records(STORE_LAYOUT, cluster).get(store)
     return "/".join(record.words[1:]) if record else ""
 

@@ -19,11 +19,14 @@ def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | 
     if newer_cluster and newer_cluster.forecast:
         answer = newer_cluster.forecast
     elif newer_cluster and not newer_cluster.errors:
+        # The cluster answered without a forecast and without errors, so nothing blocks the edits.
         answer = Forecast()
     else:
         answer = _NO_ANSWER
     if facts.cluster is None:
         return replace(facts, cluster=None)
     flags = pace.blocking_flags(facts.cluster)
+    # `facts.pace` is the recovery speed in bytes per second. `flags` are those, such as
+    # `nobackfill`, that stop data movement.
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
     return replace(facts, cluster=replace(facts.cluster, forecast=forecast))

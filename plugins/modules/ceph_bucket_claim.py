@@ -2,6 +2,7 @@
 
 A claim's `binding` describes its object store, bucket and user. It is `granted` if the claim only
 gets access to an existing bucket. `BucketEntries` are the claim's entries in the config-key store.
+`Claims.done` has one line for each change that was made.
 """
 
 from __future__ import annotations
@@ -152,14 +153,14 @@ if TYPE_CHECKING:
 
     Entry = Mapping[str, Any]
 
-_NAMED: dict[str, dict[str, Any]] = {
+_COMMON_OPTIONS: dict[str, dict[str, Any]] = {
     "claim": {"type": "str", "required": True},
     "binding": {"type": "dict", "required": True},
     "location": {"type": "dict", "default": {}},
 }
-_REMOVED = {**_NAMED, "unlocked": {"type": "bool", "default": False}}
-_CLAIM: dict[str, dict[str, Any]] = {
-    **_NAMED,
+_REMOVED_OPTIONS = {**_COMMON_OPTIONS, "unlocked": {"type": "bool", "default": False}}
+_CLAIM_OPTIONS: dict[str, dict[str, Any]] = {
+    **_COMMON_OPTIONS,
     "known": {"type": "bool", "default": False},
     "grant_again": {"type": "bool", "default": False},
     "config": {"type": "dict", "default": {}},
@@ -189,16 +190,23 @@ class Claims:
 
     def attempt(self, action: Callable[[Store, BucketEntries, Entry], None], given: Entry) -> None:
         """Run `provision` or `reclaim` for one claim, and save its error in `failures`."""
-        entry = {**given, "binding": {**_BINDING_DEFAULTS, **given["binding"]}}
+        claim_options = {**given, "binding": {**_BINDING_DEFAULTS, **given["binding"]}}
         try:
-            store = self._store(entry)
-            action(store, BucketEntries(self._ceph, entry["claim"], entry["binding"]), entry)
+            store = self._store(claim_options)
+            action(
+                store,
+                BucketEntries(self._ceph, claim_options["claim"], claim_options["binding"]),
+                claim_options,
+            )
         except ANY_ERROR as error:
-            self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
+            self.failures.append(Failure(f"bucket claim {claim_options['claim']}", error))
 
-    def provision(self, store: Store, records: BucketEntries, entry: Entry) -> None:
+    def provision(self, store: Store, bucket_entries: BucketEntries, claim_options: Entry) -> None:
         """Create the claim's user and bucket, and put its keys and address into `results`."""
-        claim, provisioning = entry["claim"], Provisioning(store, records, entry)
+        claim, provisioning = (
+            claim_options["claim"],
+            Provisioning(store, bucket_entries, claim_options),
+        )
         if self._check:
             if store.exists():
                 provisioning.look()  # raises HostError if the claim may not have this bucket
@@ -208,39 +216,43 @@ class Claims:
         else:
             raise HostError(f"there is no object store {store.name}")
 
-    def reclaim(self, store: Store, records: BucketEntries, entry: Entry) -> None:
+    def reclaim(self, store: Store, bucket_entries: BucketEntries, claim_options: Entry) -> None:
         """Delete the bucket of a deleted claim, or only revoke the claim's access to it."""
         if not self._check:
-            reclaiming.reclaim(store, records, entry["binding"], unlocked=entry["unlocked"])
-        store.note(f"end bucket claim {entry['claim']}")
-        self.results["reclaimed"].append(entry["claim"])
+            # `unlocked` is true if the caller has seen that the bucket has no object lock.
+            reclaiming.reclaim(
+                store, bucket_entries, claim_options["binding"], unlocked=claim_options["unlocked"]
+            )
+        store.note(f"end bucket claim {claim_options['claim']}")
+        self.results["reclaimed"].append(claim_options["claim"])
 
-    def _store(self, entry: Entry) -> Store:
-        name = entry["binding"]["store"]
+    def _store(self, claim_options: Entry) -> Store:
+        name = claim_options["binding"]["store"]
         if not name:
             raise HostError("its ObjectBucket names no object store: create its StorageClass again")
         if name not in self._stores:
-            location = {**entry["location"], "store": name}
-            kind = ExternalStore if location.get("external") else Store
-            self._stores[name] = kind(self._ceph, location, self._namespace, self.done)
+            location = {**claim_options["location"], "store": name}
+            store_class = ExternalStore if location.get("external") else Store
+            self._stores[name] = store_class(self._ceph, location, self._namespace, self.done)
         return self._stores[name]
 
 
-def _uses_existing_bucket(entry: Entry) -> bool:
-    return bool(entry["binding"].get("granted"))
+def _uses_existing_bucket(claim_options: Entry) -> bool:
+    return bool(claim_options["binding"].get("granted"))
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    # Without ceph.conf or the keyring there is no cluster to ask, so all claims count as new.
     if module.check_mode and cluster.lacks_connection_files():
         new = [f"serve bucket claim {obc['claim']}" for obc in module.params["claims"]]
         return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
     with external.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
         # A claim for access to an existing bucket comes after the claim that creates the bucket.
-        for entry in sorted(module.params["claims"], key=_uses_existing_bucket):
-            claims.attempt(claims.provision, entry)
-        for entry in module.params["removed"]:
-            claims.attempt(claims.reclaim, entry)
+        for claim_options in sorted(module.params["claims"], key=_uses_existing_bucket):
+            claims.attempt(claims.provision, claim_options)
+        for claim_options in module.params["removed"]:
+            claims.attempt(claims.reclaim, claim_options)
     result = commands.result_or_fail(module, claims.done, claims.failures, **claims.results)
     return {**result, **claims.results}
 
@@ -250,8 +262,18 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "namespace": {"type": "str", "default": ""},
-            "claims": {"type": "list", "elements": "dict", "default": [], "options": _CLAIM},
-            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+            "claims": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _CLAIM_OPTIONS,
+            },
+            "removed": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _REMOVED_OPTIONS,
+            },
         },
         supports_check_mode=True,
     )

@@ -1,6 +1,9 @@
 """Writes a cluster's fsid and keys on a mon host before the first mon is created.
 
 If the creation is interrupted, the next run continues with the same fsid and the same keys.
+
+`current` maps each file's path to its present text. `keys` maps each keyring's path to the name and
+the key of its main user.
 """
 
 from __future__ import annotations
@@ -98,6 +101,7 @@ def _keyring_file(
     the given text replaces it.
     """
     has_keys = all(keyring.key_of(current[path], entity) == key for entity, key in users)
+    # A keyring that the host had before we adopted it keeps its mode and owner.
     keep = as_found.had_keyring(path)
     return managed_file.ManagedFile(path, current[path] if has_keys else text, 0o600, keep=keep)
 

@@ -78,20 +78,22 @@ from ..module_utils.packages import installation
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    names, version = given["names"], given["version"]
+    params = module.params
+    names, version = params["names"], params["version"]
     if not re.fullmatch(r"\d+\.\d+\.\d+", version):
         raise managed_file.HostError(f"version: {version!r} needs three numbers, such as 20.2.4")
     if not names or not all(re.fullmatch(r"\w[\w.+-]*", name) for name in names):
         raise managed_file.HostError(f"names: {names} is no list of packages, such as [ceph-mon]")
-    if not all(re.fullmatch(r"\w[\w.+-]*", name) for name in given["others"]):
-        raise managed_file.HostError(f"others: {given['others']} is no list of packages")
-    release = given["release"] or version
+    # `others` are packages that are not part of Ceph, such as nfs-ganesha.
+    if not all(re.fullmatch(r"\w[\w.+-]*", name) for name in params["others"]):
+        raise managed_file.HostError(f"others: {params['others']} is no list of packages")
+    # `release` replaces `{release}` in the repository's URL.
+    release = params["release"] or version
     with installation.locked_package_manager(
-        given["repository"], release, given["timeout"]
+        params["repository"], release, params["timeout"]
     ) as manager:
         return installation.ensure(
-            manager, names, version, others=given["others"], check=module.check_mode
+            manager, names, version, others=params["others"], check=module.check_mode
         )
 
 

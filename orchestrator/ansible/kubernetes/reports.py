@@ -25,6 +25,7 @@ DISK_ACCESS_TASK = "Reach the disks of the node"
 
 
 def ready_nodes(all_nodes: Sequence[nodes.Node]) -> list[nodes.Node]:
+    """Return the nodes that are ready. For the others, `trouble` says why they are not."""
     return [node for node in all_nodes if not node.trouble]
 
 
@@ -33,7 +34,9 @@ def build_outcome(
 ) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
-    The report of the first ready node also has the state of the Ceph cluster.
+    `answer` has the gathered facts: `hosts` by node name, `cluster` for Ceph, and `secret_facts`
+    about the Secrets. The report of the first ready node also has the state of the Ceph cluster.
+    `notes` has the cached disk scan of each node.
     """
     ready = ready_nodes(all_nodes)
     reports = {
@@ -80,7 +83,8 @@ def add_foreign_mons(
     """Extend each node's report with the mon data that other clusters have left there.
 
     `names` lists the nodes that were searched, and `mons_by_node` has the results. A node without
-    a result is marked as unreachable, because its search failed.
+    a result is marked as unreachable, because its search failed. `why_stuck` says why the node's
+    pod did not start, if that is known.
     """
     extended = {
         name: {**report, "host": {**report["host"], "other_mons": mons_by_node[name]}}
@@ -113,12 +117,13 @@ def mark_failed_scans(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
 
 
 def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
-    refused = {
+    unreachable_fields = {
         "reachable": False,
         "error": f"its disks are not known: {failure.message}",
+        # the reason code that the plan shows for this host
         "refusal": "HostFailed",
     }
-    return {**report, "host": {**report["host"], **refused}}
+    return {**report, "host": {**report["host"], **unreachable_fields}}
 
 
 def missing_pod_outcome(

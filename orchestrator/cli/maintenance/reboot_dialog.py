@@ -23,26 +23,29 @@ def build(target: options.Target, arguments: RebootOptions, timeout: float) -> R
     for path in filter(None, (arguments.before, arguments.after)):
         _require_playbook(path)
     workstation = workstations.build_workstation(target, reading.quiet_progress_view())
+    # `places_daemons` is true in Kubernetes, where a scheduler places the daemons.
     if daemons.gather_facts(workstation).platform.places_daemons:
         raise click.UsageError("use `kubectl drain` for nodes; the disruption budgets guard it")
     return Reboot(workstation, arguments, WaitLimit(seconds=timeout, sleep=time.sleep), echo)
 
 
 def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
+    """Print the plan, ask for confirmation unless `yes`, and reboot. With `check`, only print."""
     try:
-        sequence = reboot.propose()
+        host_groups = reboot.propose()
     except NotFoundError as error:
         raise click.UsageError(str(error)) from None
     except RefusedError as error:
         ending.refuse(str(error))
-    if not sequence:
+    if not host_groups:
         return
     if check:
         sys.exit(ending.PENDING)
     decommissioning.confirm(yes=yes)
+    # After an interruption, the user sees the message GO_ON, which says how to continue.
     ending.if_interrupted(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
-        reboot.carry_out(sequence)
+        reboot.carry_out(host_groups)
     echo("done")
 
 

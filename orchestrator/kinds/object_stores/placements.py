@@ -25,6 +25,7 @@ def blockers(
     """
     if not (placement or storage_class) or is_external(store.spec):
         return
+    # A zone's layout is a list of texts that describe its placements and storage classes.
     layouts = facts.cluster.object_stores.layouts if facts.cluster else {}
     layout = layouts.get(store.spec.zone.name or store.key.name, ())
     present = []  # pairs of placement and storage class
@@ -32,12 +33,14 @@ def blockers(
         if part.startswith("class "):  # such as "class COLD of default-placement"
             class_name, _, placement_name = part.removeprefix("class ").partition(" of ")
             present.append((placement_name, class_name))
+    # The placements that the manifest's `sharedPools` asks for, each with its storage classes.
     planned = shared_pools.layout("", store.spec.shared_pools).get("placements", {})
     in_manifest = [
         (placement_name, class_name)
         for placement_name, settings in planned.items()
         for class_name in settings["classes"]
     ]
+    # If there is no cluster yet, a standalone store will get the default and the manifest's pairs.
     if facts.cluster is None and not store.spec.zone.name:
         present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *in_manifest})
 

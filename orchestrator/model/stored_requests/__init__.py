@@ -1,7 +1,8 @@
 """The table of the requests and records in the mons' config-key store.
 
-Only this package reads the JSON documents of `Cluster.intents`. All other code reads the typed
-values of `Cluster.requests`, and takes the keys that it writes from the same rows:
+`Cluster.intents` has their raw JSON documents by key, and only this package reads it. All other
+code reads the typed values of `Cluster.requests`. A row of the table is a class attribute of
+`StoredRequests`. On an instance it gives the parsed values, and on the class the key to write:
 
     cluster.requests.reboots["store-a"].boot
     StoredRequests.reboots.key("store-a")
@@ -25,7 +26,8 @@ from orchestrator.shared import stored
 class StoredRequests:
     """Our entries in the mons' config-key store. Each row below is parsed on first access.
 
-    If the mons did not list the documents, `are_known` is false and all rows are empty.
+    A `Key` row is one document. A `Prefix` row maps the rest of each key with that prefix to its
+    document. If the mons did not list the documents, `are_known` is false and all rows are empty.
     """
 
     # Requests, which are open until they are carried out or canceled.
@@ -63,7 +65,10 @@ class StoredRequests:
         return tuple(sorted(keys - {request.key for request in readable}))
 
     def has_goal_of(self, request: Request) -> bool:
-        """Return whether the document under the request's key has its goal, even if unreadable."""
+        """Return whether the stored document with this key has the same goal, such as `remove`.
+
+        This reads the raw JSON, so it also works for a document that is otherwise invalid.
+        """
         return text_at(self._documents, request.key, "goal") == request.goal
 
     def documents_after(self, added: Iterable[Request], removed: Iterable[str]) -> dict[str, Any]:

@@ -4,6 +4,10 @@ We use the same label keys as Rook.
 
 A host that is already in the CRUSH map stays where it is, even if its labels change. Moving it
 would also move its data. So the plan only shows the command for the move, and an admin decides.
+
+`Buckets` looks up hosts in the CRUSH map. `of(host)` is the name of the host's bucket.
+`above(host)` is its location, such as `{"rack": "r1", "root": "default"}`, or None if the host is
+not in the map.
 """
 
 import re
@@ -16,6 +20,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets, crush_name
 
+# The host label for each CRUSH level, from the widest level to the narrowest.
 LEVELS = mon_zones.TOPOLOGY_LABELS
 ROOT = "default"
 
@@ -49,6 +54,7 @@ def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = 
     name as `bucket`.
     """
     wanted, present = location_from_labels(host), buckets.above(host)
+    # A host that is in the CRUSH map keeps its present buckets, whatever its labels say.
     if present is not None:
         wanted = {level: present[level] for level in wanted if level in present}
     levels = "".join(f" {level}={name}" for level, name in sorted(wanted.items()))
@@ -99,17 +105,19 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     example, one rack cannot be in two zones, and a rack cannot have the name of a zone.
     """
     hosts = buckets.facts.hosts.values()
-    types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
-    above: dict[str, dict[str, str]] = {}
+    level_by_bucket = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
+    ancestors_by_bucket: dict[str, dict[str, str]] = {}
     reasons: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
         levels = location_from_labels(host) if present is None else present
-        if present is None and (why := next(_conflicts(levels, types, above), "")):
+        if present is None and (
+            why := next(_conflicts(levels, level_by_bucket, ancestors_by_bucket), "")
+        ):
             reasons[host.name] = why
             continue
         for level, name in levels.items():
-            types[name] = level
-            above.setdefault(name, {}).update(_wider_levels(levels, level))
+            level_by_bucket[name] = level
+            ancestors_by_bucket.setdefault(name, {}).update(_wider_levels(levels, level))
     return reasons
 
 
@@ -130,27 +138,31 @@ def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] |
 
 
 def _conflicts(
-    buckets: Mapping[str, str], types: Mapping[str, str], above: Mapping[str, Mapping[str, str]]
+    new_location: Mapping[str, str],
+    level_by_bucket: Mapping[str, str],
+    ancestors_by_bucket: Mapping[str, Mapping[str, str]],
 ) -> Iterator[str]:
-    """Yield how a new host's `buckets`, given as `{level: name}`, contradict the known ones.
+    """Yield how a new host's location, given as `{level: name}`, contradicts the known buckets.
 
-    `types` has the level of each known bucket, and `above` the buckets above it.
+    The other two arguments have the level of each known bucket, and the buckets above it.
     """
-    for level, name in buckets.items():
-        levels_with_name = [types.get(name, level)]
-        levels_with_name += [other for other in buckets if buckets[other] == name]
+    for level, name in new_location.items():
+        levels_with_name = [level_by_bucket.get(name, level)]
+        levels_with_name += [other for other in new_location if new_location[other] == name]
         other = next((used for used in levels_with_name if used != level), "")
         if other:
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
-        for wider, parent in _wider_levels(buckets, level).items():
-            known = above.get(name, {}).get(wider, parent)
+        for wider, parent in _wider_levels(new_location, level).items():
+            known = ancestors_by_bucket.get(name, {}).get(wider, parent)
             if known != parent:
                 text = f"its labels put {level} {name} into {wider} {parent}"
                 yield f"{text}, and others into {known}"
 
 
-def _wider_levels(buckets: Mapping[str, str], level: str) -> dict[str, str]:
+def _wider_levels(names_by_level: Mapping[str, str], level: str) -> dict[str, str]:
     order = list(LEVELS)
     return {
-        wider: name for wider, name in buckets.items() if order.index(wider) < order.index(level)
+        wider: name
+        for wider, name in names_by_level.items()
+        if order.index(wider) < order.index(level)
     }

@@ -6,7 +6,12 @@ A device is wiped only after its OSD has been destroyed or purged.
 A `LeavingOsd` is a stored request with the OSD's present state: `old` is the OSD while it still
 exists, `successor` is a new OSD that has got its id, and `unit` is its systemd unit or Deployment.
 A `DecommissionChange` is one line of the plan, followed by what the Ansible role `retirement` does
-for it in Ceph and on the host.
+for it in Ceph and on the host. Its `moves` are the edits of the OSD map that it causes. The
+forecast uses them to check whether the data will fit, and judges edits with the same `key`
+together. It never refuses an edit that has the fields of `edits.FORCED`.
+
+The goal `KEEP` means that the admin has canceled the request. An OSD `is_moving` while Ceph still
+needs it for its data.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -50,6 +55,7 @@ def steps(
     yield from work.steps(layout, (_destruction(osd) for osd in osds if osd.may_be_destroyed))
     yield from work.steps(layout, (*units, *_units_of_purged_osds(facts, osds)))
     disk_updates = [change for osd in osds for change in _newly_found_disks(osd)]
+    # Store the list of disks first. After a wipe, they can no longer be traced to the OSD.
     wipes = [] if disk_updates else [change for osd in osds for change in _wipe(osd)]
     yield from work.steps(layout, disk_updates)
     yield from work.steps(layout, wipes, WipeStep)
@@ -112,7 +118,8 @@ def _destruction(osd: LeavingOsd) -> DecommissionChange:
         f"Ceph says that {why}; it stops, and {follow_up}",
         {"checked": {"key": request.key, "action": "check"}, **_ceph_task(request, "destroy")},
         stop if osd.unit else {},
-        ends=request.name if request.force else "",  # else it has no data
+        # `ends` names a daemon that may still be in use. Without --force, the OSD has no data.
+        ends=request.name if request.force else "",
     )
 
 
@@ -129,8 +136,9 @@ def _deployment(osd: LeavingOsd, stage: ReplacementStage) -> OnHost:
     return {"deployments": {"id": str(osd.request.id), "stage": stage}}
 
 
-def _unit_removal(osd: object, data: str = "delete") -> OnHost:
-    return {"units": {"id": str(osd), "data": data}}
+def _unit_removal(osd_id: object, data: str = "delete") -> OnHost:
+    """Return the task that removes a unit. Its data folder is deleted, or renamed with `aside`."""
+    return {"units": {"id": str(osd_id), "data": data}}
 
 
 def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChange]:
@@ -139,6 +147,7 @@ def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChan
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
     `reused` is true if this plan gives the OSD's id to a new disk.
     """
+    # `left_alone` means that the Deployment has Rook's label `do-not-reconcile`.
     if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.left_alone:
         return
     (host, daemon), name = osd.unit, osd.request.name
@@ -163,13 +172,16 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return
-    known = {osd.uuid for osd in cluster.osds} | {retiring.request.uuid for retiring in osds} | {""}
+    # These uuids are skipped: Ceph has the OSD, a request covers it, or the uuid is unknown.
+    skipped_uuids = (
+        {osd.uuid for osd in cluster.osds} | {retiring.request.uuid for retiring in osds} | {""}
+    )
     for host, daemon in leaving_osd.osd_units(facts):
-        if daemon.running or daemon.osd_uuid in known or daemon.fsid != cluster.fsid:
+        if daemon.running or daemon.osd_uuid in skipped_uuids or daemon.fsid != cluster.fsid:
             continue
         uuids_on_disks = {disk.osd.uuid for disk in host.devices if disk.osd}
         uuids_on_disks |= {volume.uuid for volume in host.osds_lvm}
-        was_set_up_by_us = bool(daemon.record)
+        was_set_up_by_us = bool(daemon.record)  # the hash of the config that we applied
         if was_set_up_by_us and daemon.osd_uuid not in uuids_on_disks:
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")
@@ -198,6 +210,7 @@ def _newly_found_disks(osd: LeavingOsd) -> Iterator[DecommissionChange]:
 
 
 def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
+    """Yield the wipe of a destroyed OSD's database volume or, with --zap, of all its devices."""
     request = osd.request
     if request.destroys and request.needs_wipe and osd.old is None and osd.host:
         what, why = "database", "the new OSD needs its space on the metadata device"
@@ -216,6 +229,7 @@ def _completion(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     if request.done or osd.old or request.goal is OsdGoal.KEEP:
         return
     subject = request.name.part("request", "for")
+    # A drained OSD is gone from Ceph here, so `restore` only deletes the request.
     if request.goal is OsdGoal.DRAIN:
         in_ceph = _ceph_task(request, "restore")
         yield DecommissionChange(
@@ -241,11 +255,12 @@ def _weight_of_new_disk(osd: LeavingOsd, uuid: str) -> float | None:
     too full. Return None if the size is unknown or nearly unchanged.
     """
     request, disks = osd.request, osd.host.devices if osd.host else ()
-    new = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
-    old = request.size or request.weight * TIB
-    if not new or not old or abs(new / old - 1) < SAME_SIZE:
+    new_size = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
+    # If the request has no size, estimate it: a CRUSH weight is normally the size in TiB.
+    old_size = request.size or request.weight * TIB
+    if not new_size or not old_size or abs(new_size / old_size - 1) < SAME_SIZE:
         return None
-    return round(request.weight * new / old, 5)
+    return round(request.weight * new_size / old_size, 5)
 
 
 def blocked(osds: Sequence[LeavingOsd]) -> Iterator[Reason]:
@@ -256,6 +271,7 @@ def blocked(osds: Sequence[LeavingOsd]) -> Iterator[Reason]:
     for osd in osds:
         if osd.old and osd.request.destroys and not osd.is_moving and osd.stop_blocker:
             text = f"{osd.request.name} is empty, and cannot be stopped: {osd.stop_blocker}"
+            # `is_ending`: the Deployment is deleted, but Ceph still lists the OSD as up.
             if osd.is_ending:
                 text = f"{osd.request.name} is empty, and its pod has not ended yet"
             yield Reason(
@@ -276,6 +292,7 @@ def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
             f"Add disks, ask again with --force, or use `orchestrator osd cancel {ids}`"
         )
         return Reason(code="OsdDataCannotMove", message=text)
+    # `objection` says why the OSD is not yet safe to destroy.
     parts = [f"{osd.request.name}: {osd.state.objection}{_hint(osd)}" for osd in moving]
     text = "; ".join(filter(None, (*parts, movement.estimate(cluster))))
     return Reason(code="OsdDraining", message=text, transient=True)

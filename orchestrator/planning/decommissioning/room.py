@@ -17,16 +17,19 @@ def too_few_domains_message(cluster: Cluster, leaving: Collection[OsdId]) -> str
     Each `take` of a CRUSH rule selects some OSDs, and must place `copies` replicas among them.
     """
     rules = {rule.name: rule for rule in cluster.crush_rules}
+    # `weighted` lists the OSDs that CRUSH can choose. `leaf` is an OSD with its CRUSH location.
     remaining_osds = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
     leaving_osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
     for pool in cluster.pools or ():
         if pool.rule not in rules:
             continue
         for take in rule_places.takes(rules[pool.rule], pool.size):
+            # Skip a `take` whose root or device class excludes all leaving OSDs.
             if not any(take.reaches(osd) for osd in leaving_osds):
                 continue
             domain_count = take.places(remaining_osds)
             if domain_count < take.copies:
+                # `levels` has a (count, bucket type) pair for each `choose` step of the rule.
                 domain_type = take.levels[-1][1]
                 return (
                     f"pool {pool.name} needs {take.copies} failure domains of the type "

@@ -35,6 +35,7 @@ def validate_replacement(
     spec: CephClusterSpec, facts: Facts, proposal: RequestChange
 ) -> RequestChange:
     """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
+    # `stored` has the requests that the command is about to store.
     requests = [request for request in proposal.stored if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
     notes: list[str] = []
@@ -51,8 +52,10 @@ def successors(
 ) -> Iterator["Successor"]:
     """Yield the new OSD for each of the `requests` that replaces an OSD that still exists."""
     cluster = require_cluster(facts)
+    # DESTROYED is the all-zero uuid that the OSD map shows for a destroyed OSD.
     alive = {osd.uuid for osd in cluster.osds} - {decommissioning.DESTROYED}
     maintenance_keys = (request.key for request in decommissioning.maintenances(facts))
+    # Judge the hosts as they will be after maintenance, by leaving those requests out.
     inventory = DiskInventory(
         spec=spec,
         facts=decommissioning.with_requests(facts, (), maintenance_keys),
@@ -74,15 +77,18 @@ class Successor:
 
     def obstacles(self) -> Iterator[str]:
         """Yield the blockers that remain whichever disk is inserted, each with its remedy."""
+        # `exclusion` says why the host may get no new OSDs.
         if why := self.disk_inventory.exclusion(self.host):
             yield (
                 f"{self.host.name} gets no new OSDs: {why}. Change that, or use "
                 f"`orchestrator osd remove {self.request.id}`"
             )
-        fault = known_versions.RAW_OSD_ID
+        # These Ceph versions give a new raw-mode OSD another id than the one asked for.
+        versions_with_bug = known_versions.RAW_OSD_ID
         is_raw = not self._databases and self._settings.mode(_PLAIN_DISK) is Mode.RAW
-        if releases.parse_version(self.host.ceph_version) in fault and is_raw:
-            yield f"Ceph {self.host.ceph_version} {fault.effect}. Upgrade it first"
+        if releases.parse_version(self.host.ceph_version) in versions_with_bug and is_raw:
+            yield f"Ceph {self.host.ceph_version} {versions_with_bug.effect}. Upgrade it first"
+        # The old OSD may have a separate database, but no such device is found on the host.
         if self.request.database and not self._databases:
             return  # it is unknown what the wipe will free
         for key, name in self._settings.other_devices.items():
@@ -93,23 +99,29 @@ class Successor:
     def notes(self) -> Iterator[str]:
         """Yield notes on what the admin must still do, or may not expect."""
         yield from retired_disks.partition_warnings(self.host, self.request.uuid)
-        others, selector = self._settings.other_devices, self.disk_inventory.selector(self.host)
-        if self._databases and not others and not (selector and selector.filters):
+        # `other_devices` has the `metadataDevice` and `walDevice` that the manifest names.
+        # `selector` is the host's part of `spec.storage`. Its `filters` select such devices too.
+        db_and_wal_devices, selector = (
+            self._settings.other_devices,
+            self.disk_inventory.selector(self.host),
+        )
+        if self._databases and not db_and_wal_devices and not (selector and selector.filters):
             yield (
                 "the manifest names no metadataDevice for it, so its database will be on its data "
                 f"device; the old OSD uses {', '.join(map(_name, self._databases))}"
             )
-        for key, name in others.items():
+        for key, name in db_and_wal_devices.items():
             disk = find_device(name, self.host.devices)
             if disk is None or disk.error:
                 yield f"it waits for its {key} {name}, which is missing or cannot be read"
         for disk, asked in self._selected_data:
             if self.request.zap:
+                # A link /dev/disk/by-id/lvm-pv-uuid-* exists only while the disk belongs to LVM.
                 if asked.name.startswith(logical_volumes.PV_LINK):
                     yield f"the wipe deletes the link {asked.name}; name {_name(disk)} instead"
                 for _, why in request_mismatches(disk, self.host, asked):
                     yield f"it cannot use {_name(disk)} again: {why}"
-            elif disk.type in metadata.PARTS and asked.name:
+            elif disk.type in metadata.PARTS and asked.name:  # a partition or logical volume
                 yield f"create {asked.name} on the new disk, or use the old one again with --zap"
 
     def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
@@ -144,7 +156,10 @@ class Successor:
 
     @cached_property
     def _selected_data(self) -> list[tuple[Device, Request]]:
-        """The old OSD's data devices that the manifest selects and that exist after a wipe."""
+        """The old OSD's data devices that the manifest selects and that exist after a wipe.
+
+        Each comes with a `Request`: the name and the settings that the manifest gives the device.
+        """
         selector = self.disk_inventory.selector(self.host)
         disks = retired_disks.data_devices(self.host, self.request.uuid)
         lasting = (disk for disk in disks if disk.type != "crypt" and not _is_generated(disk))
@@ -203,5 +218,6 @@ def _blank(disk: Device) -> Device:
 
 
 def _without_volumes(disk: Device, deleted: set[str]) -> Device:
+    """Return the device without the `deleted` volumes. It is blank if they were its only ones."""
     left = tuple(name for name in disk.children if name not in deleted)
     return _blank(disk) if disk.children and not left else replace(disk, children=left)

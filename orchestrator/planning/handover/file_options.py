@@ -45,6 +45,7 @@ def is_local(name: str) -> bool:
 
 def sections_of(daemon: Daemon) -> tuple[str, ...]:
     """Return the sections that a daemon reads, highest priority first."""
+    # The daemon's name in Ceph, such as `osd.3`.
     entity = daemon.type.about.entity(daemon.id)
     return entity, entity.partition(".")[0], "global"
 
@@ -88,17 +89,18 @@ def _why_not_movable(
     name: str, values: Mapping[str, str], hosts: Sequence[Host], facts: Facts
 ) -> str:
     config = facts.cluster.config if facts.cluster else ()
-    stored = {entry.who: entry.value for entry in config if entry.name == name}
+    in_database = {entry.who: entry.value for entry in config if entry.name == name}
     texts = " ".join(values.values())
     blockers = {
+        # The facts show a secret value only as a digest.
         "it is a secret": DIGEST_PREFIX in texts,
         "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_CLIENT_PREFIXES),
         "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
-        "the mons have it with a mask": any("/" in who for who in stored),
+        "the mons have it with a mask": any("/" in who for who in in_database),
         "a daemon would get another value": not all(
-            _keeps_value(daemon, values_by_section(host, name), stored, values)
+            _keeps_value(daemon, values_by_section(host, name), in_database, values)
             for host in hosts
             for daemon in host.daemons
         ),
@@ -107,23 +109,28 @@ def _why_not_movable(
 
 
 def _keeps_value(
-    daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
+    daemon: Daemon,
+    in_file: Mapping[str, str],
+    in_database: Mapping[str, str],
+    moving: Mapping[str, str],
 ) -> bool:
     """Return whether the daemon gets the same value once `moving` is in the config database."""
-    before = value_for(daemon, in_file, stored)
-    after = value_for(daemon, {}, {**stored, **moving})
+    before = value_for(daemon, in_file, in_database)
+    after = value_for(daemon, {}, {**in_database, **moving})
     if before is None or after is None:
         return before == after
     return option_values.are_equivalent(before, after)
 
 
-def value_for(daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str]) -> str | None:
+def value_for(
+    daemon: Daemon, in_file: Mapping[str, str], in_database: Mapping[str, str]
+) -> str | None:
     """Return the value that `daemon` gets for one option, or None if it gets no value.
 
     ceph.conf and the mons each hold the option's values by section, such as
     `{"global": "1", "osd": "2"}`. The file wins.
     """
-    sources = ((in_file, sections_of(daemon)), (stored, stored_sections_of(daemon)))
+    sources = ((in_file, sections_of(daemon)), (in_database, stored_sections_of(daemon)))
     candidates = (
         values[name] for values, sections in sources for name in sections if name in values
     )

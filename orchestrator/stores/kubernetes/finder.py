@@ -65,7 +65,7 @@ class Finder:
     def resources(self, kind: TableKind) -> list[tuple[Object, children.Object]]:
         """Return the cluster's objects of one kind.
 
-        Each item is a pair: the trimmed object (see `excerpts`), and the result of `prepared`.
+        Each item is a pair: the object as `excerpts` trims it, and the result of `prepared`.
         """
         try:
             return [(raw, self.prepared(kind, raw)) for raw in self.objects(kind)]
@@ -99,9 +99,12 @@ class Finder:
             return key_of(raw).namespace
         raw = excerpts.of_resource(kind, raw)
         try:
+            # Ignore edits of immutable fields, because they could point to another cluster.
             namespace = kind.cluster_namespace(
                 immutable.with_original_values(kind, raw), self._surroundings
             )
+            # If the operator is set to ignore new claims, such a claim has no cluster. Its
+            # annotation is not trusted, because a tenant can write it.
             is_claim = kind.name == bucket_names.KIND
             if namespace or (is_claim and context.is_new_and_unserved(raw, self._surroundings)):
                 return namespace
@@ -152,6 +155,7 @@ class Finder:
 
     @property
     def _surroundings(self) -> Surroundings:
+        """What a kind needs to look up related objects: a getter, and the operator's settings."""
         return Surroundings(get=self._get, settings=self.settings)
 
     def _get(self, kind_name: str, namespace: str, name: str) -> Raw | None:
@@ -164,6 +168,7 @@ class Finder:
             listed = (
                 None if self.gets_by_name else self._list_claim_objects(kind).get((namespace, name))
             )
+            # The list may have only a trimmed copy (`Excerpt`). Then read the whole object.
             is_complete = listed and not isinstance(listed, excerpts.Excerpt)
             return listed if is_complete else self.connection.get(kind, namespace, name)
         table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)
@@ -197,6 +202,7 @@ class Finder:
             return in_own_namespace
 
     def _list_if_served(self, kind: Kind, namespace: str) -> Listing:
+        """List the objects, or return {} if the API server lacks the kind, as without its CRD."""
         if kind.api_version not in self._served:
             self._served[kind.api_version] = self.connection.served(kind.api_version)
         return self._list(kind, namespace) if kind in self._served[kind.api_version] else {}

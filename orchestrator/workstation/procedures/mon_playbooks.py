@@ -23,8 +23,9 @@ def gather_facts(workstation: Workstation) -> Facts:
             workstation.cluster.key, workstation.world, workstation.cluster
         )
     require_facts(workstation, gathering)
+    # Leave out the hosts of other clusters and tools.
     members = View.of(membership.members(facts))
-    if facts.platform.places_daemons:  # only hosts have adopted daemons
+    if facts.platform.places_daemons:  # Kubernetes, where there are no adopted daemons
         return members
     cluster = workstation.cluster
     return members.with_adopted_daemons(
@@ -69,15 +70,20 @@ def run(
     hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
     if cluster is None or not hosts:
         return None
+    # Remember this host on the workstation, for `run_on_last_host`.
     files.add_hints(workstation.home, workstation.cluster.key, mon_host=hosts[0])
     fsid = facts.identity.fsid if facts.identity else cluster.fsid
-    where = {
+    connection_variables = {
+        # The variable names the Ansible group to run on. The group of this name has `targets`.
         "ceph_targets": "ceph_targets",
         "ceph_admin_host": str(hosts[0]),
         "ceph_fsid": str(fsid),
     }
     variables = Variables(
-        playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
+        playbook=playbook,
+        targets=(hosts[0],),
+        hosts={hosts[0]: {}},
+        extra={**connection_variables, **extra},
     )
     return workstation.world.ansible.apply(variables)
 
@@ -93,9 +99,18 @@ def run_on_last_host(
     identity = workstation.world.identities.remembered(workstation.cluster.key)
     if not (host and identity):
         return None
-    where = {"ceph_targets": "all", "ceph_admin_host": host, "ceph_fsid": str(identity.fsid)}
+    connection_variables = {
+        "ceph_targets": "all",
+        "ceph_admin_host": host,
+        "ceph_fsid": str(identity.fsid),
+    }
+    # `if_listed`: the host is used only if it is still in the user's inventory.
     variables = Variables(
-        playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
+        playbook=playbook,
+        targets=(),
+        hosts={},
+        extra={**connection_variables, **extra},
+        if_listed=(host,),
     )
     with workstation.interruption.catch_signals():
         return workstation.world.ansible.apply(variables)

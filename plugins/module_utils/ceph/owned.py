@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from .ceph_client import CephClient
 
 KEY = "ceph-orchestrator/config"
+# The config-key entry about the dashboard login that we set.
 DASHBOARD = "ceph-orchestrator/dashboard"
 
 
@@ -41,13 +42,13 @@ class Owned:
     """
 
     def __init__(self, document: object = None) -> None:
-        given = document if isinstance(document, dict) else {}
-        self.settings = _sections(given.get("settings"))
-        self.secrets = _sections(given.get("secrets"))
-        self.replaced = _sections(given.get("replaced"))
-        self.users = _sections(given.get("users"))
-        self.mutes = _names(given.get("mutes"))
-        self.clients = _names(given.get("clients"))
+        fields = document if isinstance(document, dict) else {}
+        self.settings = _sections(fields.get("settings"))
+        self.secrets = _sections(fields.get("secrets"))
+        self.replaced = _sections(fields.get("replaced"))
+        self.users = _sections(fields.get("users"))
+        self.mutes = _names(fields.get("mutes"))
+        self.clients = _names(fields.get("clients"))
 
     def document(self) -> dict[str, Any]:
         return {
@@ -108,16 +109,16 @@ class Owned:
         return {(section, name) for section, names in self.secrets.items() for name in names}
 
 
-def _names(given: object) -> set[str]:
-    return {str(name) for name in given} if isinstance(given, list) else set()
+def _names(json_value: object) -> set[str]:
+    return {str(name) for name in json_value} if isinstance(json_value, list) else set()
 
 
-def _sections(given: object) -> dict[str, dict[str, Any]]:
-    if not isinstance(given, dict):
+def _sections(json_value: object) -> dict[str, dict[str, Any]]:
+    if not isinstance(json_value, dict):
         return {}
     return {
         str(section): dict(names)
-        for section, names in given.items()
+        for section, names in json_value.items()
         if names and isinstance(names, dict)
     }
 

@@ -1,8 +1,9 @@
 """Implements the lock that lets only one run at a time work on a cluster.
 
-A claim is a stored request for the lock. Ceph's config-key store has no compare-and-swap, so
-each run first writes its own claim and then reads all claims. If two runs compete, at least
-one sees the other's claim and withdraws. So two runs never hold the lock together.
+A claim (class `LockAttempt`) asks for the lock, and is either pending or granted. Ceph's config-key
+store has no compare-and-swap, so each run first writes its own claim and then reads all claims. If
+two runs compete, at least one sees the other's claim and withdraws. So two runs never hold the lock
+together.
 
 Each claim has an expiry time, so the hosts' clocks must be synchronized. The mons need
 synchronized clocks anyway.
@@ -18,6 +19,7 @@ from typing import TYPE_CHECKING, Protocol
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
 
+# How far the clocks of two hosts may differ.
 SKEW_SECONDS = 2.0
 _PENDING_CLAIM_SECONDS = 10.0
 _TRIES = 5
@@ -26,12 +28,12 @@ _PAUSE_SECONDS = 0.4
 
 @dataclass(frozen=True)
 class LockAttempt:
-    """A pending or granted request for the cluster lock.
+    """A pending or granted claim on the cluster lock.
 
-    - `owner`: a description of the requester, for messages
-    - `id`: the id of the requester
-    - `seconds`: how long the request is valid
-    - `expires`: when the request expires
+    - `owner`: a description of the run that wants the lock, for messages
+    - `id`: the id of that owner
+    - `seconds`: how long the claim is valid
+    - `expires`: when the claim expires
     - `held`: whether the lock was granted
     """
 
@@ -46,7 +48,7 @@ class LockAttempt:
 
 
 class Store(Protocol):
-    """Storage for claims (requests for the cluster lock), indexed by their id.
+    """Storage for claims, indexed by their id.
 
     A read must show all claims that were written before. Otherwise two owners could get the lock.
     """
@@ -59,7 +61,7 @@ class Store(Protocol):
 
 
 def parse_attempt(text: str) -> LockAttempt | None:
-    """Parse a lock request from JSON. Return None if the text is not a valid request."""
+    """Parse a claim from JSON. Return None if the text is not a valid claim."""
     try:
         fields = json.loads(text)
         return LockAttempt(
@@ -74,9 +76,9 @@ def parse_attempt(text: str) -> LockAttempt | None:
 
 
 def seconds_left(claim: LockAttempt, now: float) -> float:
-    """Return how many more seconds other runs must wait because of a lock request.
+    """Return how many more seconds other runs must wait because of a claim.
 
-    Return 0 if the request has expired. Also return 0 if it ends too far in the future, which
+    Return 0 if the claim has expired. Also return 0 if it ends too far in the future, which
     means that the clock was set back.
     """
     left = claim.expires + SKEW_SECONDS - now
@@ -86,9 +88,9 @@ def seconds_left(claim: LockAttempt, now: float) -> float:
 def find_competing_claim(
     claims: Iterable[LockAttempt], own_id: str, now: float
 ) -> LockAttempt | None:
-    """Return another owner's unexpired lock request, or None if there is none.
+    """Return another owner's unexpired claim, or None if there is none.
 
-    If there are several, prefer a granted request, and then the request that expires last.
+    If there are several, prefer a granted claim, and then the claim that expires last.
     """
     others = [claim for claim in claims if claim.id != own_id and seconds_left(claim, now)]
     return max(others, key=lambda claim: (claim.held, claim.expires), default=None)
@@ -107,21 +109,21 @@ def acquire_lock(
 ) -> LockAttempt | None:
     """Try to acquire the cluster lock for the requested duration.
 
-    Return None on success. Otherwise return the lock request that blocks us. If two owners request
-    the lock at the same time, both wait for a short random time and try again.
+    Return None on success. Otherwise return the claim that blocks us. If two owners claim the lock
+    at the same time, both wait for a short random time and try again.
     """
-    for attempt in range(1, _TRIES + 1):
+    for try_number in range(1, _TRIES + 1):
         rival = _try_acquire(store, own_claim, clock)
         if rival is None or rival.held:
             return rival
-        sleep(random.uniform(0.1, 1.0) * attempt * _PAUSE_SECONDS)  # noqa: S311 - no secret
+        sleep(random.uniform(0.1, 1.0) * try_number * _PAUSE_SECONDS)  # noqa: S311 - no secret
     return rival
 
 
 def _try_acquire(
     store: Store, own_claim: LockAttempt, clock: Callable[[], float]
 ) -> LockAttempt | None:
-    """Make one attempt to acquire or renew the lock. Return the blocking claim, or None.
+    """Try once to acquire or renew the lock. Return the blocking claim, or None.
 
     Write our claim, read all claims again, and withdraw ours if there is a rival. On success, mark
     our claim as granted and delete the expired claims of others.
@@ -153,9 +155,9 @@ def _try_acquire(
 def _blocking_claim(
     claims: Mapping[str, LockAttempt], own_id: str, now: float, granted_claim: LockAttempt | None
 ) -> LockAttempt | None:
-    """Return another run's lock request that we must wait for, or None if there is none.
+    """Return another run's claim that we must wait for, or None if there is none.
 
-    If we already hold the lock (`granted_claim`), ignore the requests that are still pending.
+    If we already hold the lock (`granted_claim`), ignore the claims that are still pending.
     """
     candidates = list(claims.values())
     if _is_lock_valid(granted_claim, now):

@@ -145,6 +145,7 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
     Use this function only inside a child process, which has its own time limit.
     """
     environment = {**os.environ, "LC_ALL": "C", "PATH": os.environ.get("PATH", "") + _MORE_PATH}
+    # On a host that runs Ceph in containers, the program may come from Ceph's image.
     options = host_image.start_options(command[0], environment)
     done = subprocess.run(command, check=False, capture_output=True, **options)
     return done.returncode, decode_output(done.stdout), decode_output(done.stderr)
@@ -182,6 +183,7 @@ class _Pool:
         self._function = function
         self._seconds = seconds
         self._idle: list[Child] = []
+        # For each working child: its item, and the time at which it got the item.
         self._busy: dict[Child, tuple[str, float]] = {}
         self._results: dict[str, Any] = {}
 
@@ -204,6 +206,7 @@ class _Pool:
             child.channel.send(item)
 
     def _may_add_child(self) -> bool:
+        """Return whether to start another child. Slow calls do not count as one of the workers."""
         slow_since = time.monotonic() - _SLOW_SECONDS
         fast_calls = sum(since > slow_since for _item, since in self._busy.values())
         return fast_calls < self._at_once and len(self._busy) < _MAX_CHILDREN
@@ -213,6 +216,7 @@ class _Pool:
             channel.send(_result_or_exception(self._function, channel.receive()))
 
     def _collect_results(self) -> None:
+        # While items wait, wake up often, to notice slow calls and start more children.
         wait = _SLOW_SECONDS / 4 if self._waiting else self._seconds / 20
         by_end = {child.channel.end: child for child in self._busy}
         for end in select.select(list(by_end), [], [], wait)[0]:
@@ -226,9 +230,9 @@ class _Pool:
                 child.stop()
 
     def _stop_overdue_children(self) -> None:
-        oldest = time.monotonic() - self._seconds
+        overdue_if_started_before = time.monotonic() - self._seconds
         for child, (item, since) in list(self._busy.items()):
-            if since <= oldest:
+            if since <= overdue_if_started_before:
                 self._results[item] = TimeoutError(f"no answer within {self._seconds:g} s")
                 del self._busy[child]
                 child.stop()

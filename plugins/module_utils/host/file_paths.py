@@ -14,7 +14,9 @@ TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 """Folders with programs that the roles install."""
 
 RECORDS = "/var/lib/ceph-orchestrator"
+"""The folder for our own state files on a host."""
 RECOVERY = Path(RECORDS, "recovery")
+"""The state file of an unfinished recovery."""
 CEPHADM_STATE = Path(RECORDS, "cephadm-state")
 POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
@@ -25,6 +27,7 @@ def crash_dumps() -> list[str]:
 
     Posted dumps are in the folder `posted`. That folder belongs to Ceph and is not listed itself.
     """
+    # Packaged daemons use /var/lib/ceph/crash, and containers use /var/lib/ceph/FSID/crash.
     folders = {layout.DATA / fsid / "crash" for fsid in ("", layout.fsid())}
     paths = (
         path for folder in folders for path in (*folder.glob("*"), *folder.glob(f"{POSTED}/*"))

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    # Exports by their pseudo path.
     Listed = Mapping[str, Mapping[str, Any]]
 
 _SQUASH = {
@@ -22,7 +23,7 @@ _SQUASH = {
     "allsquash": "all",
 }
 _TOKEN = re.compile(r'"[^"]*"|[{};]|[^\s{};=,"]+')
-_VERSION = 4
+_NFS_VERSION = 4
 _DIRECTORY_SETTINGS = ("filesystem", "path")
 
 
@@ -39,7 +40,7 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
         "pseudo": export["pseudo_path"],
         "path": export["path"],
         "fsal": {"name": "CEPH", "fs_name": export["filesystem"]},
-        "protocols": [_VERSION],
+        "protocols": [_NFS_VERSION],
         **default_rights,
         "clients": clients,
         **({"sectype": list(export["security_types"])} if export["security_types"] else {}),
@@ -83,7 +84,7 @@ def _settings(export: Mapping[str, Any]) -> dict[str, str]:
         "access": _rights(export),
         "clients": " and ".join(clients),
         "security types": " ".join(export.get("sectype") or ()),
-        "NFS 4": "on" if _VERSION in export.get("protocols", [_VERSION]) else "off",
+        "NFS 4": "on" if _NFS_VERSION in export.get("protocols", [_NFS_VERSION]) else "off",
     }
 
 
@@ -113,14 +114,14 @@ def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
 
 
 def describe(listed: Listed) -> dict[str, Any]:
-    """Turn the result of `parse` into facts."""
+    """Turn the result of `parse` into facts. `rules` has the client rules, then the default."""
     return {
         pseudo_path: {
             "filesystem": export["fsal"]["fs_name"],
             "path": export["path"],
             "rules": [*map(_rule, export["clients"]), _rule(export)],
             "security_types": export["sectype"],
-            "has_nfs4": _VERSION in export["protocols"],
+            "has_nfs4": _NFS_VERSION in export["protocols"],
             "user": export["user"],
             "has_key": export["has_key"],
             "has_caps": export["has_caps"],
@@ -155,6 +156,7 @@ def _export(block: Mapping[str, Any], users: Listed) -> dict[str, Any]:
             for client in block.get("client", ())
         ],
         "user": user,
+        # An export without a key, or a user that Ceph lacks, passes the respective check.
         "has_key": key in ("", users.get(user, {}).get("key")),
         "has_caps": user not in users or _caps_suffice(users[user]["caps"], block),
     }

@@ -10,7 +10,7 @@ As in Rook, the default mode is raw. An OSD uses LVM in any of these cases:
 Each command creates one OSD and lists all of its devices, so ceph-volume cannot choose a different
 device.
 
-The functions in this file do no I/O.
+An `entry` has the settings that the plan gives for one data device. This file does no I/O.
 """
 
 from __future__ import annotations
@@ -54,6 +54,7 @@ def choose_mode(entry: Mapping[str, Any], device_type: str) -> str:
 
 def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str:
     """Return why a device cannot be prepared with the requested settings, or "" if it can."""
+    # `size` in the settings is the size that the device had when the plan was made.
     if entry.get("size") and entry["size"] != size:
         return f"it has {size} bytes and not {entry['size']}: another device has its name now"
     if entry.get("mode") == "raw" and choose_mode(entry, device_type) != "raw":
@@ -64,6 +65,7 @@ def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str
 
 
 def raw(settings: PrepareSettings) -> list[str]:
+    """Return the `ceph-volume raw prepare` arguments for the one OSD on a device."""
     command = ["raw", "prepare", "--bluestore", "--data", settings.device]
     return command + _device_class_arguments(settings) + _id_arguments(settings, 0)
 
@@ -114,6 +116,7 @@ def metadata_conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) ->
 
 
 def _conflict(metadata: str, entries: Sequence[tuple[Mapping[str, Any], str, str]]) -> str:
+    """Return why the device `metadata` cannot be used as a metadata device, or "" if it can."""
     if metadata in {data for _entry, data, _other in entries}:
         return f"its metadata device {metadata} is wanted for data too"
     sharing = [(entry, data) for entry, data, other in entries if other == metadata]

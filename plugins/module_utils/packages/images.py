@@ -77,23 +77,25 @@ def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> di
     else:
         source = name
     is_tag_only = not digest and "@" not in name
-    before = _inspect(source)
-    if is_tag_only or not before:
+    details_before_pull = _inspect(source)
+    if is_tag_only or not details_before_pull:
         _download(source, login, seconds)
-    details, stored = _inspect(source), host_image.record()
+    details, host_state = _inspect(source), host_image.record()
     pinned = source if "@" in source else f"{repository(source)}@{_digest(source, details)}"
-    if details["Id"] != before.get("Id"):
-        store(known=sorted({*stored.get("known", ()), pinned}))
+    if details["Id"] != details_before_pull.get("Id"):
+        store(known=sorted({*host_state.get("known", ()), pinned}))
     machine = os.uname().machine
     wanted = _PROCESSORS.get(machine, machine)
     if details["Architecture"] != wanted:
         text = f"is for {details['Architecture']} processors, and this host has {wanted}"
         raise HostError(f"the image {name} {text}; {_REMEDY}")
+    # Mount the image. `root` is the folder with its files.
     root = image_view.root_of(pinned, layout.engine())
     image = describe(name, pinned, root)
     _check_version(name, image["version"], root)
     check_python(name, root)
-    if layout.containers() and (uid := stored.get("image", image)["uid"]) != image["uid"]:
+    # Existing containers' files belong to the user ceph of the present image, so its uid must stay.
+    if layout.containers() and (uid := host_state.get("image", image)["uid"]) != image["uid"]:
         text = f"its user ceph has the id {image['uid']}, and the daemons' files belong to {uid}"
         raise HostError(f"the image {name} cannot follow the present one: {text}; {_REMEDY}")
     return image
@@ -104,9 +106,9 @@ def _digest(source: str, details: Mapping[str, Any]) -> str:
 
     Docker has one digest for each repository, and omits the registry's name if it is Docker Hub.
     """
-    known = (name.partition("@") for name in details.get("RepoDigests") or ())
+    repo_digests = (name.partition("@") for name in details.get("RepoDigests") or ())
     matching = (
-        digest for name, __, digest in known if f"/{repository(source)}".endswith(f"/{name}")
+        digest for name, __, digest in repo_digests if f"/{repository(source)}".endswith(f"/{name}")
     )
     if digest := details.get("Digest") or next(matching, ""):
         return str(digest)
@@ -180,12 +182,14 @@ def _failure(root: Path, *command: str) -> str:
 
 def use(image: Mapping[str, Any]) -> None:
     """Make `image` the host's image. Containers that run it under another name need no restart."""
-    stored, image_id = host_image.record(), _inspect(image["digest"])["Id"]
+    host_state, image_id = host_image.record(), _inspect(image["digest"])["Id"]
+    # A `place` describes one daemon's folder and container, including the image that it uses.
     names = {place.image for place in layout.containers() if place.image}
-    is_take_over = "image" not in stored and image["name"] == host_image.name()
+    # When we adopt a host and keep its image, all its containers count as running that image.
+    is_take_over = "image" not in host_state and image["name"] == host_image.name()
     aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == image_id]
     former_images = {place.image for place in layout.daemons_with_data_folder() if place.image}
-    known = sorted({*stored.get("known", ()), *former_images, image["digest"]})
+    known = sorted({*host_state.get("known", ()), *former_images, image["digest"]})
     store(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
 
 
@@ -198,11 +202,13 @@ def store(**fields: object) -> None:
 
 
 def _images_in_use() -> set[str]:
-    stored, containers = host_image.record(), layout.containers()
-    switched_to_packages = stored.get("packages") and not containers
+    host_state, containers = host_image.record(), layout.containers()
+    switched_to_packages = host_state.get("packages") and not containers
     images = {container.image for container in containers}
     if not switched_to_packages:
-        images.update(stored[field]["digest"] for field in ("image", "pulled") if stored.get(field))
+        images.update(
+            host_state[field]["digest"] for field in ("image", "pulled") if host_state.get(field)
+        )
     return images - {""}
 
 
@@ -212,10 +218,10 @@ def unused() -> list[str]:
 
 
 def remove_unused() -> None:
-    needed, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused()
+    needed_ids, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused()
     for name in to_remove:
         details = _inspect(name)
-        if details and details["Id"] not in needed:
+        if details and details["Id"] not in needed_ids:
             tags = (tag for tag in details["RepoTags"] or () if repository(tag) == repository(name))
             with suppress(OSError):
                 image_view.unmount(name, layout.engine())

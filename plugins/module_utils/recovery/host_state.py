@@ -29,6 +29,7 @@ STATE_FILE = file_paths.RECOVERY
 
 It has messages for the user.
 """
+# The archive into which the recovery exports the OSD maps of one OSD.
 MAPS = records.FOLDER / "osd-maps"
 _DISKS_AT_ONCE = 4
 
@@ -62,6 +63,7 @@ def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
 
 
 def osds(fsid: str) -> list[dict[str, Any]]:
+    """List the cluster's OSDs on the disks of this host."""
     return osd_listing.collect({"fsid": fsid, "devices": []}, ())
 
 
@@ -94,6 +96,7 @@ def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[s
 
 
 def _describe_store(name: str, copy: Path) -> dict[str, Any]:
+    """Return a mon store's last Paxos version and OSD map epoch, read from a copy at `copy`."""
     try:
         stores.snapshot(found_daemons.data_dir("mon", name), copy)
         version, epoch = stores.version(copy, "paxos"), stores.version(copy, "osdmap")
@@ -107,6 +110,7 @@ def keyring_users() -> Iterator[dict[str, Any]]:
     for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
         yield from users.parse(managed_file.read(str(path)))
     for daemon in dict.fromkeys((*layout.daemons_with_data_folder(), *layout.containers())):
+        # Only an OSD's folder has the file `fsid`. It holds the OSD's uuid.
         uuid = managed_file.read(f"{daemon.folder}/fsid").strip() or None
         for user in users.parse(managed_file.read(f"{daemon.folder}/keyring")):
             yield {**user, "uuid": uuid}

@@ -35,7 +35,10 @@ _OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
 
 @dataclass
 class Steps:
-    """Has one method for each recovery step. `params` are the arguments of `ceph_recovery`."""
+    """Has one method for each recovery step. `params` are the arguments of `ceph_recovery`.
+
+    `scratch` is a temporary folder. `unserved` is set if not all PGs became active in time.
+    """
 
     params: Mapping[str, Any] = field(repr=False)
     scratch: Path
@@ -86,10 +89,12 @@ class Steps:
     def rebuild(self) -> None:
         """Build a new mon store from the exported OSD maps, and start a mon with it."""
         params, name = self.params, self.params["mon"]
+        # The mon's data folder depends on whether it runs in a container or from packages.
         folder = container_setup.place_for("mon", name, params["fsid"]).folder
         new_store = self.scratch / "new"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
+        # The sources are a backup or the old store, and the keys that were found on the hosts.
         sources = rebuild.sources_from(params, folder, self.scratch)
         users_by_name, notes = rebuild.complete(
             host_state.MAPS, new_store, name, params["addrs"], sources
@@ -161,6 +166,7 @@ class Steps:
         name = self.params["mon"]
         self._point_conf_at_mon()
         unit, began = SUPERVISOR.unit("mon", name), time.time()
+        # If the mon runs in a container, create its missing folders, units and scripts.
         container_setup.ensure([layout.of("mon", name)])
         systemctl.restart([unit])
         systemctl.run("enable", [unit])
@@ -184,6 +190,7 @@ class Steps:
 
     @property
     def _address(self) -> str:
+        """The recovered mon's IP address. `addrs` has the form `[v2:IP:3300,v1:IP:6789]`."""
         return monmap.ip_of(self.params["addrs"][1:-1].split(",")[0])
 
     def _value_after_move(self, name: str, value: str) -> str | None:
@@ -192,15 +199,16 @@ class Steps:
         Return None if the option must be removed. An OSD does not start outside its configured
         networks.
         """
-        wanted = self.params["networks"]
-        if name == "public_network" and wanted is not None and not wanted.get(name):
+        new_networks = self.params["networks"]
+        # If no new public network is given, keep the old one only if the mon is still in it.
+        if name == "public_network" and new_networks is not None and not new_networks.get(name):
             ranges = [
                 ipaddress.ip_network(network, strict=False)
                 for network in value.replace(",", " ").split()
             ]
             contains_mon = any(ipaddress.ip_address(self._address) in network for network in ranges)
             return value if contains_mon else None
-        return (wanted or {}).get(name) or value
+        return (new_networks or {}).get(name) or value
 
 
 def _refuse_quorum() -> None:
@@ -218,6 +226,7 @@ def _non_mon_units() -> dict[str, unit_states.Unit]:
     return {
         name: unit
         for name, unit in unit_states.show(unit_states.enabled_names()).items()
+        # `parse_unit_name` returns the daemon's type first, and nothing for other units.
         if (daemon := layout.parse_unit_name(name)) and daemon[0] != "mon"
     }
 

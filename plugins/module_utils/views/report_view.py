@@ -1,7 +1,8 @@
 """Converts the output of `ceph report` into facts, and simulates failures with it.
 
 This runs on the workstation, and works for any Ceph cluster. `answers` has the report, and the
-output of any further Ceph commands that could be run.
+output of any further Ceph commands that could be run. Its keys are the commands, such as `report`
+and `pg ls`.
 """
 
 from __future__ import annotations
@@ -62,12 +63,14 @@ class Report:
     def _answer(self, question: Json) -> dict[str, Any]:
         if isinstance(self._maps, HostError):
             raise self._maps
+        # A question either has `edits` of the OSD map, or asks what failures would do.
         if "edits" in question:
             return {**forecast.answer(self._maps, question["edits"]), "estimate": self.estimate}
         self._losses = self._losses or losses.Losses(self._maps, self._options_of_mons())
         answer = self._losses.answer(question)
         if "pg ls" not in self._answers:
-            # Any PG was assumed to be recovering. Cap that at the number in the report.
+            # Without `pg ls`, the simulation assumes that any PG may be recovering. The report has
+            # the total number of such PGs, so use that as an upper limit.
             for loss in answer["losses"]:
                 reported = report_maps.recovering(self._report)
                 loss["recovering_pgs"] = min(loss["recovering_pgs"], reported)
@@ -92,6 +95,7 @@ class Report:
 
     @cached_property
     def _maps(self) -> Maps | HostError:
+        """The maps that say where each PG is, or the error if they cannot be computed."""
         try:
             return report_maps.read(self._answers, self._crush)
         except HostError as error:
@@ -118,15 +122,17 @@ class Report:
             "osd crush rule dump": report["crushmap"]["rules"],
             "fs dump": report["fsmap"],
             cluster_view.USAGE: self._usage(),
+            # A report lacks our config-key entry that lists the settings that we manage.
             cluster_view.OWNED: None,
             **self._answers,
         }
 
     def _nodes(self) -> Iterator[Json]:
         crush = self._crush
-        for osd, kind in crush.classes.items():
+        for osd, device_class in crush.classes.items():
+            # CRUSH stores weights as fixed-point numbers, in which ONE stands for 1.0.
             weight = crush.weights.get(osd, 0) / ONE
-            yield {"id": osd, "type": "osd", "device_class": kind, "crush_weight": weight}
+            yield {"id": osd, "type": "osd", "device_class": device_class, "crush_weight": weight}
         for bucket in crush.buckets.values():
             if "~" in bucket["name"]:  # the shadow bucket of a device class
                 continue
@@ -148,6 +154,7 @@ class Report:
     def _usage(self) -> dict[str, dict[str, int]] | None:
         """Return each OSD's size and use: None while the pools are nearly empty, {} if unknown."""
         raw = report_maps.raw_bytes(self._report)
+        # `measured` is empty without the output of `osd df`. Then the maps give an estimate.
         used = report_maps.measured(self._answers)
         if not used and raw < NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
             return None

@@ -3,6 +3,7 @@
 - name: Read which mons and mgrs the hosts have
   ceph_orchestrator.ceph.ceph_members_info:
     fsid: "{{ ceph_fsid | default('') | lower }}"
+  # `_daemon_asked_hosts` has the mon hosts, the mgr hosts and the admin host.
   loop: "{{ _daemon_asked_hosts }}"
   loop_control:
     loop_var: _daemon_host
@@ -12,6 +13,8 @@
   ignore_errors: true
   ignore_unreachable: true
 
+# `_daemon_failed_queries` has the failed query about this host, if any. Such a host leaves the play here: the ping
+# marks it as unreachable, and if it does answer the ping, the next task fails it.
 - name: Continue without the hosts that did not answer
   when: _daemon_failed_queries | length > 0
   block:

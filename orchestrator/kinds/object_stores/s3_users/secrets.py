@@ -1,7 +1,8 @@
 """Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook.
 
 A tenant is a Kubernetes namespace other than the CephCluster's. The facts lack its Secrets, so the
-Secret that we wrote there comes from the user's context (`delivered`).
+Secret that we wrote there comes from the field `delivered` of the user's context. The context has
+the Kubernetes objects that were read together with the CephObjectStoreUser.
 """
 
 from collections.abc import Mapping
@@ -29,7 +30,10 @@ def _existing_secrets(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]
 
 
 def key_names(store: str, user: str) -> dict[str, str]:
-    """Return the ids of a user's two keys. They include the store, where user names are unique."""
+    """Return the placeholders for a user's two keys. The Ansible role puts in the real keys.
+
+    They include the store, because a user's name is unique only within its store.
+    """
     return {"AccessKey": f"{store}/{user}/access_key", "SecretKey": f"{store}/{user}/secret_key"}
 
 
@@ -43,6 +47,7 @@ def plan_secret(
     if not facts.platform.has_secrets:
         return SecretChanges()
     name = user.key.name
+    # `texts` are the Secret's public fields, and `keys` are its confidential fields.
     secret = Wanted(
         name=secret_name(user),
         texts=public_values(store, facts),
@@ -59,12 +64,14 @@ def plan_secret(
         user, secret, facts, renewed=renewed, elsewhere=context.delivered
     )
     tenant_namespace = {"namespace": context.tenant} if context.tenant else {}
+    # Each of the `entries` describes one Secret for the Ansible role.
     return replace(planned, entries=tuple(entry | tenant_namespace for entry in planned.entries))
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
     """Return the digest of the key that the Secret must get, or {} if its key is still valid."""
     user_in_ceph = contents.of_store(owner.spec.store, facts).users.get(user)
+    # We see only digests of keys: in the Secrets' `values`, and in the `keys` of Ceph's user.
     digests_in_secrets = {
         secret.values.get("SecretKey") for secret in _existing_secrets(owner, facts)
     }
@@ -75,6 +82,7 @@ def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
 
 def public_values(store: Child[ObjectStoreSpec], facts: Facts) -> dict[str, str]:
     """Return the non-secret fields of a user's Secret. These fields describe the object store."""
+    # Use the ports, certificate and advertised name that are in effect now.
     store = served.store_for_clients(store, facts)
     certificate = options.certificate_secret_name(store.spec)
     return {
@@ -98,5 +106,6 @@ def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str
     """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
     exists = any(secret.name == name for secret in _existing_secrets(user, facts))
+    # `given` has the keys that the user supplies in other Secrets, through `spec.keys`.
     keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
     return {"info": {"secretName": name} if exists else {}, "keys": keys}

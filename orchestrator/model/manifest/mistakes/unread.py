@@ -30,18 +30,22 @@ _EDITS = (
 def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[Problem]:
     """Yield an error for each document that must not be ignored beside a CephCluster."""
     namespaces = {document.key.namespace for document in documents if document.is_cluster}
-    known = {related.name: related for kind in kinds for related in (kind, *kind.companions)}
+    # `companions` are related kinds that only the operator writes, such as ObjectBucket.
+    kinds_by_name = {
+        related.name: related for kind in kinds for related in (kind, *kind.companions)
+    }
     if not namespaces:
         return
     for document in documents:
+        # A cephadm spec for OSDs is an error, because the user's choice of disks would be ignored.
         if other_tools.cephadm_service(document) == "osd":
             yield from filter(None, [other_tools.cephadm_spec(document)])
         elif other_tools.is_kustomization(document):
             yield from _lost_edits(document, namespaces)
-        elif document.kind in known:
-            yield from _misspelt_group(document, known[document.kind])
-        elif known and not document.is_cluster:
-            yield from _unknown_kind(document, known.values())
+        elif document.kind in kinds_by_name:
+            yield from _misspelt_group(document, kinds_by_name[document.kind])
+        elif kinds_by_name and not document.is_cluster:
+            yield from _unknown_kind(document, kinds_by_name.values())
 
 
 def _lost_edits(kustomization: Document, namespaces: Collection[str]) -> Iterator[Problem]:
@@ -73,6 +77,7 @@ def _unknown_kind(document: Document, kinds: Iterable[Kind]) -> Iterator[Problem
     if names and not document.kind:
         yield document.field_problem("kind", "is required", f"add it, such as kind: {names[0]}")
     elif names:
+        # KIND and GROUP are those of the CephCluster, which is not among `kinds`.
         near = fields.closest_match(
             document.kind, [*names, KIND] if document.group == GROUP else names
         )

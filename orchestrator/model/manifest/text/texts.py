@@ -1,4 +1,4 @@
-"""Checks all strings in a resource for control characters, unreplaced variables and pasted signs.
+"""Checks a resource's strings for control characters, unreplaced variables and pasting mistakes.
 
 If a field has such a mistake, its other errors are hidden, because they would be misleading.
 """
@@ -12,7 +12,7 @@ from orchestrator.shared import ciphertext
 
 _SKIPPED_PATHS = (("metadata", "managedFields"), ("status",))
 _ANNOTATIONS, _OUR_PREFIX = ("metadata", "annotations"), "ceph-orchestrator/"
-_FREE = (
+_UNRESTRICTED_FIELDS = (
     _ANNOTATIONS,
     ("spec", "additionalConfig", "bucketLifecycle"),
     ("spec", "additionalConfig", "bucketPolicy"),
@@ -32,7 +32,7 @@ _FREE = (
 They contain text for other programs, shell commands, or values that must not appear in
 messages.
 """
-_OPTIONS = (
+_CEPH_OPTION_FIELDS = (
     ("spec", "cephConfig"),
     ("spec", "gateway", "rgwConfig"),
     ("spec", "gateway", "rgwCommandFlags"),
@@ -42,18 +42,18 @@ _OPTIONS = (
 Fewer checks apply to them, because Ceph options may contain variables, free text and
 passwords.
 """
-_PROSE = (("spec", "displayName"), ("spec", "opaqueData"))
+_FREE_TEXT_FIELDS = (("spec", "displayName"), ("spec", "opaqueData"))
 """The fields with free text, where a typographic quote or a joined emoji is no mistake."""
 
 
 def check_strings(
-    raw: Mapping[str, object], unknown: Iterable[Finding] = ()
+    raw: Mapping[str, object], unknown_fields: Iterable[Finding] = ()
 ) -> tuple[Finding, ...]:
     """Check all strings in a resource. Return at most one finding for each string.
 
-    `unknown` has the unknown fields. Their values are never used, so any character is allowed.
+    The values of `unknown_fields` are never used, so any character is allowed in them.
     """
-    return tuple(_check_nested_strings(raw, (), {field.path for field in unknown}))
+    return tuple(_check_nested_strings(raw, (), {field.path for field in unknown_fields}))
 
 
 def merge_findings(
@@ -69,24 +69,25 @@ def merge_findings(
 
 
 def _check_nested_strings(
-    value: object, path: Path, unknown: Collection[Path]
+    value: object, path: Path, unknown_paths: Collection[Path]
 ) -> Iterator[Finding]:
     if path in _SKIPPED_PATHS or _is_foreign_annotation(path):
         return
     match value:
         case str():
+            # `unfit` finds control characters and overlong names. It returns (message, remedy).
             character_problem = (
-                None if _is_below(path, unknown) else unfit.find_in_value(value, path)
+                None if _is_below(path, unknown_paths) else unfit.find_in_value(value, path)
             )
             yield from _check_string(value, path, character_problem)
         case Mapping():
             for key, inner in value.items():
                 key_path = (*path, str(key))
                 yield from _check_string(str(key), key_path, unfit.find_in_key(str(key)))
-                yield from _check_nested_strings(inner, key_path, unknown)
+                yield from _check_nested_strings(inner, key_path, unknown_paths)
         case tuple():
             for index, inner in enumerate(value):
-                yield from _check_nested_strings(inner, (*path, index), unknown)
+                yield from _check_nested_strings(inner, (*path, index), unknown_paths)
 
 
 def _is_foreign_annotation(path: Path) -> bool:
@@ -96,23 +97,26 @@ def _is_foreign_annotation(path: Path) -> bool:
 def _check_string(
     text: str, path: Path, character_problem: unfilled.Words | None
 ) -> Iterator[Finding]:
-    """Yield a string's first problem: ciphertext, then `character_problem`, then any other."""
+    """Yield a string's first problem: it is still encrypted, `character_problem`, or any other."""
     if encrypted := ciphertext.problem(text):
         yield Finding(path, encrypted, ciphertext.REMEDY)
         return
     problem = character_problem or _find_mistake(text, path)
     if problem:
         message, remedy = problem
-        shown_value = ABSENT if _is_below(path, _OPTIONS) else text  # an option may be a password
+        shown_value = (
+            ABSENT if _is_below(path, _CEPH_OPTION_FIELDS) else text
+        )  # an option may be a password
         yield Finding(path, message, remedy, shown_value)
 
 
 def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
-    if _is_below(path, _FREE):
+    """Return (message, remedy) for an unreplaced variable or a pasting mistake, or None."""
+    if _is_below(path, _UNRESTRICTED_FIELDS):
         return None
-    if _is_below(path, _OPTIONS):
+    if _is_below(path, _CEPH_OPTION_FIELDS):
         return unfilled.find_option_placeholder(text)
-    if path in _PROSE:
+    if path in _FREE_TEXT_FIELDS:
         return unfilled.find_placeholder(text)
     return _problem_and_remedy(text)
 

@@ -4,7 +4,9 @@ If we have set up no mirroring, Ceph is not queried.
 
 A `record` is the config-key entry with the settings that we applied. Its name is `pool/PLACE` or
 `filesystem/NAME`, where a "place" is a pool or `pool/namespace`. In the facts, `drifted` lists how
-Ceph differs from the record.
+Ceph differs from the record. An `access` has the credentials and mon addresses of one peer, and
+`accesses` maps the peers' uuids to them. A probe is a function that connects to this cluster or to
+a peer, to check the peer or the mirrored copies.
 """
 
 from __future__ import annotations
@@ -48,16 +50,18 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
     The result is indexed by name. `answers` has the results of earlier Ceph queries.
     """
     try:
+        # `intents` has the JSON documents that we keep in the config-key store.
         stored = mirror_records.mirroring_entries(intents.parse(answers["intents"]))
         ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}
         records = {
             name: record
             for name, record in stored.items()
+            # Skip the record of a deleted pool or filesystem, even if a new one has its name.
             if mirror_records.is_current(name, record, ids)
         }
         return _FactGatherer(client, answers, seconds).gather(records) if records else {}
     except _MALFORMED_ANSWER:
-        return {}  # the sections of these answers report the problem
+        return {}  # other parts of the facts use the same answers, and report the problem
 
 
 class _FactGatherer:
@@ -116,7 +120,7 @@ class _FactGatherer:
     def _ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
         key = repr((prefix, arguments))
         if key not in self._mgr_answer_cache:
-            self._seconds_left()
+            self._seconds_left()  # raises HostError if the time is up
             if not self._answers["mgr dump"].get("available"):
                 raise HostError("no mgr is active")
             self._mgr_answer_cache[key] = self._client.command(prefix, target="mgr", **arguments)
@@ -197,6 +201,7 @@ class _ReplicationProbes:
 
     def __init__(self) -> None:
         self._places: list[str] = []
+        # For the credentials of each peer: the peer's uuid in each pool that is mirrored to it.
         self._peer_pools: dict[frozenset[tuple[str, str]], dict[str, str]] = {}
         self._filesystems: dict[tuple[str, str], mirror_copies.Probe] = {}
 
@@ -237,6 +242,7 @@ class _ReplicationProbes:
 
 def _result_for(answer: Entry, place: str) -> Entry:
     """Return a probe's result for one pool or namespace, or its error if the probe failed."""
+    # A probe that succeeded returns `{"each": {place: result}}`.
     return dict(answer["each"][place]) if "each" in answer else answer
 
 

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 
 def obstacles(quotas: Sequence[Object], pod: Object, old_pod: Object) -> Iterator[Obstacle]:
+    """Yield each quota limit that `pod` would exceed when it replaces `old_pod`."""
     for quota in quotas:
         status, name = quota.get("status") or {}, quota["metadata"]["name"]
         used = pod_spec.amounts(status.get("used")) - _charge(quota, old_pod)
@@ -44,6 +45,7 @@ def _charge(quota: Object, pod: Object) -> Counter[str]:
 
 
 def _is_in_scope(quota_spec: Object, pod: Object) -> bool:
+    # The quota scopes that match the pod. Only PriorityClass has a value.
     scopes = {
         "BestEffort" if pod_spec.is_best_effort(pod) else "NotBestEffort": "",
         "Terminating" if pod["spec"].get("activeDeadlineSeconds") else "NotTerminating": "",
