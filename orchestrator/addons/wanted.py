@@ -18,9 +18,17 @@ from orchestrator.shared import arguments
 class Addon:
     """An add-on as it should be on a host. Most fields are options of the module `ceph_addon`.
 
+    These are not:
+
+    - `reason`: why the host gets the add-on, for the plan
     - `shown`: the settings that a plan names when they change
-    - `news`: what a plan adds about the content of its Secrets, if that changes
-    - `late`: it waits until the others of its group need no work
+    - `news`: a text that the plan adds to say what has changed in the add-on's Secrets
+    - `late`: the add-on is changed only when the other add-ons of its `Group` need no more work
+
+    Among the module's options, `given_files` maps each secret file to the values in Secrets that
+    form its content. `check` is a command that validates the files, `probe` a URL that must
+    respond, and `peers` the address of each other host in the configuration. `free_address` is an
+    IP address that no machine may use yet.
     """
 
     name: str
@@ -43,17 +51,21 @@ class Addon:
 
     @property
     def record(self) -> str:
-        """The hash of the add-on's config and Secrets, with the settings that a plan shows."""
+        """The hash of the add-on's config and Secrets, with the settings that a plan shows.
+
+        A `Description` is the hash as a string, which carries these settings as an attribute.
+        """
+        # The host's facts have a digest of each value in a Secret, never the value itself.
         sources = (source for listed in self.given_files.values() for source in listed)
         digests = [self.host.secrets.get(source.name, {}).get(source.key) for source in sources]
         secret_hash = (
             {"its Secret": config_hashes.config_hash(digests=digests)[:6]} if digests else {}
         )
         shown = {**self.shown, "hosts": " ".join(self.peers), **secret_hash}
-        whole = config_hashes.config_hash(
+        config_hash = config_hashes.config_hash(
             unit=self.unit, files=self.files, probe=self.probe, **secret_hash
         )
-        return Description(whole, config_hashes.as_texts(shown))
+        return Description(config_hash, config_hashes.as_texts(shown))
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -73,7 +85,7 @@ class Group:
     """The add-ons for one purpose, on all hosts.
 
     If there are validation errors (`refused`), the installed add-ons with these `names` are neither
-    changed nor removed.
+    changed nor removed. `outages` say what is not being served, and `notices` are warnings.
     """
 
     names: Sequence[str]
@@ -89,6 +101,7 @@ def folder(name: str) -> str:
 
 @cache
 def source(name: str) -> str:
+    """Return the text of a file in this package's folder `files`."""
     return (files(__package__) / "files" / name).read_text("utf-8")
 
 

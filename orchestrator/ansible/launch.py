@@ -52,6 +52,8 @@ class PlaybookRequest:
 
     playbook: str
     extra: Mapping[str, Any]
+    """Ansible's extra variables."""
+
     overlay: Mapping[str, Any] | None = None
     """An extra inventory for this run. Ansible reads it last, so it overrides the user's values."""
 
@@ -144,7 +146,10 @@ class Launch:
     def run(
         self, registered: processes.Run, on_event: OnEvent, canceled: Callable[[], bool]
     ) -> tuple[str, int]:
-        """Run the playbook to its end. Return ansible-runner's status and the exit code."""
+        """Run the playbook to its end. Return ansible-runner's status and the exit code.
+
+        `registered` wraps the command to record its pid, so that its processes can be found later.
+        """
         self._on_event, self._canceled = on_event, canceled
         self._runner.config.command = registered.command(self._runner.config.command)
         status, code = self._runner.run()
@@ -164,8 +169,10 @@ class Launch:
         Returns the arguments for ansible-runner.
         """
         setup, request, folder = self.setup, self.request, self.folder
-        # These variables contain text from users, which Ansible must not render as templates. Only
-        # role defaults may be templates.
+        # `descriptions` maps each config hash in the variables to the settings behind it. The hosts
+        # store them, so that a later plan can show what has changed.
+        # The variables contain text from users, which Ansible must not render as templates, so
+        # their strings are marked as unsafe. Only role defaults may be templates.
         descriptions = deltas.descriptions((request.overlay, request.extra))
         extra_variables = (
             {**request.extra, "ceph_descriptions": descriptions} if descriptions else request.extra
@@ -179,6 +186,7 @@ class Launch:
             *setup.passwords.for_playbook(folder),
         ]
         environment = self._environment()
+        # Our wrapper script for ssh, with the variables that make Ansible use it.
         ssh = logins.install(folder, setup.ansible_environment.config, environment["PATH"])
         default_inventory = variable_files.write_default_inventory(folder, ssh.variables)
         return {

@@ -2,7 +2,12 @@
 
 These dependents do not block the deletion; those that do are in `Kind.needed_by`. What is deleted
 along with the resource is in its removal plan. The names come from Ceph, so they include things
-that no manifest describes. Each `_of_*` function yields the dependents of one kind.
+that no manifest describes.
+
+Each `_of_*` function yields the dependents of one kind of resource. Its `name` is the resource's
+name in Ceph (`kind.called`), such as `POOL/NAMESPACE` or `FILESYSTEM/GROUP`. A `Target` is a pool,
+RADOS namespace or filesystem that can be mirrored. Its `record` has the mirroring settings that we
+applied, and its `subject` is the text that names its mirroring in messages.
 """
 
 import re
@@ -36,12 +41,16 @@ def notices(kind: Kind, child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
 
 
 def _of_filesystem(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
-    """Yield the mirroring clusters, NFS exports and Ceph users that need the filesystem."""
-    files = _filesystem_facts(facts)
-    if (contents := files.trees.get(name)) and contents.sender:
+    """Yield the mirroring clusters, NFS exports and Ceph users that need the filesystem.
+
+    `trees` has what each filesystem's MDS reports, and `tree_errors` why it gave no report.
+    `sender` is the fsid of the cluster that mirrors into the filesystem.
+    """
+    filesystem_facts = _filesystem_facts(facts)
+    if (contents := filesystem_facts.trees.get(name)) and contents.sender:
         yield f"the cluster {contents.sender} that mirrors into it (first remove the peer there)"
-    elif name in files.tree_errors:
-        yield f"any cluster that mirrors into it (unknown: {files.tree_errors[name]})"
+    elif name in filesystem_facts.tree_errors:
+        yield f"any cluster that mirrors into it (unknown: {filesystem_facts.tree_errors[name]})"
     yield from _peers(Target(FILESYSTEM, name), facts)
     yield from _exports(name, "", facts)
     yield from _users(facts, f"data={name}")
@@ -66,6 +75,8 @@ def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterat
 
 def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     """Yield the exports of a CephNFS that we did not create, even if we took them over."""
+    # We store a marker for each export that we manage. If we took the export over from somebody
+    # else, the marker begins with `TAKEN_PREFIX`.
     our_export_markers = exports.records(name, facts)
     for path in NfsState(name, facts).exports:
         if path not in our_export_markers or our_export_markers[path].startswith(TAKEN_PREFIX):
@@ -73,13 +84,18 @@ def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
 
 
 def _of_mirror_daemons(kind: str, _name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    """Yield all mirroring of pools, or of filesystems. A key is like `pool/NAME[/NAMESPACE]`."""
     for key in facts.cluster.mirroring if facts.cluster else ():
         if key.startswith(f"{kind}/"):
             yield Target(*key.split("/", 2)).subject
 
 
 def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
-    """Yield the other claims with access to the claim's bucket, and its notifications."""
+    """Yield the other claims with access to the claim's bucket, and its notifications.
+
+    A binding is the stored record of a claim's bucket. `retain` means that the bucket outlives the
+    claim, and `granted` that the claim only got access to a bucket that existed before.
+    """
     binding = bindings.existing(claim, facts)
     if binding is None or binding.retain or binding.granted:
         return  # the bucket is not deleted

@@ -14,6 +14,11 @@ from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.placement.host_rules import Rules
 
 Finding = tuple[PlacementResult, str]
+"""The result for one host, and the reason for it.
+
+HOLDS: the host has such a daemon and keeps it. LEAVES: it has one, but may not keep it.
+CHOSEN: it gets a new one. FITS: it is eligible, but gets none. EXCLUDED: it is not eligible.
+"""
 
 
 def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementDecision, ...]:
@@ -21,6 +26,7 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementD
 
     For each type of daemon, the hosts are in inventory order.
     """
+    # `usable` is the facts without unrelated hosts. Hosts of another cluster count as unreachable.
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     spec = host_names.resolve_in_spec(spec, usable)
     disk_inventory = DiskInventory(spec=spec, facts=usable, fsid=plan.fsid)
@@ -37,12 +43,14 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementD
 
 
 def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[PlacementDecision]:
-    chosen = _chosen_hosts(rules.kind, plan)
+    new_daemons_by_host = _chosen_hosts(rules.kind, plan)
     hosts = rules.facts.hosts
-    added = [hosts[name] for name in chosen if name in hosts]
+    chosen_hosts = [hosts[name] for name in new_daemons_by_host if name in hosts]
     score_texts = _score_texts(rules)
     for host in hosts.values():
-        standing, reason = _unreachable_finding(host) or _finding(rules, host, chosen, added)
+        standing, reason = _unreachable_finding(host) or _finding(
+            rules, host, new_daemons_by_host, chosen_hosts
+        )
         if standing in {PlacementResult.CHOSEN, PlacementResult.FITS}:
             reason += score_texts.get(host.name, "")
         yield PlacementDecision(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
@@ -62,8 +70,16 @@ def _unreachable_finding(host: Host) -> Finding | None:
 
 
 def _finding(
-    rules: Rules, host: Host, chosen: dict[HostName, list[str]], added: Sequence[Host]
+    rules: Rules,
+    host: Host,
+    new_daemons_by_host: dict[HostName, list[str]],
+    chosen_hosts: Sequence[Host],
 ) -> Finding:
+    """Explain why a reachable host does or does not have a mon or mgr.
+
+    `rules.eviction` says why a daemon must leave the host, and `rules.refusal` why the host may not
+    get a new one. Both are empty if there is no such reason.
+    """
     existing = [
         str(daemon.name) for daemon in host.daemons_of(rules.kind) if daemon.data or daemon.running
     ]
@@ -73,9 +89,9 @@ def _finding(
         return (
             (PlacementResult.LEAVES, f"{names}: {why}") if why else (PlacementResult.HOLDS, names)
         )
-    if host.name in chosen:
-        return PlacementResult.CHOSEN, ", ".join(chosen[host.name])
-    why = rules.refusal(host, added) or _missing_program(rules.kind, host)
+    if host.name in new_daemons_by_host:
+        return PlacementResult.CHOSEN, ", ".join(new_daemons_by_host[host.name])
+    why = rules.refusal(host, chosen_hosts) or _missing_program(rules.kind, host)
     return (PlacementResult.EXCLUDED, why) if why else (PlacementResult.FITS, "not needed")
 
 
@@ -108,6 +124,7 @@ def _explain_osds(disk_inventory: DiskInventory) -> Iterator[PlacementDecision]:
 
 
 def _disk_finding(disk_inventory: DiskInventory, host: Host) -> Finding:
+    # There is one decision for each device: which OSDs it has, and whether it is `wanted` for more.
     decisions = disk_inventory.decisions[host.name]
     existing = sorted({osd for decision in decisions for osd in decision.osds})
     new_count = sum(1 for decision in decisions if decision.wanted)

@@ -83,7 +83,7 @@ def observe(parameters: Mapping[str, Any]) -> dict[str, Any]:
         "mons": [{"id": mon_id} for mon_id in mon_ids],
         "mgrs": [{"id": mgr.id} for mgr in mgrs],
     }
-    views = []
+    views = []  # what each local mon knows: its monmap and the quorum
     for mon_id in mon_ids:
         with suppress(CephError):  # the role mon reports a store that cannot be read
             views.append(mon_store.read_monmap(mon_id))
@@ -111,10 +111,13 @@ def _describe(view: monmap.MonView) -> dict[str, Any]:
 
 
 def _own_addresses() -> list[str]:
-    """Return the host's IP addresses: first the one that Ansible uses, and virtual ones last."""
-    known = sorted(addresses.collect(), key=lambda address: address.moves)
-    connected = addresses.connection_address(known)
-    texts = (address.text.partition("/")[0] for address in known)
+    """Return the host's IP addresses: first the one that Ansible uses, and virtual ones last.
+
+    `moves` marks an address that may disappear or move to another host.
+    """
+    host_addresses = sorted(addresses.collect(), key=lambda address: address.moves)
+    connected = addresses.connection_address(host_addresses)
+    texts = (address.text.partition("/")[0] for address in host_addresses)
     return sorted(texts, key=lambda text: text != connected)
 
 

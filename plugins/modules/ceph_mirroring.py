@@ -182,6 +182,7 @@ class MirroringSetup:
 
     def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
         self._session, self._client, self._parameters = session, session.client, parameters
+        # The id of each existing pool and filesystem, by names such as `pool/images`.
         self._ids = mirror_records.ids(
             self._client.command("osd dump"), self._client.command("fs dump")
         )
@@ -228,9 +229,11 @@ class MirroringSetup:
         # A record of an earlier pool or filesystem with the same name does not count.
         current = stored if mirror_records.is_current(name, stored, self._ids) else {}
         record = mirror_records.MirrorRecord(self._client, name, current, check=self._session.check)
-        place = name.partition("/")[2]
-        kind = mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
-        mirroring = kind(self._session, place, record)
+        name_in_ceph = name.partition("/")[2]
+        mirroring_class = (
+            mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
+        )
+        mirroring = mirroring_class(self._session, name_in_ceph, record)
         if state == "present" and self._exists(name):
             mirroring.turn_on(
                 self._with_tokens_and_defaults(entry), self._ids[mirror_records.parent(name)]
@@ -241,7 +244,7 @@ class MirroringSetup:
             self._session.do(f"forget the mirroring of {name}", partial(self._forget, name, record))
         elif stored and state != "deleted":
             if state == "deleting":
-                contents = filesystem_removal.describe_contents(self._client, place)
+                contents = filesystem_removal.describe_contents(self._client, name_in_ceph)
                 if contents:
                     raise NotEmptyError(contents, "the filesystem")
             mirroring.turn_off()
@@ -253,6 +256,7 @@ class MirroringSetup:
         return not namespace or namespace[0] in pool_removal.namespaces(pool)
 
     def _with_tokens_and_defaults(self, entry: Entry) -> Entry:
+        """Add to each peer the bootstrap token from its Secret, and default `remote_namespace`."""
         tokens = {token["secret"]: token for token in self._parameters["tokens"]}
         peers = [{"token": "", **peer, **tokens.get(peer["secret"], {})} for peer in entry["peers"]]
         remote = entry["remote_namespace"]
@@ -270,8 +274,10 @@ class MirroringSetup:
         clean up these entries.
         """
         pool_id = self._records[name].get("id")
-        pools = {number for other, number in self._ids.items() if _is_pool({"name": other})}
-        if _is_pool({"name": name}) and pool_id not in pools:
+        existing_pool_ids = {
+            existing_id for other, existing_id in self._ids.items() if _is_pool({"name": other})
+        }
+        if _is_pool({"name": name}) and pool_id not in existing_pool_ids:
             for key in self._client.command("config-key dump", key=f"rbd/mirror/peer/{pool_id}/"):
                 self._client.command("config-key rm", key=key)
         record.delete()

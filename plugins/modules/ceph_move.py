@@ -78,7 +78,11 @@ _TRIES = 20
 
 
 def _store_request(module: AnsibleModule) -> dict[str, Any]:
-    """Store the request in the config-key store, if a move is under way (`MOVE_INTENT`)."""
+    """Store the request in the config-key store, if a move is under way.
+
+    "Intents" are our entries in that store. `MOVE_INTENT` has the progress of the current move,
+    and `MOVE_REQUEST` the user's request, such as `{"wish": "pause"}`.
+    """
     request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
@@ -102,13 +106,19 @@ def _read(client: CephClient, *, check: bool) -> throttled_move.Move:
 
 
 def _move(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    with cluster.connect(given) as client:
+    """Run the action `hold` or `advance`, and return the commands that it took (`move.done`).
+
+    `move.record` is the stored state of the move. Its `share` is the share of object copies that
+    may be misplaced at a time, and `hours` the time of day in which data may move. `replaced` has
+    the destroyed OSDs whose ids are reused, and the drained OSDs that return to service.
+    """
+    parameters = module.params
+    with cluster.connect(parameters) as client:
         try:
             move = _read(client, check=module.check_mode)
-            move.record.share, move.record.hours = given["share"], given["hours"]
-            if given["action"] == "hold":
-                move.hold(given["replaced"])
+            move.record.share, move.record.hours = parameters["share"], parameters["hours"]
+            if parameters["action"] == "hold":
+                move.hold(parameters["replaced"])
             else:
                 move.advance()
         except (HostError, KeyError) as error:  # KeyError: this host lacks the time zone

@@ -1,4 +1,9 @@
-"""Wipes the devices of one destroyed OSD, and leaves other OSDs on the same disks alone."""
+"""Wipes the devices of one destroyed OSD, and leaves other OSDs on the same disks alone.
+
+`given` has the module's options: the cluster's `fsid`, the OSD's `uuid`, and `data`, which says
+whether the data device is wiped too. The argument `volumes` maps each logical volume (`vg/lv`) to
+its LVM tags. `links` are the /dev/disk/by-partuuid links of the OSD's DB and WAL partitions.
+"""
 
 from __future__ import annotations
 
@@ -84,12 +89,12 @@ _DEVICE_TAGS = ("ceph.db_uuid=", "ceph.wal_uuid=")
 
 def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: WipeArguments) -> list[str]:
     """Return the paths of the volumes to wipe. The data volume comes last."""
-    ours = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
+    osd_tags = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
     return [
         f"/dev/{name}"
         for kind in ("wal", "db", *(["block"] if given["data"] else []))
         for name, tags in volumes.items()
-        if {*ours, f"ceph.type={kind}"} <= set(tags)
+        if {*osd_tags, f"ceph.type={kind}"} <= set(tags)
     ]
 
 
@@ -148,6 +153,7 @@ def _zap_partition(path: str, opened: Sequence[str]) -> None:
 
 
 def _zap_volume(path: str) -> None:
+    """Remove a logical volume that ceph-volume or we created. Only empty one that an admin made."""
     _require_stopped(path)
     if lvm_layout.is_generated(path):
         with prepare_volumes.blanking_freed_disks([Path(path).parent.name]):
@@ -160,19 +166,23 @@ def _zap_volume(path: str) -> None:
 def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, str]]:
     """Return the wiped devices, and the reason for each partition that is left alone."""
     all_devices = devices.collect(_LIST_SECONDS)
-    tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(all_devices) else {}
-    volumes = volumes_to_wipe(tags, given)
-    links = _partition_links(tags, given["uuid"])
+    tags_by_volume = (
+        prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(all_devices) else {}
+    )
+    volume_paths = volumes_to_wipe(tags_by_volume, given)
+    links = _partition_links(tags_by_volume, given["uuid"])
     partitions = encrypted_partitions(all_devices, links, given["uuid"])
     refusals = osd_partitions.unproven_partitions(links, all_devices, given["uuid"])
-    zapped = [*partitions, *volumes]
+    zapped = [*partitions, *volume_paths]
     if check:
         return zapped or devices_to_wipe(all_devices, given), refusals
     for path, opened in partitions.items():  # first, because only the volumes' tags name them
         _zap_partition(path, opened)
-    for path in volumes:
+    for path in volume_paths:
         _zap_volume(path)
     disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, given)
+    # `sanitize.clear` wipes only a label with this uuid. The set also allows such a label if it has
+    # no fsid, like that of a DB device.
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.WipeOptions())

@@ -3,7 +3,8 @@
 A host gets disks only if all of its specs can be translated completely. Otherwise the filter of one
 spec could select disks that another spec reserves for DB devices.
 
-`untranslated` is the rest of a spec: each function removes from it the settings that it translates.
+A `Service` is one of cephadm's specs, and `Fields` is a YAML mapping. The variable `untranslated`
+holds the rest of a spec: each function removes from it the settings that it translates.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -89,6 +90,7 @@ def _merge_selections(selections: Sequence[Fields]) -> Fields:
 
 def _selection(service: Service) -> Fields:
     """Translate one OSD spec into the fields of a node in `storage.nodes`."""
+    # Refuse a placement that lets cephadm pick `count` hosts, or has no hosts, label or pattern.
     if service.placement.count or not service.placement.selects:
         raise _NoCounterpartError(f"the placement of {service.name}")
     given = service.settings().items()
@@ -97,8 +99,8 @@ def _selection(service: Service) -> Fields:
         for key, value in given
         if value not in _IGNORED_VALUES.get(key, ()) and key not in _NOT_ABOUT_DISKS
     }
-    config, data = _settings(untranslated), untranslated.pop("data_devices", None)
-    entries, filters = _entries(data), _filters(data)
+    config, data_devices = _pop_osd_config(untranslated), untranslated.pop("data_devices", None)
+    entries, filters = _device_entries(data_devices), _filters(data_devices)
     # One config for each data device that is listed by path, or a single one for a filter.
     configs = [config | entry.get("config", {}) for entry in entries] or [config]
     db_and_wal_filters = _translate_db_and_wal_devices(untranslated, configs)
@@ -124,21 +126,21 @@ def _translate_db_and_wal_devices(untranslated: Fields, configs: list[Fields]) -
     into their `configs`. That needs at least as many data devices as DB or WAL devices.
     """
     db_and_wal_filters = {}
-    for key, use in _DB_AND_WAL_DEVICES.items():
-        paths = [entry["name"] for entry in _entries(untranslated.get(key))]
+    for key, purpose in _DB_AND_WAL_DEVICES.items():
+        paths = [entry["name"] for entry in _device_entries(untranslated.get(key))]
         filters = _filters(untranslated.get(key))
         if filters:
             del untranslated[key]
             for name, text in filters.items():
-                db_and_wal_filters[filter_key(use, name)] = text
+                db_and_wal_filters[filter_key(purpose, name)] = text
         elif 0 < len(paths) <= len(configs):
             del untranslated[key]
             for index, config in enumerate(configs):
-                config[f"{use}Device"] = paths[index * len(paths) // len(configs)]
+                config[f"{purpose}Device"] = paths[index * len(paths) // len(configs)]
     return db_and_wal_filters
 
 
-def _settings(untranslated: Fields) -> dict[str, str]:
+def _pop_osd_config(untranslated: Fields) -> dict[str, str]:
     """Pop the OSD settings and return them as Rook's `config`. An unparsable size is not popped."""
     config = {
         rook_key: str(untranslated.pop(key))
@@ -154,17 +156,17 @@ def _settings(untranslated: Fields) -> dict[str, str]:
     return config
 
 
-def _entries(selection: object) -> list[Fields]:
+def _device_entries(selection: object) -> list[Fields]:
     """Return the entries for `devices`, if the selection has nothing but paths."""
     match selection:
         case {"paths": [*paths], **rest} if not rest:
-            entries = [_entry(path) for path in paths]
+            entries = [_device_entry(path) for path in paths]
             if all(entries):
                 return entries
     return []
 
 
-def _entry(path: object) -> Fields:
+def _device_entry(path: object) -> Fields:
     """Translate one item of `paths` into an entry for `devices`, or {} if impossible."""
     match path:
         case str():
@@ -178,7 +180,8 @@ def _entry(path: object) -> Fields:
 def _filters(selection: object) -> dict[str, str] | None:
     """Translate a device selection into filters. Return None if it has no equivalent.
 
-    cephadm treats even the string "0" for `rotational` as true.
+    cephadm treats even the string "0" for `rotational` as true, so that value is not translated.
+    The result is {} for a selection of all disks.
     """
     if not isinstance(selection, Mapping) or selection.keys() - {"all", *FILTERS}:
         return None

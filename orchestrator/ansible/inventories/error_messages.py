@@ -58,6 +58,7 @@ def with_remedy(text: str) -> Explanation:
         return Explanation(
             f"the lookup {cause}", "correct it in the inventory, such as in ceph_secrets"
         )
+    # `failures.explained` recognises SSH errors, such as a changed host key.
     if login_failure := failures.explained(text):
         return login_failure
     text = text.removeprefix("Task failed: ")
@@ -110,12 +111,14 @@ def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
         return f"{path}: {cause}; remedy: let its name end in .{path.rpartition('.')[2].lower()}"
     if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
         return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
-    lines = (origin["line"] for origin in _ORIGIN.finditer(stderr) if origin["path"] == path)
-    line = next(lines, "")
-    if line and (trace := traces.find_syntax_error_cause(lines_of(path), int(line))):
-        number, message, remedy = trace
+    line_numbers = (origin["line"] for origin in _ORIGIN.finditer(stderr) if origin["path"] == path)
+    line_number = next(line_numbers, "")
+    if line_number and (
+        syntax_error := traces.find_syntax_error_cause(lines_of(path), int(line_number))
+    ):
+        number, message, remedy = syntax_error
         return f"{path}:{number}: {message}; remedy: {remedy}"
-    place = f"{path}:{line}" if line else path
+    place = f"{path}:{line_number}" if line_number else path
     text = reason.removeprefix("Failed to parse inventory: ").rstrip(".")
     return f"{place}: is no inventory: {text}; remedy: correct it, or leave it out"
 
@@ -127,6 +130,7 @@ def _relevant_plugin_error(path: str, stderr: str) -> str:
     `plugin` key, use the error of that plugin. Otherwise use the error of the YAML plugin or the
     INI plugin, depending on the file extension.
     """
+    # The plugin `auto` runs the plugin that the key `plugin` names, and reports its error.
     reasons = dict(_plugin_errors(stderr))
     auto_plugin_error = reasons.pop("auto", "")
     if auto_plugin_error and _NO_PLUGIN not in auto_plugin_error:

@@ -81,12 +81,12 @@ class Templates:
         self._is_trusted = _engine.TrustedAsTemplate.is_tagged_on
         self._context = _engine._TemplateCompileContext  # noqa: SLF001
         self._environment = _engine.TemplateEngine().environment
-        self._code: dict[str, CodeType | None] = {}
-        self._task: object = None
+        self._code_by_template: dict[str, CodeType | None] = {}
+        self._last_task: object = None
         original = _engine.TemplateEngine._compile_template  # noqa: SLF001
 
         def compile_template(engine: Any, text: str, options: Any) -> Any:  # noqa: ANN401
-            code = self._code.get(text)
+            code = self._code_by_template.get(text)
             default_overrides = _engine.TemplateOptions.DEFAULT.overrides
             has_usual_options = (
                 options.overrides == default_overrides and options.escape_backslashes
@@ -106,17 +106,19 @@ class Templates:
         These are in its arguments, in the `ansible_*` variables, and in each variable that the task
         uses. Ansible would compile a variable's template again each time the variable is read.
         """
-        if task is self._task:
+        if task is self._last_task:  # Ansible queues the same task once for each host
             return
-        self._task = task
-        connection = [value for name, value in variables.items() if name.startswith("ansible_")]
-        connection_strings = [value for value in connection if isinstance(value, str)]
+        self._last_task = task
+        connection_values = [
+            value for name, value in variables.items() if name.startswith("ansible_")
+        ]
+        connection_strings = [value for value in connection_values if isinstance(value, str)]
         task_templates = list(templates_in([task.args, task.delegate_to, connection_strings]))
         conditions = [task.when, task.args.get("that")]
         texts_with_variables = [*task_templates, *_strings_in(conditions)]
         for text in [*task_templates, *templates_behind(texts_with_variables, variables)]:
-            if text not in self._code:
-                self._code[text] = self._compile(text)
+            if text not in self._code_by_template:
+                self._code_by_template[text] = self._compile(text)
 
     def _compile(self, text: str) -> CodeType | None:
         """Compile one template. Returns None if the template is untrusted or invalid.

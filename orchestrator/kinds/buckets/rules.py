@@ -1,4 +1,8 @@
-"""Finds mistakes in an ObjectBucketClaim and in the claim's StorageClass."""
+"""Finds mistakes in an ObjectBucketClaim and in the claim's StorageClass.
+
+`claim.context` has what was read with the claim: its StorageClass, its ObjectBucket if it is bound,
+and the operator's settings. A `Finding` takes the field's path, a message, a remedy and the value.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -57,7 +61,7 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
         for message, remedy in _storage_class_errors(context.storage_class, context):
             yield Finding(_CLASS, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
-    elif not context.platform.objects_may_follow:
+    elif not context.platform.objects_may_follow:  # in Kubernetes, it may be created later
         yield Finding(_CLASS, "is not a StorageClass in this file", "add the StorageClass", name)
     if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
@@ -67,6 +71,7 @@ def _storage_class_errors(
     storage_class: BucketClass, context: Context
 ) -> Iterator[tuple[str, str]]:
     """Yield (message, remedy) for each mistake in the claim's StorageClass."""
+    # Only Kubernetes has tenants. On hosts, any name that ends like Ceph's provisioner is accepted.
     accepts_any_prefix = not context.platform.has_tenants and storage_class.is_for_ceph
     accepted = _provisioners(storage_class.namespace or "NAMESPACE", context.settings)
     if not (storage_class.store and storage_class.namespace):
@@ -89,7 +94,7 @@ def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) 
     if settings.provisioner_prefix:
         return [f"{settings.provisioner_prefix}.{names.PROVISIONER}"]
     with_namespace = f"{namespace}.{names.PROVISIONER}"
-    if settings.provisioner_by_namespace is None:
+    if settings.provisioner_by_namespace is None:  # the setting is absent, so serve both names
         return [with_namespace, names.PROVISIONER]
     return [with_namespace if settings.provisioner_by_namespace else names.PROVISIONER]
 
@@ -110,6 +115,7 @@ def _check_bucket_name(claim: Child[ClaimSpec], storage_class: BucketClass) -> I
 
 
 def _check_config(key: str, text: str, claim: Child[ClaimSpec]) -> Iterator[Finding]:
+    """Check one entry of `additionalConfig`. `claim_config` has the allowed keys; None is all."""
     context: Context = claim.context
     path, allowed = ("spec", "additionalConfig", key), context.settings.claim_config
     if key not in additional_config.KEYS:

@@ -1,4 +1,9 @@
-"""Plans the Deployment of a CephCOSIDriver. COSI is the Container Object Storage Interface."""
+"""Plans the Deployment of a CephCOSIDriver. COSI is the Container Object Storage Interface.
+
+`wanted` has all resources of the manifest, and a `Child` is one of them. `workloads.existing`
+finds the Deployment that a driver has now. `workloads.plan` gets the Deployments that it should
+have, and removes any other.
+"""
 
 from dataclasses import replace
 

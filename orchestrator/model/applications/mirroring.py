@@ -10,8 +10,8 @@ class ImageGroup:
     """A group of RBD images that have the same mirroring state on both sites.
 
     `here` and `there` are the states that the local and the peer's rbd-mirror report, such as
-    `replaying`, or `down` if there is no report. `name` and `copied` describe the most outdated
-    image of the group.
+    `replaying`, or `down` if there is no report. `name` is the most outdated image of the group,
+    and `copied` says how recent its copy is.
     """
 
     name: str
@@ -44,7 +44,9 @@ class DirectoryCopy:
 class Copies:
     """What one cluster reports about its mirrored images or directories.
 
-    `problem` is empty, `unreachable`, `refused`, `missing`, `unmarked` or `silent`.
+    `problem` is empty, or a code for what went wrong, which `message` explains: `unreachable`,
+    `refused`, `missing`, `unmarked` (the peer's filesystem is not marked as the copy of ours) or
+    `silent` (the query gave no answer).
     """
 
     problem: str = ""

@@ -32,14 +32,19 @@ def spread_of(rule: CrushRule | None) -> Spread | None:
     """Return how a CRUSH rule spreads copies, or None if unknown, as with custom bucket types."""
     if rule is None or rule.failure_domain not in LEVELS:
         return None
+    # Steps look like `take default` and `chooseleaf firstn 2 type host`. For each `choose` or
+    # `chooseleaf` step, `choices` has the number and the bucket type, such as (2, "host").
     steps = [step.split() for step in rule.steps]
     roots = Counter(words[1] for words in steps if words[0] == "take")
     choices = [(int(words[2]), words[-1]) for words in steps if words[0].startswith("choose")]
+    # The first value is how often each root is taken.
     match list(roots.values()), choices:
         case _, []:
             return Spread(rule.failure_domain)
+        # One `take` and two choices: first the domains, then `each` leaves in each of them.
         case [1], [_, (each, leaf)] if each > 0 and leaf in LEVELS:
             return Spread(rule.failure_domain, each, leaf)
+        # The same root is taken `takes` times, with one choice of the failure domain each time.
         case [takes], _ if [level for _, level in choices] == [rule.failure_domain] * takes:
             return Spread(rule.failure_domain, takes)  # each `take` may choose the same domain
         case _:
@@ -59,9 +64,9 @@ class Redundancy:
         """Return the fewest failed domains of this type that can lose data."""
         spread, rank = self.spread or Spread(OSD), LEVELS.index(level)
         if rank > LEVELS.index(spread.domain):
-            return 1
-        together = spread.each if rank > LEVELS.index(spread.leaf) else 1
-        return ceil((self.size - self.needed + 1) / together)
+            return 1  # all replicas may be in one domain of this larger type
+        replicas_per_domain = spread.each if rank > LEVELS.index(spread.leaf) else 1
+        return ceil((self.size - self.needed + 1) / replicas_per_domain)
 
     @property
     def fatal_for_new_writes(self) -> int:
@@ -87,6 +92,7 @@ class Redundancy:
 
 
 def failed(number: int, level: str) -> str:
+    """Return a text such as "2 failed hosts"."""
     noun = f"failed {'disk' if level == OSD else level}"
     return wording.pluralize(number, noun, noun if noun.endswith("s") else "")
 
@@ -98,6 +104,7 @@ def find_rule(name: str, cluster: Cluster) -> CrushRule | None:
 def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
     return Redundancy(
         size=pool.size,
+        # `sure_chunks` is set for LRC and SHEC: the number of chunks that always suffices.
         needed=pool.sure_chunks or pool.data_chunks or 1,
         min_size=pool.min_size,
         spread=spread_of(find_rule(pool.rule, cluster)),
@@ -105,7 +112,10 @@ def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
 
 
 def has_data(pool: Pool, cluster: Cluster) -> bool:
-    """Return whether a pool has bytes or objects. A bucket index may be reported with no bytes."""
+    """Return whether a pool has bytes or objects. A bucket index may be reported with no bytes.
+
+    `df["pools"]` lists only pools that have objects, and none of Ceph's own pools.
+    """
     return pool.stored > 0 or pool.name in (cluster.df.get("pools") or ())
 
 

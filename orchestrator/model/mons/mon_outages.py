@@ -35,12 +35,17 @@ def measure_outages(
     """
     if cluster is None:
         return {}
-    begun = _quorum_start_time(cluster, now)
-    earlier = (
-        _stored_outage_starts(stored_status) if _is_same_outage(begun, stored_status, now) else {}
+    quorum_start = _quorum_start_time(cluster, now)
+    stored_starts = (
+        _stored_outage_starts(stored_status)
+        if _is_same_outage(quorum_start, stored_status, now)
+        else {}
     )
-    outside = [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]
-    return {name: _outage(min(begun, earlier.get(name, begun)), now) for name in outside}
+    out_of_quorum = [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]
+    return {
+        name: _outage(min(quorum_start, stored_starts.get(name, quorum_start)), now)
+        for name in out_of_quorum
+    }
 
 
 def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
@@ -59,13 +64,17 @@ def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, 
 def ended(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
     """Return the status without the outages of mons that are in quorum again."""
     stored = status.get("mon") or {}
-    left = [
+    ongoing_outages = [
         outage
         for outage in stored.get("outOfQuorum", ())
         if outage.get("name") not in cluster.quorum_names
     ]
-    rest = {name: value for name, value in status.items() if name != "mon"}
-    return {**rest, "mon": {**stored, "outOfQuorum": left}} if left else rest
+    status_without_mon = {name: value for name, value in status.items() if name != "mon"}
+    return (
+        {**status_without_mon, "mon": {**stored, "outOfQuorum": ongoing_outages}}
+        if ongoing_outages
+        else status_without_mon
+    )
 
 
 def _outage(since: datetime, now: datetime) -> Outage:

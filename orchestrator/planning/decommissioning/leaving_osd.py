@@ -22,7 +22,11 @@ class OsdUnit(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class LeavingOsd:
-    """A stored request to drain, remove or replace an OSD, with the OSD's present state."""
+    """A stored request to drain, remove or replace an OSD, with the OSD's present state.
+
+    The request's `goal` is KEEP if the OSD is to return to service. `platform.places_daemons` is
+    true in Kubernetes.
+    """
 
     request: OsdRequest
     facts: Facts
@@ -45,10 +49,12 @@ class LeavingOsd:
 
     @property
     def successor(self) -> Osd | None:
+        """The new OSD that has reused the old OSD's id, if there is one."""
         return None if self.old or self.destroyed else self.entry
 
     @property
     def state(self) -> RequestState:
+        """What Ceph says about the request. `objection` is why the OSD is not safe to destroy."""
         return self.cluster.request_states.get(self.request.key, NOT_ASKED)
 
     @property
@@ -63,6 +69,11 @@ class LeavingOsd:
         return next((pair for pair in osd_units(self.facts) if self._is_unit(*pair)), None)
 
     def _is_unit(self, host: Host, daemon: Daemon) -> bool:
+        """Return whether `daemon` is the unit of the old OSD.
+
+        A unit whose uuid is unknown counts only on the old OSD's host, and only while it cannot
+        belong to a later OSD with the same id.
+        """
         if daemon.id != str(self.request.id) or self._runs_successor(host, daemon):
             return False
         if daemon.osd_uuid:
@@ -93,6 +104,7 @@ class LeavingOsd:
 
     @property
     def must_go_out(self) -> bool:
+        """Whether the OSD still has to be marked `out`, or to get its new CRUSH weight."""
         if self.old is None or self.request.goal is OsdGoal.KEEP:
             return False
         return self.old.in_ or self.wanted_weight is not None
@@ -119,8 +131,8 @@ class LeavingOsd:
             return True
         if self.unit is None or self.facts.platform.places_daemons or not self.is_moving:
             return False
-        wanted = self.request.was_up and not self.request.force
-        needed = wanted or movement.is_data_unavailable(self.cluster)
+        was_up_and_not_forced = self.request.was_up and not self.request.force
+        needed = was_up_and_not_forced or movement.is_data_unavailable(self.cluster)
         return needed and self.unit.daemon.stopped
 
     @property
@@ -131,6 +143,7 @@ class LeavingOsd:
 
     @property
     def stop_blocker(self) -> str:
+        """Why we cannot stop the OSD, or "" if we can."""
         if self.unit and self.unit.daemon.left_alone:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
         if self.old and self.old.up and not self.unit:
@@ -167,7 +180,10 @@ def find_all(facts: Facts) -> list[LeavingOsd]:
 
 
 def osd_units(facts: Facts) -> Iterator[OsdUnit]:
-    """Yield each OSD unit or Deployment that a reachable host reports, with that host."""
+    """Yield each OSD unit or Deployment that a reachable host reports, with that host.
+
+    In Kubernetes, a host also reports the daemons of unreachable nodes, in `stranded`.
+    """
     for host in facts.hosts.values():
         if host.reachable:
             for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):

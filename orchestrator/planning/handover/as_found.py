@@ -1,7 +1,11 @@
 """Decides whether a cluster is adopted, and which of its original settings we must keep.
 
 A cluster is adopted if another tool built it. `daemon.record` is the config hash that we store when
-we set a daemon up, so a daemon without one has never been configured by us.
+we set a daemon up, so a daemon without one has never been configured by us. `daemon.data` is true
+if the daemon has a data directory.
+
+An adoption is noted on the hosts (`host.adoption.recorded`), and in the mons' config-key store
+(`requests.adoption`), which has the result of `build_record`.
 """
 
 from collections.abc import Mapping
@@ -24,11 +28,12 @@ In an adopted cluster, we do not write these defaults to the config database. Wr
 them would restart the mgr modules.
 """
 
-_OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
+_MANAGED_USER_PREFIXES = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
 
 
 def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
+    # `owns_all_daemons` is true in Kubernetes, where we manage even daemons that we did not set up.
     written = host.adoption.recorded or any(daemon.record for daemon in host.daemons)
     foreign = host.conf.present and host.conf.ours == "nothing"  # we wrote none of its ceph.conf
     return host.reachable and foreign and not written and not host.platform.owns_all_daemons
@@ -55,7 +60,7 @@ def build_record(cluster: Cluster) -> AdoptionRecord:
     """
     caps: dict[str, list[dict[str, str]]] = {}
     for user in cluster.auth:
-        if kind := _kind_of(user):
+        if kind := _user_type(user):
             known_variants = caps.setdefault(kind, [])
             if user.caps not in known_variants:
                 known_variants.append(dict(user.caps))
@@ -82,9 +87,9 @@ def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
     the same caps at the time of the adoption.
     """
     if record := facts.requests.adoption:
-        return user.caps in record.caps.get(_kind_of(user), ())
+        return user.caps in record.caps.get(_user_type(user), ())
     return is_adopted(facts)
 
 
-def _kind_of(user: AuthEntity) -> str:
-    return next((prefix for prefix in _OWN_USERS if user.entity.startswith(prefix)), "")
+def _user_type(user: AuthEntity) -> str:
+    return next((prefix for prefix in _MANAGED_USER_PREFIXES if user.entity.startswith(prefix)), "")

@@ -2,8 +2,13 @@
 
 The takeover disables the mgr module `cephadm`. No other step runs while that module is enabled.
 
-A daemon has a `unit` only if it runs in a container. `host.containers.services` maps each of the
-host's containers to its cephadm service.
+A daemon has a `unit` only if it runs in a container. `host.containers` has these fields:
+
+- `services`: the cephadm service of each of the host's containers
+- `made_here`: the containers that have our start script, not cephadm's
+- `others`: the containers that we leave alone
+- `own_confs`: whether containers still have their own copy of ceph.conf
+- `obstacles`: what blocks the takeover on this host
 """
 
 from collections.abc import Collection, Iterator
@@ -26,7 +31,7 @@ STILL_ON = Reason(
     message="cephadm manages this cluster; use `ceph orch`, or take it over with `orchestrator "
     "adopt` and `orchestrator run`",
 )
-_OFF = Change(
+_DISABLE_MODULE = Change(
     action=Action.DISABLE,
     subject=MODULE,
     reason="its state is saved and stays; `orchestrator release` gives it the cluster back",
@@ -54,6 +59,7 @@ def find_host(name: str, facts: Facts) -> Host | None:
 
 
 def address_of(host: Host) -> str:
+    """Return the IP at which Ansible reached the host, else its inventory address or hostname."""
     return host.reached_at or host.address or host.hostname
 
 
@@ -89,12 +95,14 @@ def _blocker(text: str, host: Host | None = None) -> Reason:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that disables cephadm's module, while its containers keep working."""
+    # The view `with_clients` has the facts of all inventory hosts that are not decommissioned.
+    # `layout.admin_host` is the host that runs Ceph's commands.
     facts, layout = inputs.views.with_clients, inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
     if not hosts or facts.cluster is None:
         return NOTHING
     mgrs = _mgr_targets(facts, facts.cluster)
-    changes = [_OFF] if is_in_charge(facts) else []
+    changes = [_DISABLE_MODULE] if is_in_charge(facts) else []
     changes += [change for host in hosts for change in _changes(host, mgrs)]
     notices = tuple(_unmanaged_service_notices(hosts))
     if not changes or layout.admin_host is None:
@@ -165,7 +173,8 @@ def _unmanaged_service_notices(hosts: Collection[Host]) -> Iterator[Reason]:
 def is_left_stopped(host: Host, daemon: Daemon) -> bool:
     """Return whether this is an OSD of cephadm that was stopped before the take-over.
 
-    We never start such an OSD, because its disk may be faulty.
+    We never start such an OSD, because its disk may be faulty. `daemon.record` is the config hash
+    that we store when we set a daemon up, so it is empty if we never did.
     """
     is_cephadms = daemon.unit and daemon.name not in host.containers.made_here
     is_untouched = not (daemon.record or daemon.running)

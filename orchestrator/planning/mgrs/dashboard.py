@@ -3,6 +3,10 @@
 Both need a running dashboard. So this step comes last in the plan, where it cannot delay
 the OSDs. If the dashboard does not start, the next run tries again. An existing
 certificate is replaced only by one from a Secret.
+
+`context.view` has the facts. `Seen` is the dashboard's present setup in them; its `password` is a
+digest of the password that we have set. `context.names_to_lose` has the host names that the user
+allows a new certificate to omit.
 """
 
 from collections.abc import Iterator
@@ -40,12 +44,12 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
         current.users and not password_digest and as_found.is_adopted(context.view)
     )
     is_password_unreadable = unreadable_secrets.find(PASSWORD.name, context.view)
-    users = (
+    user_changes = (
         ()
         if keeps_existing_users or is_password_unreadable
         else _admin_user_changes(current, password_digest)
     )
-    changes = (*_certificate_changes(context, current), *users)
+    changes = (*_certificate_changes(context, current), *user_changes)
     # Without a readable password, the setup would create `admin` with a random password.
     if not changes or (ADMIN not in current.users and is_password_unreadable):
         return None, ()
@@ -79,10 +83,10 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     subject = Subject(Noun.PART, "dashboard certificate")
     if secret_digest := _secret_certificate_digest(context):
         if secret_digest != current.certificate_digest:
-            name = certificates.of_dashboard(context.spec)
-            about = certificates.describe(name, context.view)
-            details = f", a {about}" if about else ""
-            reason = f"that of {name}{details}; mgrs with another one restart in turns"
+            secret_name = certificates.of_dashboard(context.spec)
+            description = certificates.describe(secret_name, context.view)
+            details = f", a {description}" if description else ""
+            reason = f"that of {secret_name}{details}; mgrs with another one restart in turns"
             yield Change(action=Action.SET, subject=subject, reason=reason)
     elif _needs_certificate(context) and not current.certificate and not has_certificate_file:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
@@ -94,8 +98,8 @@ def _needs_certificate(context: Context) -> bool:
 
     If the certificate's Secret exists but cannot be read, do not create a self-signed one instead.
     """
-    name = certificates.of_dashboard(context.spec)
-    return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.view)
+    secret_name = certificates.of_dashboard(context.spec)
+    return context.spec.dashboard.ssl and not unreadable_secrets.find(secret_name, context.view)
 
 
 def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
@@ -124,23 +128,25 @@ def certificate_blockers(context: Context) -> Iterator[Reason]:
     dashboard, facts = context.spec.dashboard, context.view
     if not (dashboard.enabled and dashboard.ssl):
         return
-    name = certificates.of_dashboard(context.spec)
-    if errors := list(certificates.refusals(name, "the dashboard", facts)):
+    secret = certificates.of_dashboard(context.spec)
+    if errors := list(certificates.refusals(secret, "the dashboard", facts)):
         yield from errors
     elif dashboard.ssl_certificate_ref and not secrets.digest(
         context, _certificate_parts(context)[0]
     ):
-        text = f"spec.dashboard.sslCertificateRef needs the Secret {name} with tls.crt and tls.key "
+        text = (
+            f"spec.dashboard.sslCertificateRef needs the Secret {secret} with tls.crt and tls.key "
+        )
         text += (
             f"in {facts.platform.place_of_secrets(facts.namespace)}; add it, or remove the field"
         )
         yield Reason(
             code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
         )
-    elif name in certificates.by_secret(facts):
-        served = certificates.names_of_dashboard(facts)
+    elif secret in certificates.by_secret(facts):
+        served_host_names = certificates.names_of_dashboard(facts)
         yield from certificates.lost_names(
-            name, "the dashboard", served, context.names_to_lose, facts
+            secret, "the dashboard", served_host_names, context.names_to_lose, facts
         )
 
 

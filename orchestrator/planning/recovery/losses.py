@@ -1,4 +1,9 @@
-"""Builds the warnings before a recovery: what it cannot restore, and what the admin must do."""
+"""Builds the warnings before a recovery: what it cannot restore, and what the admin must do.
+
+`RecoveryInputs` is what the admin supplies. `backup_made` is the time of the backup, or "" without
+one. `caps` has the caps of each Ceph user in the manifest, and `several_ranks` the manifest's
+filesystems with several active MDS. A `HostScan` has the OSDs and the Ceph users found on a host.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -18,6 +23,7 @@ ALL_LOCKED = (
 
 
 def not_known_lost(names: Sequence[str]) -> str:
+    """Return the refusal for absent daemons or hosts that the admin has not named with `--lost`."""
     flags = " ".join(f"--lost {name}" for name in names)
     text = f"{', '.join(names)} may come back, and know more than the rest. Bring it back first"
     return f"{text}; or, if it is gone for good: {flags}"
@@ -63,9 +69,9 @@ def of_rebuild(
     if outdated:
         yield "the OSDs have newer maps than each mon that is left, so its store is not enough"
     if inputs.backup_made or outdated:
-        then = f"the backup of {inputs.backup_made}" if inputs.backup_made else "that store"
+        source = f"the backup of {inputs.backup_made}" if inputs.backup_made else "that store"
         yield (
-            f"options and users become as in {then}: a user that you have removed since comes "
+            f"options and users become as in {source}: a user that you have removed since comes "
             "back, and a newer one only if its key and its caps are found"
         )
     else:
@@ -93,5 +99,6 @@ def _without_backup(scans: Mapping[HostName, HostScan], inputs: RecoveryInputs) 
         f"keys are found for {', '.join(clients) or 'no client'}; each is kept if its keyring "
         "or the manifest has its caps. All other clients lose their keys"
     )
+    # A user of the manifest whose key was not found gets a new key.
     if renewed := sorted(inputs.caps.keys() - set(clients)):
         yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"

@@ -13,7 +13,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import directives, known_versions, releases, target
 
-FLAG, _TARGET = "noautoscale", "mon_target_pg_per_osd"
+FLAG, _PG_TARGET_OPTION = "noautoscale", "mon_target_pg_per_osd"
 _SUBJECT = Subject(Noun.PART, FLAG)
 HOLD = Change(
     action=Action.SET,
@@ -31,13 +31,13 @@ def is_paused_by_us(cluster: Cluster | None) -> bool:
 def with_pause(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
     """Return the steps, with `noautoscale` set before each one that upgrades a mon, mgr or OSD.
 
-    As a result, a refused, paused or delayed upgrade does not set the flag, and does not delay
-    repairs.
+    The flag is set by a preparation, which is dropped together with its step. So an upgrade that is
+    refused, paused or delayed does not set the flag, and does not delay repairs.
     """
     cluster = facts.cluster
     return tuple(
         replace(step, prepared_by=(_pause_step(step),))
-        if _upgrades_core(step) and cluster and _lacks_flag(cluster)
+        if _upgrades_mon_mgr_or_osd(step) and cluster and _lacks_flag(cluster)
         else step
         for step in steps
     )
@@ -59,6 +59,7 @@ def release_changes(view: View) -> Iterator[Change]:
 
     The flag stays set while the versions are unknown, because the upgrade may be unfinished.
     """
+    # In Kubernetes (`has_one_image`), the target version is that of the manifest's image.
     is_target_known = not view.platform.has_one_image or target.image_version(view)
     is_known = view.cluster and view.cluster.versions and is_target_known
     if is_paused_by_us(view.cluster) and is_known and view.upgrade is None:
@@ -66,9 +67,16 @@ def release_changes(view: View) -> Iterator[Change]:
 
 
 def notices(view: View) -> Iterator[Reason]:
-    """Warn that the new version's higher PG target will split PGs, while that can be avoided."""
+    """Warn that the new version's higher PG target will split PGs, while that can be avoided.
+
+    `MORE_PGS` has the versions with the higher default. `upgrade.sources` are the old versions.
+    """
     cluster, upgrade = view.cluster, view.upgrade
-    if cluster is None or upgrade is None or any(entry.name == _TARGET for entry in cluster.config):
+    if (
+        cluster is None
+        or upgrade is None
+        or any(entry.name == _PG_TARGET_OPTION for entry in cluster.config)
+    ):
         return
     has_target_more_pgs = releases.parse_version(upgrade.target) in known_versions.MORE_PGS
     have_sources_more_pgs = all(
@@ -79,12 +87,12 @@ def notices(view: View) -> Iterator[Reason]:
         text = (
             f"Ceph {upgrade.target} aims at 200 PGs for each OSD in place of 100, so pools may "
             "split and move data after the upgrade. To avoid that, as for OSDs with less than "
-            f'4 GiB of memory, put {_TARGET}: "100" into spec.cephConfig.global'
+            f'4 GiB of memory, put {_PG_TARGET_OPTION}: "100" into spec.cephConfig.global'
         )
         yield Reason(code="PgsMaySplit", message=text)
 
 
-def _upgrades_core(step: Step) -> bool:
+def _upgrades_mon_mgr_or_osd(step: Step) -> bool:
     return any(
         change.action is Action.UPGRADE and change.subject.noun in directives.CORE
         for change in step.changes
@@ -93,9 +101,11 @@ def _upgrades_core(step: Step) -> bool:
 
 def _lacks_flag(cluster: Cluster) -> bool:
     """Return whether the flag must be set. False while any mon is too old to support it."""
-    mons = releases.count_daemons_by_version(cluster, DaemonType.MON)
-    if not mons or not all(mon in known_versions.AUTOSCALER_FLAG for mon in mons):
+    mon_versions = releases.count_daemons_by_version(cluster, DaemonType.MON)
+    if not mon_versions or not all(
+        version in known_versions.AUTOSCALER_FLAG for version in mon_versions
+    ):
         return False
-    if "osd_flags" in cluster.unanswered:
+    if "osd_flags" in cluster.unanswered:  # Ceph did not list its flags, so trust our own note
         return not is_paused_by_us(cluster)
-    return FLAG not in cluster.osd_flags.get("", ())
+    return FLAG not in cluster.osd_flags.get("", ())  # the key "" has the cluster-wide flags

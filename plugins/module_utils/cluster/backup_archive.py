@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
 FORMAT = 1
 RECORD = "backup/last"
+"""The config-key entry that describes the last backup, below `intents.PREFIX`."""
 _AS_JSON = {
     "users.json": "auth ls",
     "options.json": "config dump",
@@ -61,6 +62,7 @@ def collect(
     if objects:
         documents["kubernetes.json"] = {"apiVersion": "v1", "kind": "List", "items": objects}
     mon_keyring = client.read_bytes("auth get", entity="mon.")
+    # The passphrase of an encrypted OSD has a config-key that begins with `dm-crypt/osd/UUID/`.
     passphrases = (key for key in (*texts, *binaries) if key.startswith(PASSPHRASES))
     summary = {
         "format": FORMAT,

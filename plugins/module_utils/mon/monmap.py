@@ -161,7 +161,8 @@ def read_from_store(mon_id: str) -> MonView:
         user, group = host_image.ids(_USER, layout.of("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
-    mon_paths = layout.of("mon", mon_id)
+    mon_paths = layout.of("mon", mon_id)  # its `fsid` is set only if the mon is in a container
+    # The state file about the host's Ceph image. It has `packages` if the host returns to packages.
     if image_state := host_image.record():
         has_other_owner = mon_paths.folder.stat().st_uid != user
         is_leaving_container = mon_paths.fsid and image_state.get("packages")
@@ -185,13 +186,21 @@ def _extract(mon_id: str, target: Path) -> None:
     uid, gid = host_image.ids(_USER, mon_paths.folder)
     # With an image, pass numbers, because the name `ceph` may stand for another user there.
     user, group = (str(uid), str(gid)) if host_image.name() else (_USER, _USER)
-    who = ["--id", mon_id, "--setuser", user, "--setgroup", group]
+    arguments = ["--id", mon_id, "--setuser", user, "--setgroup", group]
     if mon_paths.fsid:  # a container's data is not at the default path
-        who.append(f"--mon-data={mon_paths.folder}")
+        arguments.append(f"--mon-data={mon_paths.folder}")
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
-    command = ["ceph-mon", *who, *quiet, flush, NO_COMPACTION, "--extract-monmap", str(target)]
+    command = [
+        "ceph-mon",
+        *arguments,
+        *quiet,
+        flush,
+        NO_COMPACTION,
+        "--extract-monmap",
+        str(target),
+    ]
     code, out, errors = _run_tool(command)
     if code:
         number, cause = store_problem.explain_failure(

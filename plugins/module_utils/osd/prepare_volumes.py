@@ -22,32 +22,43 @@ if TYPE_CHECKING:
     from . import prepare_records
 
 _SECONDS = 120.0
-_TAG = "ceph.osd_fsid="
+_OSD_UUID_TAG = "ceph.osd_fsid="
 
 
 def destroy_unfinished(
     record: prepare_records.PrepareRecord, osds_in_map: Mapping[str, prepare_cleanup.OsdInMap]
 ) -> prepare_cleanup.CleanupDecision:
-    """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
+    """Destroy the volumes of unfinished OSDs.
+
+    `record` is the host's note about the interrupted preparation, with the OSD uuids, volumes and
+    volume groups that it created. The result has the ids of the OSDs to `purge` from Ceph, and in
+    `dead` the uuids of those whose folders may be deleted.
+    """
     uuids = record.uuids()
-    finished = {
+    mkfs_finished = {
         osd.uuid: _is_mkfs_complete(osd)
         for osd in prepare_planner.list_lvm_osds()
         if osd.uuid in uuids
     }
-    destroy, purge = prepare_cleanup.decide_volumes(uuids, finished, osds_in_map)
-    osds_to_keep = [uuid for uuid in uuids if uuid not in destroy]
-    options = [] if record.mode == "volume" else ["--destroy"]  # older records have the mode batch
+    uuids_to_destroy, ids_to_purge = prepare_cleanup.decide_volumes(
+        uuids, mkfs_finished, osds_in_map
+    )
+    osds_to_keep = [uuid for uuid in uuids if uuid not in uuids_to_destroy]
+    # In the mode `volume`, we created the volumes, and `cleanup_commands` removes them. In older
+    # records, with the mode `batch`, ceph-volume created them, so it destroys them too.
+    options = [] if record.mode == "volume" else ["--destroy"]
     with blanking_freed_disks(record.groups()):
-        for uuid in destroy:
+        for uuid in uuids_to_destroy:
             program.run(["ceph-volume", "lvm", "zap", "--osd-fsid", uuid, *options], _SECONDS)
         for argv in cleanup_commands(
             record.volumes(), record.groups(), osds_to_keep, read_volume_tags(), read_group_disks()
         ):
             program.run(argv, _SECONDS)
-    complete = len(finished.keys() & osds_to_keep)
-    outcome = f"{complete} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
-    return prepare_cleanup.CleanupDecision(purge=purge, dead=destroy, why=outcome)
+    complete_count = len(mkfs_finished.keys() & osds_to_keep)
+    outcome = (
+        f"{complete_count} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
+    )
+    return prepare_cleanup.CleanupDecision(purge=ids_to_purge, dead=uuids_to_destroy, why=outcome)
 
 
 @contextlib.contextmanager
@@ -147,5 +158,5 @@ def cleanup_commands(
 
 
 def _belongs_to_kept_osd(tags: Sequence[str], osds_to_keep: Collection[str]) -> bool:
-    owners = {tag[len(_TAG) :] for tag in tags if tag.startswith(_TAG)}
+    owners = {tag[len(_OSD_UUID_TAG) :] for tag in tags if tag.startswith(_OSD_UUID_TAG)}
     return bool(owners & set(osds_to_keep))

@@ -36,21 +36,25 @@ def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
 
 
 def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
-    """Raise S3Error if the zone is reachable at its current endpoints, but not at the new ones."""
-    member = next((member for member in period.zones if member["id"] == zone["id"]), None)
+    """Raise S3Error if the zone is reachable at its current endpoints, but not at the new ones.
+
+    `zone` is the zone's own configuration, with its system key. The current endpoints are in the
+    period, and `endpoints` are the new ones.
+    """
+    zone_in_period = next((member for member in period.zones if member["id"] == zone["id"]), None)
     keys = realm_keys.parse(zone.get("system_key"))
-    if not member or not keys:
+    if not zone_in_period or not keys:
         return
-    is_only_zone = period.zones == [member]
-    keeps_an_endpoint = bool({*endpoints} & {*member["endpoints"]})
+    is_only_zone = period.zones == [zone_in_period]
+    keeps_an_endpoint = bool({*endpoints} & {*zone_in_period["endpoints"]})
     if is_only_zone or keeps_an_endpoint:
         return
     try:
-        working = reach(member, keys, _TRY_SECONDS).endpoint.url
+        working = reach(zone_in_period, keys, _TRY_SECONDS).endpoint.url
     except S3Error:
         return  # it is unreachable already, so the change cannot make it worse
     try:
-        reach({**member, "endpoints": endpoints}, keys, _TRY_SECONDS)
+        reach({**zone_in_period, "endpoints": endpoints}, keys, _TRY_SECONDS)
     except S3Error as error:
         raise S3Error(
             f"it keeps the endpoint {working}, because {error}. Correct spec.customEndpoints. If "
@@ -64,6 +68,7 @@ def _problem(gateway: Client, zone: Mapping[str, Any]) -> str:
     After a failover, a DNS name often leads to another site. So the gateway is asked for its zone.
     """
     try:
+        # `bucket` sends a signed request. Here it goes to RGW's admin API, not to a bucket.
         served = json.loads(gateway.bucket("GET", "admin/config", {"type": "zone"}))
         return "" if served["id"] == zone["id"] else f"is replaced by zone {served['name']}"
     except S3Error as error:

@@ -23,6 +23,12 @@ def _pairs(user: User) -> Iterator[tuple[SecretValue, SecretValue]]:
 
 
 def _digest(user: User, source: SecretValue, facts: Facts) -> str:
+    """Return the digest of the value to which `source` refers, or "" if there is no such value.
+
+    On hosts, the values come from the inventory, and the facts have their digests. In Kubernetes
+    (`has_secrets`), the Secrets were read with the user and are in `given`. There, `in_ceph` is
+    the digest that the facts show once Ceph has this value.
+    """
     if not facts.platform.has_secrets:
         return known.secrets(facts).get(source.name, {}).get(source.key, "")
     secret_value = user_context.of(user).given.get((source.name, source.key))
@@ -38,6 +44,7 @@ def digests(user: User, facts: Facts) -> dict[str, str]:
 
 
 def as_input(user: User) -> list[dict[str, dict[str, str]]]:
+    """Return the references to the user's keys in Secrets, as input for the Ansible module."""
     return [
         {"access": access.as_input, "secret": secret.as_input} for access, secret in _pairs(user)
     ]
@@ -70,3 +77,4 @@ def _check(spec: ObjectStoreUserSpec) -> Iterator[Finding]:
 
 
 REFUSALS = (Rule(_check, ("keys.**",)),)
+"""The validation rules, each with the fields of the spec that it checks."""

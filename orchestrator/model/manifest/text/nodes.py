@@ -22,6 +22,8 @@ class Node:
 
 @dataclass(slots=True, kw_only=True)
 class Scalar(Node):
+    """A YAML scalar: its parsed `value` and its `text`. `plain` is YAML's unquoted style."""
+
     value: Value
     text: str
     plain: bool
@@ -34,7 +36,10 @@ class Items(Node):
 
 @dataclass(slots=True, kw_only=True)
 class Fields(Node):
-    """A YAML mapping. `keys` has the line and column of each key."""
+    """A YAML mapping.
+
+    `keys` has the line and column of each key. `merged` has the values of merge keys (`<<`).
+    """
 
     values: dict[str, Node] = field(default_factory=dict)
     keys: dict[str, tuple[int, int]] = field(default_factory=dict)

@@ -25,7 +25,11 @@ _CONFIRMATION = {"yes_i_really_mean_it": True}
 def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Describe all CephFS filesystems of the cluster.
 
+    `dump` is the output of `ceph fs dump`.
+
     The field `ranks` is the number of MDS ranks. It also counts ranks that have no running MDS.
+    If flags block MDS daemons or clients, `reopened_by` has the `ceph fs set` settings that clear
+    them.
     """
     pools = {int(pool["pool"]): str(pool["pool_name"]) for pool in osd_dump["pools"]}
     states = mds_states(dump)
@@ -79,8 +83,10 @@ def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Comman
         if pool not in attached:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
     for variable, value in _settings_to_change(wanted, existing or {}):
-        sure = _CONFIRMATION if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
-        yield Command("fs set", {"fs_name": name, "var": variable, "val": value, **sure})
+        confirmation = (
+            _CONFIRMATION if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
+        )
+        yield Command("fs set", {"fs_name": name, "var": variable, "val": value, **confirmation})
 
 
 def _settings_to_change(wanted: Filesystem, existing: Filesystem) -> Iterator[tuple[str, str]]:

@@ -12,23 +12,26 @@ from .. import made_objects
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-_RECORDS = f"{made_objects.PREFIX}CephBlockPoolRadosNamespace/"
+_RECORD_PREFIX = f"{made_objects.PREFIX}CephBlockPoolRadosNamespace/"
 _OBJECT, _KEY_PREFIX = "rbd_namespace", "name_"
 """The RADOS object and omap key prefix under which librbd lists a pool's namespaces.
 
 We read the object directly, because `rbd namespace ls` would start a process for each pool.
 """
-_PAGE = 1000
-_SECONDS = "3"
+_KEYS_PER_READ = 1000
+_OSD_TIMEOUT_SECONDS = "3"
 
 
 def query(client: ceph_client.CephClient, records: object) -> dict[str, list[str] | None]:
     """Map each pool to its namespaces, or to None if the pool could not be read.
 
-    `records` is the dump of the config-key entries for the resources that we manage.
+    `records` is the dump of the config-key entries for the resources that we manage. The key of a
+    namespace ends with `CephBlockPoolRadosNamespace/POOL/NAMESPACE`.
     """
     keys = records if isinstance(records, dict) else ()
-    pools = sorted({key[len(_RECORDS) :].split("/")[0] for key in keys if key.startswith(_RECORDS)})
+    pools = sorted(
+        {key[len(_RECORD_PREFIX) :].split("/")[0] for key in keys if key.startswith(_RECORD_PREFIX)}
+    )
     try:
         listed = client.call(partial(_list_all, pools)) if pools else {}
     except ceph_client.CephError:
@@ -37,9 +40,10 @@ def query(client: ceph_client.CephClient, records: object) -> dict[str, list[str
 
 
 def _list_all(pools: Sequence[str], cluster: Any) -> dict[str, list[str]]:  # noqa: ANN401 - rados.Rados
-    import rados  # noqa: PLC0415 - in the child alone
+    """List the namespaces of the pools. `client.call` runs this in a child process."""
+    import rados  # noqa: PLC0415 - only the child process loads librados
 
-    cluster.conf_set("rados_osd_op_timeout", _SECONDS)
+    cluster.conf_set("rados_osd_op_timeout", _OSD_TIMEOUT_SECONDS)
     listed = {}
     for pool in pools:
         try:
@@ -51,11 +55,12 @@ def _list_all(pools: Sequence[str], cluster: Any) -> dict[str, list[str]]:  # no
     return listed
 
 
-def _names(pool: Any, new_read: Any) -> Iterator[str]:  # noqa: ANN401 - types of rados
+def _names(ioctx: Any, new_read: Any) -> Iterator[str]:  # noqa: ANN401 - types of rados
+    """Yield a pool's namespaces. Each read continues after the last key of the read before."""
     keys = [""]
     while keys:
         with new_read() as read:
-            entries, __ = pool.get_omap_vals(read, keys[-1], _KEY_PREFIX, _PAGE)
-            pool.operate_read_op(read, _OBJECT)
+            entries, __ = ioctx.get_omap_vals(read, keys[-1], _KEY_PREFIX, _KEYS_PER_READ)
+            ioctx.operate_read_op(read, _OBJECT)
             keys = [key for key, __ in entries]
         yield from (key[len(_KEY_PREFIX) :] for key in keys)

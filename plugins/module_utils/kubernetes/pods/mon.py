@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 KEYRING = "rook-ceph-mons-keyring"
 MSGR2, MSGR1 = 3300, 6789
 _DATA = "ceph-daemon-data"
-_FIVE = 5
+_MONS_THAT_TOLERATE_TWO_FAILURES = 5
 REFUSED = 77
 """The exit code of an init container after a permanent error.
 
@@ -34,6 +34,10 @@ The container's message says how to fix the error.
 #
 # A new mon gets a monmap with the names of all mons, if their addresses are known. Without the
 # names, mons change their ranks during the first election, and each change causes another election.
+#
+# `where` names the store's place for the error message. `wait` is a script that delays the mon with
+# the lowest rank until the others listen, which speeds up the first election. The arguments after
+# the sixth are for ceph-mon.
 _MKFS = """set -eu
 data=$1 fsid=$2 where=$3 keyring=$4 mon=$5 wait=$6; shift 6
 key() { ceph-authtool "$1" --name=mon. --print-key 2>/dev/null || true; }
@@ -101,7 +105,9 @@ def deployment(
 ) -> Object:
     """Return the Deployment of a mon.
 
-    The mon's store is in a folder on the node, or on the PVC that `daemon["claim"]` names.
+    The mon's store is in a folder on the node, or on the PVC that `daemon["claim"]` names. The pod
+    is bound to `node`, unless the claim has `pinned: false`, as for a mon that Rook created on a
+    PVC. `daemon["record"]` is the mon's config hash.
     """
     mon, claim = str(daemon["id"]), daemon.get("claim") or {}
     data = f"/var/lib/ceph/mon/ceph-{mon}"
@@ -238,7 +244,9 @@ def quorum_budget(
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons need both for quorum
         return None
-    max_unavailable = max(0, (2 if mon_count >= _FIVE else 1) - len(away))
+    max_unavailable = max(
+        0, (2 if mon_count >= _MONS_THAT_TOLERATE_TWO_FAILURES else 1) - len(away)
+    )
     budget = disruption_budget(cluster, api_version, "mon", max_unavailable)
     if away:
         not_in_maintenance = {"key": "mon", "operator": "NotIn", "values": list(away)}
