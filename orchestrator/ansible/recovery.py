@@ -26,8 +26,11 @@ from orchestrator.model.owner import Owner
 class RecoveryRunner:
     """Runs `recover.yml` on the hosts.
 
-    `backup` is a decrypted archive in base64. `file` is a temporary file on disk that carries the
-    OSD maps between hosts. `wait` is a timeout in seconds.
+    - `apply`: runs a playbook with the given variables
+    - `file`: a temporary file on disk that carries the OSD maps between hosts
+    - `wait`: a timeout in seconds
+    - `backup`: a decrypted archive in base64
+    - `passphrases`: the passphrases of encrypted OSDs, by OSD uuid
     """
 
     apply: Callable[[Variables], Outcome]
@@ -43,7 +46,11 @@ class RecoveryRunner:
         return [name for name, host in self.facts.hosts.items() if host.reachable]
 
     def look(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
-        """Scan all reachable hosts. `read` tells the module what to read."""
+        """Scan all reachable hosts with the Ansible module `ceph_recovery`.
+
+        `read` is "stores" to read the mons' stores, or "begun" to read only the marker of an
+        unfinished recovery.
+        """
         step = RecoveryStep(StepKind.LOOK, {host: {"read": read} for host in self._hosts})
         outcome = self.run(Recovery(), step)
         scans = TypeAdapter(dict[HostName, HostScan]).validate_python(outcome.recovery)
@@ -74,7 +81,11 @@ class RecoveryRunner:
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
 
     def _locked(self, variables: Variables, owner: Owner) -> Variables:
-        """Add the variables that take the lock on the admin host only, without asking Ceph."""
+        """Add the variables that take the lock on the admin host only, without asking Ceph.
+
+        The empty `mon_targets` keeps the lock off the other mons' hosts. `last=False` means that
+        the playbook does not release the lock when it ends.
+        """
         without_mon_targets = replace(variables, extra={**variables.extra, "mon_targets": []})
         return locking.add_lock_variables(
             without_mon_targets, replace(self.facts, cluster=None), owner, last=False

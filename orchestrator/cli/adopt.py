@@ -81,20 +81,23 @@ def adopt(  # noqa: PLR0913 - one for each option
         _translate(specs, folder, name)
     if not inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
-    facts, variables, inventory = without_manifest.find_all_hosts(
+    facts, variable_names, generated_inventory = without_manifest.find_all_hosts(
         inventories, reading.quiet_progress_view(), passwords.prompt_for_passwords(asked)
     )
     description = adoption.describe(
-        facts, name=name, take_options=take_options, variables=variables
+        facts, name=name, take_options=take_options, variables=variable_names
     )
+    # `refused` has the reasons why the cluster cannot be adopted.
     if description.refused:
         lines = plans.blocked_lines(description.refused)
         ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(description.refused))))
         sys.exit(ending.BLOCKED)
-    if inventory:
+    if generated_inventory:
         _refuse_to_overwrite(folder / INVENTORY)
-        _write(folder, {INVENTORY: inventory})
+        _write(folder, {INVENTORY: generated_inventory})
         echo(f"wrote {folder / INVENTORY}")
+        # If the new inventory lists all of cephadm's hosts, the suggested commands use it alone.
+        # Otherwise it only adds to the user's inventories.
         if replaces_inventory(facts):
             inventories = ()
         inventories = (*inventories, folder / INVENTORY)
@@ -143,6 +146,7 @@ def _refuse_to_overwrite(*paths: Path) -> None:
 
 
 def _show_risks(facts: Facts, inventory_args: list[str]) -> None:
+    """Print the audit's worst findings, if Ceph has reported its OSDs, pools and filesystems."""
     from orchestrator import audit
     from orchestrator.console import findings
 

@@ -68,26 +68,31 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     from orchestrator.cli.common import reading
     from orchestrator.workstation import on_hosts
 
-    kind, grant, called = _parse_kind_and_name(wanted, peer_token=peer_token)
+    kind, describe_access, resource_name = _parse_kind_and_name(wanted, peer_token=peer_token)
     if target:
         _check_output_path(target, (*manifest.files(), *inventories))
-    parsed = reading.manifest(manifest, name, warn=False)
-    child = _find_resource(parsed.children, kind, called)
-    given = passwords.prompt_for_passwords(asked)
+    parsed_manifest = reading.manifest(manifest, name, warn=False)
+    child = _find_resource(parsed_manifest.children, kind, resource_name)
+    entered_passwords = passwords.prompt_for_passwords(asked)
     workstation = on_hosts.build_workstation(
-        parsed, inventories, reading.state_directory(), reading.quiet_progress_view(), given
+        parsed_manifest,
+        inventories,
+        reading.state_directory(),
+        reading.quiet_progress_view(),
+        entered_passwords,
     )
-    shown, outcome = workstation.credentials(child, grant)
+    found, outcome = workstation.credentials(child, describe_access)
     ending.exit_if_no_facts(workstation, outcome)
-    if shown.access.problem:
-        ending.print_to_stderr(f"Error: {child.key}: {shown.access.problem}")
+    if found.access.problem:
+        ending.print_to_stderr(f"Error: {child.key}: {found.access.problem}")
         sys.exit(ending.BLOCKED)
-    if shown.access.user and not shown.secrets:
+    # If the resource has a user but no keys came back, the playbook that reads them has failed.
+    if found.access.user and not found.secrets:
         ending.print_to_stderr(
             ending.failure_text(outcome) if outcome else "Error: nothing was read"
         )
         sys.exit(ending.FAILED)
-    text = printed.FORMS[output](shown)
+    text = printed.FORMS[output](found)
     if target:
         _write(target, f"{text}\n")
     else:
@@ -134,23 +139,25 @@ def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Gran
     """
     from orchestrator.kinds.table import CHILDREN
 
-    grants = ((kind, kind.peer_access if peer_token else kind.access) for kind in CHILDREN)
-    kinds = [(kind, grant) for kind, grant in grants if grant]
+    access_functions = (
+        (kind, kind.peer_access if peer_token else kind.access) for kind in CHILDREN
+    )
+    kinds_with_access = [(kind, grant) for kind, grant in access_functions if grant]
     word, _, name = argument.partition("/")
-    for kind, grant in kinds:
+    for kind, grant in kinds_with_access:
         if name and kind.answers_to(word):
             return kind, grant, name
-    known = ", ".join(f"{kind.name}/NAME" for kind, _ in kinds)
-    raise click.UsageError(f"{argument!r} has no credentials; use {known}")
+    accepted_forms = ", ".join(f"{kind.name}/NAME" for kind, _ in kinds_with_access)
+    raise click.UsageError(f"{argument!r} has no credentials; use {accepted_forms}")
 
 
 def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
     of_kind = [child for child in children if child.key.kind == kind.name]
-    known = {f"{child.key.namespace}/{child.key.name}": child for child in of_kind}
-    matches = [full for full, child in known.items() if name in {full, child.key.name}]
+    by_full_name = {f"{child.key.namespace}/{child.key.name}": child for child in of_kind}
+    matches = [full for full, child in by_full_name.items() if name in {full, child.key.name}]
     if len(matches) > 1:
         raise click.UsageError(f"several {kind.plural} have this name; use {' or '.join(matches)}")
     if not matches:
         names = ", ".join(child.key.name for child in of_kind) or "none"
         raise click.UsageError(f"there is no {kind.name} {name} in the manifest; it has: {names}")
-    return known[matches[0]]
+    return by_full_name[matches[0]]

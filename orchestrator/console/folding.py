@@ -2,6 +2,10 @@
 
 With `-v` and in JSON nothing is folded. A change that destroys data or lowers its safety always
 keeps its own line.
+
+A change's `subject` is the thing that changes: a string such as `mon.a`, with the attributes `noun`
+and `name`. `subject.of` is the subject that it belongs to, if any. For example, the text of the
+subject `size of pool images` ends with the text of its `of`, `pool images`.
 """
 
 from collections.abc import Callable, Sequence
@@ -38,7 +42,10 @@ def fold(changes: Sequence[Change], verb: Callable[[Change], str]) -> list[tuple
 
 
 def _by_reason(changes: Sequence[Change]) -> list[Change]:
-    """Fold changes of one kind into one for each reason. Rare reasons may share the last one."""
+    """Fold changes of one kind into one change for each reason.
+
+    If there are too many reasons, the rarest ones form one group. A small group is not folded.
+    """
     groups = sorted(grouped(changes, lambda change: change.reason).values(), key=len, reverse=True)
     if len(groups) > _MOST_REASONS:
         rare = [change for group in groups[_MOST_REASONS - 1 :] for change in group]
@@ -50,6 +57,7 @@ def _by_reason(changes: Sequence[Change]) -> list[Change]:
 
 
 def _summary(changes: Sequence[Change]) -> Change:
+    """Return one change that stands for all of them. `Noun.PART` prints its text unchanged."""
     first = changes[0]
     has_one_reason = all(change.reason == first.reason for change in changes)
     return replace(
@@ -82,11 +90,13 @@ def by_kind(changes: Sequence[Change]) -> list[Sequence[Change]]:
 
 
 def _kind(change: Change) -> tuple[str, str]:
+    """Return the key for grouping: ("size", "pool") for a pool's size, ("", "pool") for a pool."""
     subject = change.subject
     return (subject.name, _noun(subject.of)) if subject.of else ("", _noun(subject))
 
 
 def _noun(subject: Subject) -> str:
     if isinstance(subject.noun, DaemonType):
-        return subject.noun.about.singular.partition(" ")[2]  # without its article
+        # `singular` is a phrase with an article, such as "an OSD". Drop the article.
+        return subject.noun.about.singular.partition(" ")[2]
     return subject.noun.name.lower().replace("_", " ")

@@ -41,8 +41,11 @@ class Plain:
     """Prints a line when a step begins, and one for each change when it is done.
 
     With `verbose`, it also prints Ansible's tasks, the hosts that each task changed, and the cause
-    of a failure. Otherwise the cause is printed only when the command ends. A large run
-    prints a line for each tenth of its changes instead, and none for each batch.
+    of a failure. Otherwise the cause is printed only when the command ends.
+
+    The `Checklist` tracks which changes are done, and writes the lines about them. A run with many
+    changes is "large": it prints only a summary line for each tenth of its changes. If it repeats
+    the same kind of step for the next batch of daemons, it does not announce that step again.
     """
 
     def __init__(
@@ -63,6 +66,7 @@ class Plain:
         self._failures: set[str] = set()
 
     def _say(self, line: str, style: str = "") -> None:
+        """Print a line. Plain output ignores `style`."""
         del style
         self._echo(escaping.line(line))
 
@@ -102,9 +106,10 @@ class Plain:
 
     def on_progress(self, progress: Progress) -> None:
         name = progress.playbook + (" (check)" if self._check else "")
-        if progress.message:
+        if progress.message:  # only a failure has a message
             why = f": {_headline(progress)}" if self._verbose else ""
             failure = f"{name}: {progress.host}: {progress.kind}{why}"
+            # `refused` means that the task failed only because Ceph refused a request.
             if not (failure in self._failures or progress.refused or progress.task == SUMMARY_TASK):
                 self._say(failure, "red")
             self._failures.add(failure)
@@ -121,11 +126,14 @@ class Plain:
     def showing(self, *, check: bool = False) -> Iterator[None]:
         self._check, self._waiting = check, None
         self._failures.clear()
-        lines = self._checklist = Checklist(self._clock, verbose=self._verbose)
+        checklist = self._checklist = Checklist(self._clock, verbose=self._verbose)
         yield
         self._say_summary(force=True)
-        if names := wording.join_limited(lines.awaited, 5 * MOST_NAMES):
-            self._say(f"{lines.done} of {lines.total} done; not confirmed: {names}", "yellow")
+        # `awaited` lists the changes that have begun, but that no facts have shown as done.
+        if names := wording.join_limited(checklist.awaited, 5 * MOST_NAMES):
+            self._say(
+                f"{checklist.done} of {checklist.total} done; not confirmed: {names}", "yellow"
+            )
 
 
 class Json:
@@ -161,8 +169,8 @@ def step_line(plan: Plan, step: Step, *, check: bool = False) -> str:
     """
     verb = phrases.verbs_of(plan)
     changes = tuple(f"{verb(change)} {label(change)}" for change in phrases.shown_changes(step))
-    left = len(plan.steps) - 1
-    after = f"; {wording.pluralize(left, 'more step')} planned" if left else ""
+    steps_left = len(plan.steps) - 1
+    after = f"; {wording.pluralize(steps_left, 'more step')} planned" if steps_left else ""
     start = f"check {phrases.title(step)}, changing nothing" if check else phrases.title(step)
     return f"{start}: {wording.join_limited(changes, MOST_NAMES)}{after}"
 

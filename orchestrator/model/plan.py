@@ -49,7 +49,7 @@ class Action(StrEnum):
     DESTROY = "destroy"
 
 
-_IMPLIED = "?"
+_IMPLIED = "?"  # the default of `Change.stops` and `Change.ends`: derive them from the action
 _RESTARTING = frozenset({Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART})
 _HOLDERS_OF_DATA = frozenset(
     {Noun.BUCKET, Noun.BUCKET_CLAIM, Noun.FILESYSTEM, Noun.GROUP, Noun.NAMESPACE}
@@ -64,8 +64,8 @@ class Change:
     - `reason`: a text for people, which no code reads
     - `object`: the resource that causes the change. None means the CephCluster, or, in an
       `ObjectPlan`, all resources of the kind.
-    - `differs`: the values that it replaces
-    - `edits`: the names of all settings that a daemon gets anew, also in an upgrade
+    - `differs`: the settings that it changes, each with its old and its new value
+    - `edits`: the names of all settings of a daemon that change, even if the action is an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
@@ -96,7 +96,8 @@ class Change:
     ports: tuple[HeldPort, ...] = field(default=(), compare=False)
 
     def __post_init__(self) -> None:
-        noun = getattr(self.subject, "noun", None)  # the stored copy of a run has only its text
+        # In a change that was read back from a stored run, the subject is a plain string.
+        noun = getattr(self.subject, "noun", None)
         name = str(self.subject) if isinstance(noun, DaemonType) or noun is Noun.DEPLOYMENT else ""
         if self.stops == _IMPLIED:
             object.__setattr__(self, "stops", name if self.action in _RESTARTING else "")
@@ -118,9 +119,12 @@ class Change:
 class Reason:
     """A message for the user: a notice, or the reason why work is blocked.
 
-    `code` is a stable identifier. `message` also says how to fix the problem. `object` is as in
-    `Change`. It is ignored in comparisons, so a reason shared by several resources is reported only
-    once. `dangling` means that the manifests refer to a resource that they do not define.
+    - `code`: a stable identifier
+    - `message`: the text, which also says how to fix the problem
+    - `transient`: the problem is expected to pass by itself, so a run may wait for that
+    - `object`: the resource that it is about, as in `Change`. It is ignored in comparisons, so a
+      reason shared by several resources is reported only once.
+    - `dangling`: the manifests refer to a resource that they do not define
     """
 
     code: str
@@ -277,7 +281,7 @@ class ModuleSetting:
     """A mgr module that must be on or off.
 
     If the module listens at a wrong address and must restart, `serves` holds the correct address.
-    Otherwise `serves` is None. A `released` module is no longer ours afterwards.
+    Otherwise `serves` is None. `released` means that we no longer manage the module afterwards.
     """
 
     name: str
@@ -312,6 +316,8 @@ class OsdClass:
 class OsdHost:
     """The work that an OSD step does on one host.
 
+    - `record`: a hash of the configuration of the host's OSDs
+    - `devices`: blank devices on which to create OSDs
     - `osds`: OSDs to activate or start
     - `crush_location`: empty if Ceph or somebody else decides the CRUSH location
     - `first_place`: the CRUSH location at which new OSDs with an initial weight are added before
@@ -377,6 +383,8 @@ class Base:
     - `mons`: all desired mons; every ceph.conf that the step writes lists them
     - `services`: auxiliary services that are set up after the step's own work
     - `only_restarts`: true if this upgrade step only has to restart daemons on hosts
+    - `renewed`: daemons that are redeployed, because their host has changed between packages and
+      containers, or has got another image
     """
 
     phase: Phase = field(compare=False)
@@ -387,7 +395,7 @@ class Base:
     admin_host: HostName
     services: tuple[HostServices, ...] = ()
     only_restarts: bool = False
-    renewed: tuple[str, ...] = ()  # daemons that now get their host's runtime and image
+    renewed: tuple[str, ...] = ()
 
     @property
     def stops(self) -> tuple[str, ...]:
@@ -554,6 +562,8 @@ class AdoptionStep(Base):
     - `releases`: true if the step restores that state, for the command `orchestrator release`
     - `record`: the cluster's state before the adoption; empty if the mons already store it
     - `settings`: options to set in the mon config database before they are removed from ceph.conf
+    - `mons_changed`: the mons differ from those at the adoption, so the restored ceph.conf must
+      list the current ones
     """
 
     hosts: tuple[AdoptedHost, ...]
@@ -666,7 +676,11 @@ class DecommissionStep(ObjectStep):
     """
 
     def without(self, dropped: Collection[Change]) -> "DecommissionStep":
-        """Return the step without these changes. It needs one role task per change, in order."""
+        """Return the step without these changes.
+
+        This works only if each change has exactly one entry in `retirement_orders`, in the same
+        order.
+        """
         pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
         remaining = {change: task for change, task in pairs if change not in dropped}
         roles = {"retirement": {"retirement_orders": list(remaining.values())}}
@@ -698,6 +712,7 @@ class ObjectPlan:
     """The plan for all resources of one kind, such as all CephBlockPools.
 
     `roles` has the Ansible variables for each role, and `hosts` has the variables for each host.
+    `later` has the changes to daemons that are postponed until the previous daemon serves again.
     """
 
     changes: tuple[Change, ...] = ()
@@ -711,9 +726,9 @@ class ObjectPlan:
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """Roles that must succeed in check mode before a deleted resource loses its finalizer."""
     checked: tuple[Subject, ...] = ()
-    """What the roles check before the changes.
+    """The things that the roles check before they make the changes.
 
-    If such a check fails, that explains the skipped changes.
+    If the check of one of them fails, that failure is why the changes were skipped.
     """
 
     def about(self, key: ObjectKey | None) -> "ObjectPlan":

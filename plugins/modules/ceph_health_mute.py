@@ -81,9 +81,12 @@ def observe(client: CephClient) -> dict[str, bool]:
 def difference(
     current: Mapping[str, bool], muted: Collection[str], unmuted: Collection[str]
 ) -> tuple[list[str], list[str]]:
-    """Return the codes to mute, and the codes to unmute."""
-    on = [code for code in muted if not current.get(code)]
-    return on, [code for code in unmuted if code in current and code not in muted]
+    """Return the codes to mute, and the codes to unmute.
+
+    A mute that is not sticky is set again as a sticky one. A code in both lists stays muted.
+    """
+    to_mute = [code for code in muted if not current.get(code)]
+    return to_mute, [code for code in unmuted if code in current and code not in muted]
 
 
 def apply(
@@ -113,6 +116,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         return result({}, muted, [], changed=bool(muted))
     with cluster.connect(module.params) as client:
+        # `record.mutes` is our list of the codes that we muted. It is stored in the cluster.
         current, record = observe(client), owned.read(client)
         to_mute, to_unmute = difference(current, muted, unmuted)
         unwanted = set(unmuted) - set(muted)
@@ -122,8 +126,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             planned_record = updated_record(record, to_mute, ())
             owned.write(client, record, planned_record)
             errors = apply(client, to_mute, to_unmute)
-            # If Ceph's answer was lost, the mute may still take effect. So keep the code in our
-            # list.
+            # Drop a new code from our list only if Ceph has refused the mute. After another error,
+            # such as a lost answer, the mute may still take effect.
             refused = {code for code in to_mute if code in errors and errors[code].refused}
             to_drop = (unwanted - errors.keys()) | (refused - record.mutes)
             owned.write(client, planned_record, updated_record(planned_record, (), to_drop))
@@ -131,11 +135,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     now_unmuted = [code for code in to_unmute if code not in errors]
     dropped_from_record = record.mutes & (unwanted - errors.keys())
     changed = bool(now_muted or now_unmuted or dropped_from_record)
-    done = result(current, now_muted, now_unmuted, changed=changed)
+    module_result = result(current, now_muted, now_unmuted, changed=changed)
     if errors:
         failures = [Failure(f"health {code}", error) for code, error in errors.items()]
-        module.fail_json(**report(failures), **done)
-    return done
+        module.fail_json(**report(failures), **module_result)
+    return module_result
 
 
 def result(

@@ -227,7 +227,9 @@ def difference(
 ) -> Plan:
     """Choose the devices that need an OSD, and refuse devices that cannot be used.
 
-    A device that is listed under two names is prepared once.
+    `wanted` is the module's option `devices`, and `on_volumes` has the host's OSDs on logical
+    volumes. A device that is listed under two names is prepared once. A device on which we began an
+    OSD but did not finish it is not refused.
     """
     prepare: dict[str, Mapping[str, Any]] = {}
     refused = []
@@ -267,7 +269,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     parameters = module.params
     program.require(["ceph-volume", "ceph-osd", "ceph-bluestore-tool"])
     with osd_prepare.hold_host_lock() as lock:
-        settled = [] if module.check_mode else _recover_unfinished_osds(parameters)
+        cleanup_messages = [] if module.check_mode else _recover_unfinished_osds(parameters)
         inspections = observe(parameters["devices"])
         plan = difference(
             inspections,
@@ -277,34 +279,41 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             on_volumes=_lvm_osds(inspections),
         )
         attempts = [] if module.check_mode else _prepare_devices(plan, parameters, lock)
-        new = [attempt.path for attempt in attempts if not attempt.reason]
-        listed = osd_listing.collect(parameters, new)
+        prepared_paths = [attempt.path for attempt in attempts if not attempt.reason]
+        listed = osd_listing.collect(parameters, prepared_paths)
     result = _result(parameters["fsid"], plan, attempts)
-    changed = bool(plan.prepare or settled)
-    return {"changed": changed, **result, "osds": listed, "settled": settled}
+    changed = bool(plan.prepare or cleanup_messages)
+    return {"changed": changed, **result, "osds": listed, "settled": cleanup_messages}
 
 
 def _recover_unfinished_osds(parameters: Mapping[str, Any]) -> list[str]:
-    """Clean up after OSD preparations that were interrupted, and return what was done."""
+    """Complete or clean up OSD preparations that were interrupted, and return what was done.
+
+    Each preparation that has begun and not ended has a record on the host.
+    """
     osd_prepare.remove_leftover_secrets()
     records = prepare_records.all_records()
     if not records:
         return []
-    with osd_prepare.connect_for_cleanup(parameters) as osds:
-        return prepare_recovery.recover(parameters["fsid"], osds, records)
+    with osd_prepare.connect_for_cleanup(parameters) as osd_map:
+        return prepare_recovery.recover(parameters["fsid"], osd_map, records)
 
 
 def _prepare_devices(
     plan: Plan, parameters: Mapping[str, Any], lock: int
 ) -> list[osd_prepare.Attempt]:
+    """Create the OSDs. Return an attempt for each device; its `reason` is empty on success.
+
+    The "cleaner" is the Ceph user that removes the OSD of a failed attempt from the cluster.
+    """
     if not plan.prepare:
         return []
     if not (parameters["bootstrap_key"] and parameters["cleaner_key"]):
         raise HostError(
             "no keys of client.bootstrap-osd and client.ceph-orchestrator-osd were given"
         )
-    with osd_prepare.connect_for_cleanup(parameters) as osds:
-        return osd_prepare.prepare_all(plan.prepare, parameters, osds, lock)
+    with osd_prepare.connect_for_cleanup(parameters) as osd_map:
+        return osd_prepare.prepare_all(plan.prepare, parameters, osd_map, lock)
 
 
 def _result(fsid: str, plan: Plan, attempts: Sequence[osd_prepare.Attempt]) -> dict[str, Any]:

@@ -18,9 +18,10 @@ from orchestrator.stores.kubernetes.connection import ForbiddenError
 from orchestrator.stores.kubernetes.drivers import Drivers
 
 CREATE = "CEPH_ORCHESTRATOR_CREATE_DRIVERS"
+"""The environment variable that says whether the operator creates missing Drivers."""
 PAUSE_SECONDS = 5.0
 Served = tuple[str, str, str]
-"""Status, reason and message of the condition."""
+"""The status, reason and message of the condition VolumesServed."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -34,7 +35,9 @@ class DriverWatch:
     creates: bool
     clusters: Callable[[], Iterable[ManagedCluster]]
     on_installed: Callable[[], None]
-    _installed: bool = field(default=True, init=False)  # at startup, all clusters reconcile
+    # Whether the CRDs existed at the last check. It starts as True, because all clusters reconcile
+    # at startup anyway, so `on_installed` is not needed then.
+    _installed: bool = field(default=True, init=False)
 
     def run(self, end: threading.Event) -> None:
         while not end.is_set():
@@ -45,7 +48,7 @@ class DriverWatch:
     def look(self) -> None:
         """Check the drivers once, and write the condition to the status of each CephCluster."""
         was_installed = self._installed
-        self._installed = self.drivers.are_kinds_served()
+        self._installed = self.drivers.are_kinds_served()  # whether the CRDs are installed
         if self._installed and not was_installed:
             self.on_installed()
         try:
@@ -61,6 +64,7 @@ class DriverWatch:
                 _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)
 
     def _evaluate_drivers(self) -> Served:
+        """Return the condition for the Drivers, after creating the missing ones if `creates`."""
         namespace = self.drivers.home
         names = self.drivers.names() if self._installed else []
         if self._installed and self.creates:
@@ -74,14 +78,25 @@ class DriverWatch:
 
 
 def _write(managed: ManagedCluster, served: Served) -> None:
+    """Put the condition into the status of a CephCluster, unless it is there already.
+
+    Only a cluster in the phase Ready, Connected or Progressing gets it. A cluster with Rook's
+    `do-not-reconcile` label (`skipped`) is left alone.
+    """
     entry = condition_times.condition_entry(VOLUMES_SERVED, *served)
 
     def with_condition(status: dict[str, Any]) -> dict[str, Any]:
-        before = status.get("conditions") or []
-        stamped = condition_times.add_or_keep_timestamps(entry, before, managed.world.now())
-        if stamped in before or status.get("phase") not in {"Ready", "Connected", "Progressing"}:
+        old_conditions = status.get("conditions") or []
+        stamped = condition_times.add_or_keep_timestamps(entry, old_conditions, managed.world.now())
+        if stamped in old_conditions or status.get("phase") not in {
+            "Ready",
+            "Connected",
+            "Progressing",
+        }:
             return status
-        others = (condition for condition in before if condition.get("type") != VOLUMES_SERVED)
+        others = (
+            condition for condition in old_conditions if condition.get("type") != VOLUMES_SERVED
+        )
         return {**status, "conditions": [stamped, *others]}
 
     if not cluster_view(managed.source.latest).skipped:

@@ -17,12 +17,15 @@ COSI_DRIVER = Kind(
     about="Ceph's driver for COSI, the interface with which pods in Kubernetes ask for buckets.",
     spec=CosiDriverSpec,
     status=CosiDriverStatus,
+    # A `Rule` is a validation function, and the spec fields that it reads (`**`: all nested ones).
     refusals=(
         Rule(
             lambda spec: resource_rules.check_limits(("resources",), spec.resources),
             ("resources.**",),
         ),
     ),
+    # These fields have an effect only in Kubernetes (`in_pods`). On hosts they get no generic
+    # warning about that, because the planner gives its own (`in_plan`).
     effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
     plan=planning.plan,
     remove=workloads.plan_removal,

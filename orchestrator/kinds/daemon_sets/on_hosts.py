@@ -1,8 +1,13 @@
 """Plans a set of daemons on hosts: where to create new ones, and which to change or remove.
 
-A daemon's `record` is the hash of the configuration that we deployed it with. Its `directive` says
-whether it is pinned to its version (`held`) or suspended (`rest`). The safety gate decides whether
-a daemon may stop now.
+A set is the daemons that one resource wants, such as the gateways of an object store. It has either
+fixed ids, or only a count. `Placed` is a pair (host, daemon). `view` is the facts, together with
+what is under way, such as an upgrade.
+
+A daemon's `record` is the hash of the configuration that we deployed it with, and `described` has
+the settings behind that hash, if they were stored. A daemon is `stuck` if its startup has failed
+but its process has not exited. Its `directive` says whether it is pinned to its version (`held`) or
+suspended (`rest`). The safety gate decides whether a daemon may stop now.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -32,7 +37,10 @@ from orchestrator.shared.wording import pluralize
 
 
 def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
-    """Return the daemon ids with the given prefix for which Ceph has a cephx user."""
+    """Return the daemon ids with the given prefix for which Ceph has a cephx user.
+
+    `kind.about.entity(id)` is the name of a daemon's cephx user, such as `mds.a`.
+    """
     users = known.users(kind.about.entity(prefix), facts.cluster)
     return [user.removeprefix(kind.about.entity("")) for user in users]
 
@@ -40,7 +48,11 @@ def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
 def unseen(
     ids_with_cephx_keys: Iterable[str], present: Collection[str], facts: Facts
 ) -> tuple[str, ...]:
-    """Return the ids of daemons that have a key but were not found, if a host is unreachable."""
+    """Return the ids of daemons that have a key but were not found, if a host is unreachable.
+
+    Such a daemon may still run on that host, so it must not be created again. This does not apply
+    in Kubernetes (`places_daemons`), or if all unreachable hosts have a request to drain them.
+    """
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons or all(
         decommissioning.is_drained(facts, name) for name in unreachable
@@ -53,6 +65,8 @@ def unseen(
 class HostSet:
     """A set of daemons on hosts.
 
+    - `wanted`: the wanted `ids` or `count`, and the daemons that exist (`present`). Its function
+      `describe` returns the input for the Ansible role that sets up one daemon.
     - `labels`: the labels of its daemons, which affinity rules match
     - `ids_with_cephx_keys`: for a set without fixed ids, the ids that have a cephx key
     - `new_ids`: for such a set, takes the ids in use and returns ids for new daemons
@@ -83,6 +97,7 @@ class HostSet:
 
     @cached_property
     def plan(self) -> SetPlan:
+        """The plan for the set. `rollout.plan` decides which changes come now and which later."""
         wanted = self.wanted
         members = [self._member(host, daemon) for host, daemon in self._not_surplus]
         creations = [self._creation(daemon_id, host) for daemon_id, host in self._new_hosts.items()]
@@ -93,29 +108,32 @@ class HostSet:
         ordered = self._with_removals_gated(
             rollout.plan(wanted, members, creations, removals, absent)
         )
-        lacking = max(
+        count_without_host = max(
             0, wanted.count - len(self._well_placed) - len(self._unseen) - len(self._new_hosts)
         )
-        absences = tuple(self._absences(members, absent))
-        served = any(member.serves for member in members)
+        no_daemon_left = tuple(self._absences(members, absent))
+        is_any_serving = any(member.serves for member in members)
         return replace(
             ordered,
             blocked=(
                 *self._port_conflicts.values(),
                 *ordered.blocked,
-                *(() if served else absences),
+                *(() if is_any_serving else no_daemon_left),
             ),
-            notices=(*self._port_notices(), *(absences if served else ())),
+            notices=(*self._port_notices(), *(no_daemon_left if is_any_serving else ())),
             new=self._new_hosts,
-            lacking=lacking,
-            rejected_host_reasons=tuple(self._placement_problems()) if lacking else (),
+            lacking=count_without_host,
+            rejected_host_reasons=tuple(self._placement_problems()) if count_without_host else (),
             unseen=self._unseen,
             ports_taken=bool(self._port_conflicts),
         )
 
     @property
     def view_with_ports(self) -> View:
-        """The view for planning the next set, in which this set's ports count as taken."""
+        """The view for planning the next set, in which this set's ports count as taken.
+
+        If a port is in conflict, the existing daemons keep their old ports and reserve no new ones.
+        """
         kept = () if self._port_conflicts else self._not_adopted
         daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
         daemons += [
@@ -133,6 +151,7 @@ class HostSet:
         return Rules(spec=spec, facts=self.view, kind=kind, labels=self.labels)
 
     def _eviction_reason(self, host: Host, daemon: Daemon) -> str:
+        """Return why the placement no longer allows the daemon on its host, or ""."""
         return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
 
     @cached_property
@@ -155,7 +174,12 @@ class HostSet:
 
     @cached_property
     def _surplus(self) -> Sequence[Placed]:
-        """The surplus daemons: first the evicted ones, then those that are down or newest."""
+        """The daemons to remove.
+
+        With fixed ids, these are the daemons with other ids, and the old copy of a daemon that has
+        moved to another host. Otherwise they are the daemons beyond the count: first the evicted
+        ones, then those that are down, then the newest (with the highest ids).
+        """
         wanted = self.wanted
         if wanted.ids:
             return [
@@ -179,12 +203,12 @@ class HostSet:
         return [placed for placed in self.wanted.present if placed not in self._surplus]
 
     def _removals(self) -> Iterator[DaemonChange]:
-        surplus = (
+        surplus_reason = (
             f"{self.wanted.count} wanted, {pluralize(len(self.wanted.present), 'exists', 'exist')}"
         )
         for host, daemon in self._surplus:
             if host.reachable:
-                reason = self._eviction_reason(host, daemon) or surplus
+                reason = self._eviction_reason(host, daemon) or surplus_reason
                 change = self._change(Action.REMOVE, daemon.id, host, reason)
                 yield DaemonChange(change=change, host=host.name, entry={"id": daemon.id})
 
@@ -192,6 +216,7 @@ class HostSet:
 
     @cached_property
     def _new_hosts(self) -> Mapping[str, Host]:
+        """The host for each daemon to create, by id. A daemon that fits no host is left out."""
         wanted, placed = self.wanted, {*self._well_placed, *self._unseen}
         missing = [name for name in wanted.ids if name not in placed and name not in self.adopted]
         used = [host.name for host, _ in wanted.present]
@@ -207,6 +232,7 @@ class HostSet:
 
     @cached_property
     def _candidates(self) -> Sequence[Host]:
+        """The hosts that may get a new daemon. `outside_hosts` are not part of the cluster."""
         used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
         eligible = (
             host_choice.eligible_hosts(self.view, self.wanted.type) if self.may_add_daemons else ()
@@ -229,6 +255,7 @@ class HostSet:
         return self._daemon_change(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
     def _placement_problems(self) -> Iterator[Reason]:
+        """Yield why hosts were not chosen: a missing package, a used port or a placement rule."""
         yield from filter(None, map(self._why_unsuitable, self._candidates))
         chosen = tuple(self._new_hosts.values())
         fit = [
@@ -257,13 +284,21 @@ class HostSet:
         return replace(ordered, surplus=(), later=later, blocked=blocked)
 
     def _member(self, host: Host, daemon: Daemon) -> rollout.Member:
+        """Return the state of a daemon that remains, and the change that it needs (`work`).
+
+        That change is a repair, or else opening the daemon's ports in the firewall.
+        """
         # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
-        why = (
+        why_not_serving = (
             (daemon.not_serving or self.wanted.blocker(daemon))
             if daemon.running and daemon.record
             else ""
         )
-        outage = rollout.outage(host, daemon, why, self.view.namespace) if why else None
+        outage = (
+            rollout.outage(host, daemon, why_not_serving, self.view.namespace)
+            if why_not_serving
+            else None
+        )
         directive = self.view.directive(host, daemon)
         member = rollout.Member(
             daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
@@ -308,23 +343,34 @@ class HostSet:
             yield Reason(code="NoDaemonLeft", message=text)
 
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
+        """Return the repair that a daemon needs, or None.
+
+        An update for a changed port or option is shown as a restart, with that setting as its
+        reason. A stuck daemon is restarted even if it needs no other repair.
+        """
         fsid = self.view.cluster.fsid if self.view.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.view)
+        # If Ceph has lost the daemon's cephx user, this marks the daemon for repair.
         daemon = caps.with_lost_user(daemon, self.view.cluster)
         directive = self.view.directive(host, daemon)
         repair = needed_repair(host, daemon, directive, record=record, fsid=fsid, mons=mons)
-        why = ""
+        restart_reason = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
-            why = self._changed_setting(host, daemon)
-            if why and daemon.described:  # the repair's text also has the old values
+            restart_reason = self._changed_setting(host, daemon)
+            if restart_reason and daemon.described:  # the repair's text also has the old values
                 return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
-            why = daemon.not_serving
-        change = replace(self._change(Action.RESTART, daemon.id, host, why), stops=daemon.name)
-        return Repair(change=change, restarts=True, conf_only=False) if why else repair
+            restart_reason = daemon.not_serving
+        change = replace(
+            self._change(Action.RESTART, daemon.id, host, restart_reason), stops=daemon.name
+        )
+        return Repair(change=change, restarts=True, conf_only=False) if restart_reason else repair
 
     def _changed_setting(self, host: Host, daemon: Daemon) -> str:
-        """Return the changed setting that requires a restart, or "". Resource limits do not."""
+        """Describe the changed port or options for which the daemon must restart, or return "".
+
+        Changed resource limits are not reported here.
+        """
         if daemon.id in self.adopted:
             return ""
         old, new = (
@@ -351,6 +397,7 @@ class HostSet:
 
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
+        """For each daemon whose wanted port another program holds, the message about it, by id."""
         return {
             daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", conflict)
             for host, daemon in self._not_adopted
@@ -366,6 +413,11 @@ class HostSet:
         )
 
     def _port_notices(self) -> Iterator[Reason]:
+        """Warn about ports that may cause trouble.
+
+        These are ports that another daemon has in its configuration without listening on them, and
+        ports that are closed in a firewall which we do not manage.
+        """
         for host, daemon in () if self._port_conflicts else self._not_adopted:
             conflicts = ports.rivals(host, daemon.name, self.ports)
             if conflict := next((other for other in conflicts if not other.listens), None):

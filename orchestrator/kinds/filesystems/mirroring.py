@@ -1,4 +1,12 @@
-"""Plans the section `mirroring` of CephFilesystems."""
+"""Plans the section `mirroring` of CephFilesystems.
+
+A `Target` is the mirrored filesystem. These modules are shared with the mirroring of pools:
+
+- `changes` plans to turn mirroring on or off, and joins several plans into one.
+- `tokens` plans the Secret with the token that lets another cluster add this one as its peer.
+- `peers` reads the Secrets with the tokens of other clusters.
+- `reported` turns what Ceph reports about the mirroring into notices and status fields.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import permutations
@@ -62,14 +70,14 @@ def _turn_on(
         return ObjectPlan(
             blocked=tuple(Reason(code="MirroringImpossible", message=message) for message in texts)
         )
-    entry = {
+    module_input = {
         "directories": list(dict.fromkeys(map(snapshots.normal_path, _directories(child)))),
         "schedules": schedules,
         "retention": snapshots.retention(section),
         "peers": peers.entries(peers.secret_names(child), facts),
-        **takeover.module_option(child),
+        **takeover.module_option(child),  # `take_over: true`, if an annotation allows a takeover
     }
-    mirroring_plan = changes.turn_on(target, entry, facts)
+    mirroring_plan = changes.turn_on(target, module_input, facts)
     secret = tokens.plan_secret(child, target, facts, renewed=bool(mirroring_plan.changes))
     notices = ObjectPlan(notices=(*reported.notices(target, facts), *_idle_notices(child, facts)))
     return changes.join((_plan_modules(modules, facts), mirroring_plan, secret, notices))
@@ -91,7 +99,10 @@ def _directory_problems(child: Filesystem) -> Iterator[str]:
 
 
 def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
-    """Warn if the filesystem has mirror peers, but no directory is chosen for mirroring."""
+    """Warn if the filesystem has mirror peers, but no directory is chosen for mirroring.
+
+    Directories that an admin added by hand count too. The cephfs-mirror daemons report them.
+    """
     target = target_of(child)
     daemons = target.state(facts).daemons
     mirrored = (
@@ -130,7 +141,7 @@ def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
     disabled = [name for name in names if name not in (*modules.enabled, *modules.always_on)]
     if not disabled:
         return ObjectPlan()
-    reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"
+    reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"  # "all mgrs restart"
     return ObjectPlan(
         changes=tuple(
             Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, name), reason=reason)
@@ -141,11 +152,13 @@ def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
 
 
 def peer_access(child: Filesystem, wanted: Objects, facts: Facts) -> Access:
+    """Say which token `orchestrator credentials --peer-token` must read for the filesystem."""
     del wanted
     return tokens.access(child, target_of(child), facts)
 
 
 def poll_seconds(child: Filesystem) -> float | None:
+    """Return how often to refresh the mirroring status, or None if it is not polled."""
     on = child.spec.mirroring and child.spec.mirroring.enabled
     return reported.poll_seconds(child.spec.status_check.mirror) if on else None
 
@@ -160,4 +173,5 @@ def status_fields(child: Filesystem, facts: Facts) -> dict[str, Any]:
 
 
 def replication(child: Filesystem, facts: Facts) -> Iterator[Replication]:
+    """Return the health of the replication of the filesystem's mirrored directories."""
     return health.of_directories(child.key, target_of(child), facts)

@@ -3,9 +3,11 @@
 An ObjectBucketClaim (OBC) selects a notification with a label. Both must be in the same namespace.
 `records` reads our entries in the mons' config-key store, which say what we have set up so far.
 
-A claim's `Binding` names its store, bucket and S3 user; `granted` means that it only has access to
-another owner's bucket. The module `work` builds single changes, attributes them to their resource
-(`work.of`), and joins them into a plan.
+A "claim" is an OBC. Its `Binding` names its store, bucket and S3 user; `granted` means that it only
+has access to another owner's bucket. The module `work` builds single changes, attributes them to
+their resource (`work.of`), and joins them into a plan. `about` attributes notices in the same way.
+`contents` has the buckets and notifications that fact gathering found in RGW. `@derived` caches a
+function's result.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -55,6 +57,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             for notice in about(notification.child.key, notification.notices())
         ),
     )
+    # `objects_may_follow` is true in Kubernetes, where a missing resource may be created later.
     return merged if facts.platform.objects_may_follow else _without_waiting(merged)
 
 
@@ -127,6 +130,7 @@ class _Notification:
 
     @cached_property
     def _records(self) -> Mapping[tuple[str, str, str], NotificationRecord]:
+        """Our entries for this notification, one for each bucket and topic that we set it up on."""
         stored = records.of_resource(self.child.key, self.facts)
         return {(record.store, record.topic, record.bucket): record for record in stored}
 
@@ -136,6 +140,7 @@ class _Notification:
 
     @cached_property
     def _subscribed_claims(self) -> list[Claim]:
+        """The claims whose label also has the right value, which is the notification's name."""
         return [
             claim
             for claim in self._labelled_claims
@@ -148,7 +153,10 @@ class _Notification:
 
     @cached_property
     def _ready_topic(self) -> NotificationRecord | None:
-        """The stored entry of the notification's topic, or None if the topic is not up to date."""
+        """The stored entry of the notification's topic, or None if the topic is not up to date.
+
+        Topics have the same type of entry as notifications. `settings` is a hash of the settings.
+        """
         if self._topic is None or topics.is_gone(self._topic, self.facts):
             return None
         stored = topics.recorded(self._topic, self.facts)
@@ -160,6 +168,7 @@ class _Notification:
         name = self.child.spec.topic
         if self._topic is None:
             text = f"its namespace has no valid topic {name}; correct spec.topic"
+            # `dangling` marks a reference to a resource that the manifests do not define.
             yield replace(self._impossible(text), dangling=True)
         elif self._ready_topic is None:
             store = self._topic.spec.object_store_name
@@ -187,7 +196,8 @@ class _Notification:
     def _incompatibilities(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
         """Yield why the claim's bucket cannot send events to the topic.
 
-        For a claim that is not bound yet, the store and the bucket come from its StorageClass.
+        For a claim that is not bound yet, the store comes from its StorageClass. A StorageClass
+        that names a bucket gives access to that existing bucket, which the claim does not own.
         """
         name, storage_class = claim.key.name, claim.context.storage_class
         if bound := bindings.bound(claim, self.facts):
@@ -207,8 +217,14 @@ class _Notification:
     def _plan_bucket(
         self, claim: Claim, bound: Binding, topic: NotificationRecord
     ) -> Iterator[NotificationChange]:
+        """Yield a change if the notification on this bucket is new, edited, lost or altered.
+
+        Our stored entry shows whether the manifests have changed. If they have not, the bucket's
+        live notifications show whether somebody else has deleted or altered ours.
+        `write.because` returns the same change with another action and reason.
+        """
         settings = {"user": bound.user, **_settings(self.child.spec)}
-        after = NotificationRecord(
+        wanted_record = NotificationRecord(
             store=bound.store,
             namespace=topic.namespace,
             name=self.child.key.name,
@@ -216,25 +232,37 @@ class _Notification:
             bucket=bound.bucket,
             settings=config_hash(**settings, topic=topic.settings, claim=claim.uid),
         )
-        before = self._records.get((after.store, after.topic, after.bucket))
-        entry = {**after.module_input(self.facts), **settings}
-        write = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
-        bucket = self._buckets_in(bound.store).get(bound.bucket)
-        notifications_named = (
-            [other for other in bucket.notifications if other.name == after.name] if bucket else []
+        stored_record = self._records.get(
+            (wanted_record.store, wanted_record.topic, wanted_record.bucket)
         )
-        differing = (
-            drift.of_notification(self.child.spec, notifications_named)
-            if notifications_named
+        module_input = {**wanted_record.module_input(self.facts), **settings}
+        write = work.writing(
+            self.child,
+            stored_record,
+            wanted_record,
+            module_input,
+            f"events go to topic {topic.name}",
+        )
+        bucket = self._buckets_in(bound.store).get(bound.bucket)
+        live_notifications = (
+            [other for other in bucket.notifications if other.name == wanted_record.name]
+            if bucket
             else []
         )
-        if before is None or before.settings != after.settings:
-            is_edit = differing and write.change.action is Action.UPDATE
-            yield write.because(Action.UPDATE, contents.edited(differing)) if is_edit else write
-        elif bucket and not notifications_named:
+        differing_fields = (
+            drift.of_notification(self.child.spec, live_notifications) if live_notifications else []
+        )
+        if stored_record is None or stored_record.settings != wanted_record.settings:
+            is_edit = differing_fields and write.change.action is Action.UPDATE
+            yield (
+                write.because(Action.UPDATE, contents.edited(differing_fields))
+                if is_edit
+                else write
+            )
+        elif bucket and not live_notifications:
             yield write.because(Action.CREATE, contents.GONE)
-        elif differing:
-            yield write.because(Action.UPDATE, contents.differs(differing))
+        elif differing_fields:
+            yield write.because(Action.UPDATE, contents.differs(differing_fields))
 
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
         return contents.of_store(store, self.facts).buckets

@@ -2,6 +2,8 @@
 
 Some of these fields are only ignored, with a notice (`ignored_field_notices`). For the others, we
 refuse to create the store, because it would not work as the user expects (`blocking_reasons`).
+
+`platform.has_secrets` and `platform.has_services` are both true in Kubernetes, and false on hosts.
 """
 
 from collections.abc import Iterator
@@ -20,6 +22,7 @@ _LATER_FIELDS = {
     "protocols": ("s3",),
     "security": ("cipher_suites", "ciphers", "kms", "s3", "ssl_options", "tls_groups"),
 }
+"""The fields that older orchestrator releases ignored, by section of the spec."""
 
 
 def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> Iterator[Reason]:
@@ -60,9 +63,9 @@ def ignored_field_notices(
     for index, mount in enumerate(gateway.additional_volume_mounts):
         works_on_hosts = bool(mount.volume_source.keys() & {"secret", "hostPath"})
         fields[f"gateway.additionalVolumeMounts[{index}]"] = on_hosts and not works_on_hosts
-    named = [f"spec.{field}" for field, is_ignored in fields.items() if is_ignored]
-    if named:
-        text = f"object store {store} is made without {', '.join(named)}: "
+    ignored_fields = [f"spec.{field}" for field, is_ignored in fields.items() if is_ignored]
+    if ignored_fields:
+        text = f"object store {store} is made without {', '.join(ignored_fields)}: "
         text += (
             "see docs/rgw-https.md" if on_hosts else "a pod of Rook's loses it with its next change"
         )
@@ -70,7 +73,7 @@ def ignored_field_notices(
 
 
 def without_newer_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
-    """Return the spec without the fields that were implemented in later releases.
+    """Return the spec with defaults for the fields that older orchestrator releases ignored.
 
     Adopted gateways, and those of older releases, were set up without these fields.
     """

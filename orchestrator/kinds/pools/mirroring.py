@@ -3,6 +3,15 @@
 A `Target` is the mirrored pool or RADOS namespace. A CephBlockPoolRadosNamespace with the name
 `IMPLICIT` stands for the pool's unnamed default namespace. Its mirroring settings are merged into
 those of the pool.
+
+These modules are shared with the mirroring of filesystems:
+
+- `changes` plans to turn mirroring on or off. An "entry" is its input for the Ansible module.
+- `tokens` plans the Secret with the token that lets another cluster add this one as its peer.
+- `peers` reads the Secrets with the tokens of other clusters.
+- `reported` turns what Ceph reports about the mirroring into notices and status fields.
+
+`about(key)` attributes changes and messages to a resource. `@derived` caches a function's result.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -52,6 +61,7 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     """
     mirrored = [child for child in children if is_mirrored(child)]
     pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in mirrored]
+    # `peer_key` rotates the key of the Ceph user for mirror peers. The tokens contain that key.
     key_rotation = peer_key.plan(
         wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans)
     )
@@ -73,6 +83,11 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
 
 
 def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
+    """Plan a pool's mirroring, with the settings of its default namespace merged in.
+
+    Only one peer is used: the pool's first, or else the first that a CephRBDMirror names for this
+    pool. The latter is `kept`: it stays in Ceph when the manifest no longer names it.
+    """
     target, section = pool_target(child), child.spec.mirroring
     peer_secrets = peers.secret_names(child)[:1]
     daemon_secrets = () if peer_secrets else peers.from_daemons(target, wanted, facts)[:1]
@@ -85,7 +100,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
             *peers.entries(peer_secrets, facts),
             *peers.entries(daemon_secrets, facts, kept=True),
         ],
-        **takeover.module_option(child),
+        **takeover.module_option(child),  # `take_over: true`, if an annotation allows a takeover
     }
     for namespace in _mirrored_namespaces(wanted).get(target.name, ()):
         if namespace_target(namespace) == target and _modes_agree(namespace, child):
@@ -110,6 +125,10 @@ def _mirrored_namespaces(wanted: Objects) -> Mapping[str, Sequence[Namespace]]:
 
 
 def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
+    """Plan to end a pool's mirroring, unless one of its namespaces still asks for mirroring.
+
+    Mirroring that somebody else turned on ends only with an explicit `enabled: false` (`asked`).
+    """
     target = pool_target(child)
     off_plan = changes.turn_off(
         target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
@@ -130,26 +149,28 @@ def plan_namespaces(
 ) -> Iterator[ObjectPlan]:
     """Yield the mirroring plans for RADOS namespaces.
 
-    `children` are the namespaces that will exist after this run.
+    `children` are the namespaces that will exist after this run. Several resources may describe the
+    same RADOS namespace. The first one by name then decides, and the others must agree with it.
     """
-    first = _first_mirrored_namespaces(wanted)
+    first_by_target = _first_mirrored_namespaces(wanted)
     for child in children:
         target = namespace_target(child)
         if not child.spec.mirroring:
-            if target.namespace and target not in first:
+            if target.namespace and target not in first_by_target:
                 yield changes.turn_off(target, facts, asked=False).about(child.key)
         elif why := _namespace_blocker(
-            child, first[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
+            child, first_by_target[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
         ):
             text = f"{child.key} is not mirrored as it asks: {why}"
             blocker = Reason(code="MirroringImpossible", message=text, object=child.key)
             yield ObjectPlan(blocked=(blocker,))
-        elif target.namespace and first[target].key == child.key:
+        elif target.namespace and first_by_target[target].key == child.key:
             yield changes.turn_on(target, _namespace_entry(child), facts).about(child.key)
             yield ObjectPlan(notices=about(child.key, reported.notices(target, facts)))
 
 
 def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:
+    """Return why `child` cannot be mirrored, or "". `first` decides for the same namespace."""
     if not is_mirrored(pool):
         return f"its pool is not mirrored. Set mirroring.enabled in {pool.key}"
     if first.spec.mirroring != child.spec.mirroring:
@@ -204,6 +225,7 @@ def _first_mirrored_namespaces(wanted: Objects) -> Mapping[Target, Namespace]:
 
 
 def peer_access(child: Pool, wanted: Objects, facts: Facts) -> Access:
+    """Say which token `orchestrator credentials --peer-token` must read for the pool."""
     del wanted
     return tokens.access(child, pool_target(child), facts)
 
@@ -218,7 +240,7 @@ def namespace_poll_seconds(child: Namespace) -> float | None:
 
 def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
     target = pool_target(child)
-    if not target.record(facts):
+    if not target.record(facts):  # the mons have no entry of ours, so we do not mirror this pool
         return {}
     polled = {} if child.spec.status_check.mirror.disabled else reported.of_images(target, facts)
     return {**polled, "cephx": {"peerToken": dict(key_generations.peer_status(facts).document)}}

@@ -3,8 +3,9 @@
 The Ansible role refuses to remove a master zone while other zones depend on it. The role also
 refuses to delete the pools of a zone while they may have the only copy of an object.
 
-`record.words` is our entry for the resource in the mons' config-key store. For a zone or a zone
-group, it includes the names of the parents.
+A `record` is our entry for the resource in the mons' config-key store. `record.words` has its
+parts. For a zone group and a zone, `words[1]` is the realm. For a zone, `words[2]` is the zone
+group. `record.taken` means that somebody else created the resource, and we took it over.
 """
 
 from collections.abc import Iterator
@@ -32,6 +33,7 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     resource stays.
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
+    # `cluster.made` has our entries. Like `cluster.pools`, it is None if Ceph did not answer.
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_blockers.UNKNOWN,))
     record = sites.records(kind, cluster).get(name)
@@ -43,6 +45,7 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
     reason = "this cluster forgets it"
     if kind == ZONE:
+        # In Kubernetes (`deletes_like_rook`), the pools that the zone took over are deleted too.
         entry["pools"] = pools = _pools_to_delete(
             child, cluster, taken=facts.platform.deletes_like_rook
         )
@@ -56,7 +59,11 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 
 def _other_zones(entry: dict[str, Any], cluster: Cluster) -> list[str]:
-    """Return the zones that a zone group or realm has at other sites."""
+    """Return the zones that a zone group or realm has at other sites.
+
+    `realm.members` maps the zones of all sites to their zone groups. `realm.zones` has the local
+    ones. If `entry` is a realm, it has no zone group, and the zones of all groups count.
+    """
     realm = cluster.realms.get(entry["realm"], Realm())
     return sorted(
         zone
@@ -79,7 +86,7 @@ def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) ->
 
     These are the pools that we created for the zone. If `taken` is true, taken-over pools are
     included too. A pool that is already gone is also listed, because its CRUSH rule may still
-    need to be deleted.
+    need to be deleted. Nothing is deleted if the zone preserves its pools or uses shared pools.
     """
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []
@@ -90,6 +97,7 @@ def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) ->
 
 
 def created_realms(facts: Facts) -> Iterator[Child[RealmSpec]]:
+    """Yield the realms that we created, as resources rebuilt from our entries in the mons."""
     for key, _ in _created(REALM, facts):
         yield Child(key=key, spec=RealmSpec())
 
@@ -100,6 +108,7 @@ def created_groups(facts: Facts) -> Iterator[Child[ZoneGroupSpec]]:
 
 
 def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
+    """Yield the zones that we created. A zone for which we created no pools preserves its pools."""
     for key, record in _created(ZONE, facts):
         pools = owners.created_pools(ZONE, key.name, facts.cluster) if facts.cluster else ()
         preserve = owners.must_preserve(pools) or not pools

@@ -1,4 +1,8 @@
-"""Finds mistakes in the manifests of realms and zones."""
+"""Finds mistakes in the manifests of realms, zone groups and zones.
+
+A `Rule` is a validation function, and the spec fields that it reads (`**` stands for all nested
+fields). A `Finding` has the field's path, a message, a remedy, and optionally the wrong value.
+"""
 
 import re
 from collections.abc import Iterator

@@ -3,6 +3,10 @@
 A mistake in a resource makes the whole manifest invalid. Kinds that we do not implement yet
 are an exception: their mistakes only cause warnings. This lets users apply files written for
 Rook without changes.
+
+A `Finding` is an error or warning with the path of its field. `place.problems` turns findings into
+`Problem`s, which have a file and a line. `Surroundings` gives access to the other resources, from
+which a kind may read extra data for its planner (the `context`).
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -151,6 +155,7 @@ def _all_warnings(
     """
     yield from resource.place.problems(warnings)
     unsupported = resource.kind.effects.unsupported(child.spec, resource.platform)
+    # A warning's path begins with "spec", and the paths in `unsupported` do not.
     warned_paths = [warning.path[1:] for warning in warnings if warning.path[1:]]
     paths = tuple(
         path
@@ -197,12 +202,16 @@ def _parse_resource(
     Invalid values are left out of the returned resource.
     """
     kind = resource.kind
+    # Cut oversized values first. A kind with `cluster_namespace`, such as ObjectBucketClaim, can be
+    # created by users in any namespace (tenants), so it gets stricter limits.
     raw, oversized = limits.cut_resource(resource.raw, of_tenant=bool(kind.cluster_namespace))
+    # Each result has the parsed `model`, the errors (`refused`) and the `unknown` fields.
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
     child = _child(resource, meta.model, spec.model)
     if resource.errors or oversized:
         return child, (*resource.errors, *oversized), ()
+    # `frame` checks the parts around the spec, such as apiVersion, kind and metadata.
     unknown = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     with_spec = raw if kind.needs_spec else {"spec": {}, **raw}
     is_well_formed = not (spec.refused or meta.refused)
@@ -242,7 +251,8 @@ def _cross_field_errors(
 ) -> Iterator[Finding]:
     """Yield the errors from the rules that compare several fields.
 
-    If the resource's spec is valid, also check that it is compatible with the CephCluster.
+    `kind.refusals` has these rules. If the resource's spec is valid, also check that it is
+    compatible with the CephCluster (`kind.fits`).
     """
     errors = rule.apply(kind.refusals, spec.model, spec.refused)
     yield from errors

@@ -17,14 +17,24 @@ from orchestrator.shared.removal_arguments import RemovedId, ReplacedOsd, Retire
 
 
 class InCeph(TypedDict, total=False):
-    """What a change does in Ceph. The check in `checked` runs before any OSD stops."""
+    """What a change does in Ceph, as commands for the Ansible module `ceph_retirement`.
+
+    - `checked`: asks whether an OSD is safe to destroy. It runs before any OSD stops, and if the
+      answer is no, the role changes nothing.
+    - `orders`: a command that runs last, after the work on the hosts
+    """
 
     checked: RetirementOrder
     orders: RetirementOrder
 
 
 class OnHost(TypedDict, total=False):
-    """What a change does to an OSD's unit, Deployment or devices."""
+    """What a change does on an OSD's host.
+
+    - `units`: an OSD to stop and remove from the host; its disks are not changed
+    - `deployments`: the Deployment of an OSD that is being replaced
+    - `wiped`: a destroyed OSD whose devices are wiped
+    """
 
     units: RemovedId
     deployments: ReplacedOsd
@@ -37,6 +47,9 @@ class DecommissionChange:
 
     The plan shows the change as one line. The dicts `in_ceph` and `on_host` are the input for the
     role. For example, `{"NAME": value}` appends `value` to the list variable `retirement_NAME`.
+
+    `ends` names the daemon that the change stops permanently. `moves` has the edits of Ceph's maps
+    with which it causes data movement.
     """
 
     action: Action
@@ -61,7 +74,7 @@ class DecommissionChange:
 
 
 def store_task(request: Request) -> InCeph:
-    """Return the value of `DecommissionChange.in_ceph` that stores a request."""
+    """Return the `in_ceph` that stores a user's request, such as an OSD removal, in the mons."""
     document = request.document
     return {"orders": {"key": request.key, "action": "store", "request": document}}
 

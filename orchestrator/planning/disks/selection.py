@@ -2,6 +2,9 @@
 
 Every device gets exactly one decision. This module has the rules that compare several devices of a
 host: two paths to one disk, metadata devices, and the limit for a host.
+
+A `DeviceEvaluator` decides about one device on its own (`verdict`). Its `tree` has the host's block
+devices, and its `requests` has what the manifest asks of each device, by name.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -63,12 +66,16 @@ def mark_skipped(decision: Decision, finding: Finding) -> Decision:
 
 def _without_second_paths(decisions: Sequence[Decision]) -> list[Decision]:
     """Make sure that a multipath disk is selected only once, not once for each path."""
-    first: dict[tuple[str, int], str] = {}
+    first_name_by_wwn: dict[tuple[str, int], str] = {}
     for decision in decisions:
         if decision.state is not State.SKIPPED and _is_whole_disk_with_wwn(decision.disk):
-            first.setdefault((decision.disk.wwn, decision.disk.size), decision.disk.name)
+            first_name_by_wwn.setdefault(
+                (decision.disk.wwn, decision.disk.size), decision.disk.name
+            )
     return [
-        _skip_if_second_path(decision, first.get((decision.disk.wwn, decision.disk.size), ""))
+        _skip_if_second_path(
+            decision, first_name_by_wwn.get((decision.disk.wwn, decision.disk.size), "")
+        )
         for decision in decisions
     ]
 
@@ -94,6 +101,10 @@ def _with_metadata(
     """Return the decisions after the DB and WAL devices of the selected disks are chosen.
 
     A disk is skipped if its DB or WAL device is missing or unusable.
+
+    `metadata_spread.spread` assigns the DB and WAL devices that the manifest selects by filters.
+    Afterwards `other_devices` has the names of each disk's DB and WAL devices, which are then
+    looked up on the host and checked.
     """
     tree = evaluator.tree
     selected = (decision.disk.name for decision in decisions if decision.state is State.SELECTED)
@@ -118,10 +129,11 @@ def _with_metadata(
 def _apply_host_limit(filters: DeviceFilters, decisions: Sequence[Decision]) -> Iterator[Decision]:
     """Skip selected devices that exceed the manifest's per-host limit.
 
-    Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
-    the first ones are kept.
+    Disks that already have OSDs count towards the limit, if the manifest asks for them (`asked_by`)
+    and they pass the filters. The new devices are sorted by path, and the first ones are kept. A
+    limit of 0 means no limit.
     """
-    present = {
+    existing_osd_groups = {
         decision.osds
         for decision in decisions
         if decision.osds and decision.asked_by and not filters.mismatch(decision.disk)
@@ -133,7 +145,7 @@ def _apply_host_limit(filters: DeviceFilters, decisions: Sequence[Decision]) -> 
         decision.disk.name
         for decision in sorted(new_disks, key=lambda decision: decision.disk.stable_path)
     ]
-    free_slots = max(0, filters.limit - len(present))
+    free_slots = max(0, filters.limit - len(existing_osd_groups))
     over_limit = set(names[free_slots:]) if filters.limit else set()
     for decision in decisions:
         if decision.disk.name in over_limit:

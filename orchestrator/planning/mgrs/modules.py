@@ -57,6 +57,7 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
         return
     known = cluster.mgr_modules if cluster else MgrModules()
     for name, on in sorted(desired_states(context.spec).items()):
+        # Skip a module that Ceph always runs, and one that should be on but cannot run.
         if name in known.always_on or (on and not is_wanted(context, name)):
             continue
         if on != (name in known.enabled):
@@ -69,18 +70,20 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
 def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSetting]:
     """Yield the modules that we turned on or off, and that the manifest no longer names.
 
-    Each is `released`, that is, we stop managing it. Those in `dropped.back` also return to the
-    state that they had before we changed it, where that is possible.
+    Each is `released`, that is, we stop managing it. A module that still has the state which we
+    set, and had the other state before, is in `dropped.back` and is switched back. There are two
+    exceptions: a module that a resource may need stays on, and one that cannot run stays off.
     """
+    # The mons store the state that each module had before we changed it. 1 stands for on.
     record = earlier_values.record("mgr-modules", context.view.cluster)
     states = dict.fromkeys(known.enabled, 1)
     dropped = earlier_values.dropped(record, desired_states(context.spec), states)
     for name in dropped.names:
-        on = name in known.enabled
+        is_on_now = name in known.enabled
         unusable = name in known.failed or _is_not_installed(context.view, name)
         if name not in dropped.back:
-            enabled = on
-        elif on:
+            enabled = is_on_now
+        elif is_on_now:
             enabled = name in OF_RESOURCES
         else:
             enabled = not unusable
@@ -158,6 +161,7 @@ def change(context: Context, module: ModuleSetting) -> Change:
     cluster = context.view.cluster
     field = FIELDS.get(module.name, "spec.mgr.modules")
     subject = Subject(Noun.MGR_MODULE, module.name)
+    # `serves` is set only for a restart. It has the endpoint that the module should listen at.
     if module.serves and cluster:
         url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"
@@ -166,6 +170,7 @@ def change(context: Context, module: ModuleSetting) -> Change:
     if module.released and is_state_unchanged:  # we only stop managing it
         return earlier_values.release(subject)
     manifest_text = f"{field} has it {'on' if module.enabled else 'off'}"
+    # For a released module, the reason is `earlier_values.WHY`: "the manifest no longer sets it".
     restarting = RESTARTING if cluster and cluster.mgr.available else ""
     return Change(
         action=Action.ENABLE if module.enabled else Action.DISABLE,

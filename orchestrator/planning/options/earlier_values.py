@@ -21,7 +21,8 @@ WHY = "the manifest no longer sets it"
 class Dropped:
     """The settings that we once set, and that the manifest no longer has.
 
-    `back` maps each setting that is restored to its earlier value. "" means that it was unset.
+    `names` lists all of them. `back` has those that are restored, each with its earlier value. The
+    value "" means that the setting was unset before.
     """
 
     names: tuple[str, ...] = ()
@@ -36,6 +37,7 @@ NOTHING = Dropped()
 
 
 def release(subject: Subject) -> Change:
+    """Return the change that ends our management of a setting, and keeps its value."""
     return Change(action=Action.RELEASE, subject=subject, reason=f"{WHY}, and it stays as it is")
 
 
@@ -48,7 +50,10 @@ def record(scope: str, cluster: Cluster | None) -> EarlierValues:
 def dropped(
     stored: EarlierValues, in_manifest: Collection[str], current: Mapping[str, object]
 ) -> Dropped:
-    """Return the settings that the manifest no longer has, and which of them are restored."""
+    """Return the settings that the manifest no longer has, and which of them are restored.
+
+    `current` has the values in Ceph now. A setting that is missing there counts as 0.
+    """
     values = stored.values
     names = tuple(name for name in sorted(values) if name not in in_manifest)
     back = {
@@ -60,6 +65,9 @@ def dropped(
 
 
 def _should_restore(entry: EarlierValue, present: str) -> bool:
-    """Return whether the setting still has a value that we set, and had another one before."""
+    """Return whether the setting still has a value that we set, and had another one before.
+
+    `entry.ours` lists the values that we have set, and `entry.before` is the original value.
+    """
     is_ours = any(option_values.are_equivalent(present, ours) for ours in entry.ours)
     return is_ours and not option_values.are_equivalent(present, entry.before)

@@ -23,18 +23,21 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
 
     The value is True for an OSD that is down, even if its systemd unit is stopped now. systemd
     could start that unit again with the old key, just before we write the new key.
+
+    An OSD is left out if its id is not a number (`is_whole`), or if we are in the middle of
+    rotating its key ourselves (`is_unfinished`).
     """
-    cluster, known = context.view.cluster, context.known_osds or {}
+    cluster, osds_in_ceph = context.view.cluster, context.known_osds or {}
     if cluster is None:
         return {}
-    keys = _key_digests(cluster)
+    digests_in_ceph = _key_digests(cluster)
     outdated = {
         OsdId(int(daemon.id)): daemon
         for daemon in host.daemons_of(DaemonType.OSD)
-        if is_whole(daemon.id) and _has_outdated_key(daemon, keys.get(daemon.name, ""))
+        if is_whole(daemon.id) and _has_outdated_key(daemon, digests_in_ceph.get(daemon.name, ""))
         if not key_generations.is_unfinished(context.view, f"osd/{daemon.name}")
     }
-    return {osd: not known[osd].up for osd in outdated if osd in known}
+    return {osd: not osds_in_ceph[osd].up for osd in outdated if osd in osds_in_ceph}
 
 
 @derived
@@ -50,11 +53,12 @@ def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
     return supervisor.restarts_osd_for_key(host) and (context.known_osds or {})[osd].up
 
 
-def _has_outdated_key(daemon: Daemon, key: str) -> bool:
-    return bool(key and daemon.key_digest) and key != daemon.key_digest
+def _has_outdated_key(daemon: Daemon, digest_in_ceph: str) -> bool:
+    return bool(digest_in_ceph and daemon.key_digest) and digest_in_ceph != daemon.key_digest
 
 
 def change(host: Host, daemon: Daemon, *, restarts: bool) -> Change:
+    """Return the line of the plan for an OSD that gets its new key."""
     holder = (
         "its pod started with" if supervisor.restarts_osd_for_key(host) else "its disk remembers"
     )

@@ -57,6 +57,7 @@ def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
     classes = _classes(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
+        # `described` has the settings with which we deployed the OSD.
         requested = mapping_at(osd.described, "resources").get("memory_request", DEFAULT_TARGET)
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
         targets.append(_target(host, masks, _stored_targets(cluster)) or int(requested))
@@ -75,6 +76,7 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
     from_spec = {
         who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
     }
+    # The manifest's memory request for an OSD whose device class is not known yet.
     requested = resources.for_osd(spec, None, "").memory_request or DEFAULT_TARGET
     for host in facts.hosts.values():
         if not new_osds_by_host[host.name]:
@@ -93,6 +95,7 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
 
 
 def mask_of(host: Host) -> str:
+    """Return Ceph's config mask for all OSDs of the host, such as `osd/host:ceph-1`."""
     return f"osd/host:{(host.hostname or host.name).partition('.')[0]}"
 
 
@@ -109,7 +112,8 @@ def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
     in_file = [host.conf.sections.get(mask, {}).get(OPTION) for mask in masks]
     in_database = [stored.get(mask) for mask in masks]
     text = next((value for value in in_file + in_database if value), "0").replace("_", "")
-    with suppress(ArithmeticError, LookupError, ValueError):  # for Ceph, 4G means 4Gi
+    # For Ceph, 4G, 4GB and 4GiB all mean 4Gi. Convert them to that Kubernetes form, and parse it.
+    with suppress(ArithmeticError, LookupError, ValueError):
         text = text.removesuffix("B").removesuffix("i")
         return quantities.whole(text if text[-1].isdecimal() else f"{text}i")
     return 0

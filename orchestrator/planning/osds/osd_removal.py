@@ -37,6 +37,7 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
 
 
 def _is_removal_enabled(context: Context) -> bool:
+    """Return whether the manifest asks for it, and we are in Kubernetes (`deletes_like_rook`)."""
     wanted = context.spec.remove_osds_if_out_and_safe_to_remove
     return wanted and context.view.platform.deletes_like_rook
 
@@ -60,18 +61,22 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     daemon_ids_that_stay = {
         daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)
     }
-    leaving = _leaving_and_down(context) - {daemon.osd_uuid for daemon in host.daemons}
+    leaving_without_daemon = _leaving_and_down(context) - {
+        daemon.osd_uuid for daemon in host.daemons
+    }
     return {
         osd: uuid
         for osd, uuid in present.items()
-        if (osd not in not_to_start or str(osd) in daemon_ids_that_stay) and uuid not in leaving
+        if (osd not in not_to_start or str(osd) in daemon_ids_that_stay)
+        and uuid not in leaving_without_daemon
     }
 
 
 def _leaving_and_down(context: Context) -> set[str]:
     """Return the uuids of OSDs that are down and are being drained, removed or replaced.
 
-    These OSDs get no new systemd unit or Deployment.
+    These OSDs get no new systemd unit or Deployment. `requests` has the stored requests to drain,
+    remove, replace or keep an OSD.
     """
     known = context.known_osds or {}
     uuids = set()
@@ -111,7 +116,11 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Report OSDs that the cluster no longer needs, so that an admin can purge them."""
+    """Report OSDs that the cluster no longer needs, so that an admin can purge them.
+
+    An OSD is reported only if it has no Deployment, not even on an unreachable node (`stranded`),
+    and no unfinished request deals with it.
+    """
     hosts = context.view.hosts.values()
     deployed = {daemon.id for host in hosts for daemon in (*host.daemons, *host.stranded)}
     leaving = {request.id for request in context.disk_inventory.requests if not request.done}
@@ -145,7 +154,8 @@ def _is_removable(
     """Return whether the daemon is an OSD in `unneeded` whose Deployment is old enough.
 
     Both the id and the uuid must match, because Ceph may give the id of a purged OSD to a
-    new OSD.
+    new OSD. A suspended OSD (`rest`), as on a host in maintenance, is never removable.
+    `made_seconds` is the age of the Deployment.
     """
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     if known is None or known.uuid != daemon.osd_uuid:

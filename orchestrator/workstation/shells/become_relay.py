@@ -2,9 +2,12 @@
 
 Usage: `become_relay.py SOCKET NAME pipes|terminal COMMAND ...`
 
-The password is fetched from SOCKET (see `connections.py`). The user's stdin and stdout are
-connected only after the remote side has reported that it is root, and has discarded all earlier
-input. So the password can reach neither the program nor the terminal.
+The become settings of the inventory host NAME are fetched from SOCKET (see `connections.py`): the
+`method` such as sudo, its `password`, its `prompt`, and the `success` message that is printed once
+the remote side is root.
+
+The user's stdin and stdout are connected only after the remote side has reported that it is root,
+and has discarded all earlier input. So the password can reach neither the program nor the terminal.
 
 This file runs as a script, and imports only the standard library.
 """
@@ -44,6 +47,9 @@ class RefusedError(Exception):
 def remote_script(template: str, words: Sequence[str]) -> str:
     """Insert a command into `template`, the command line from Ansible's become plugin.
 
+    The command `words` is wrapped in a script that discards input lines until it reads _GO, then
+    prints _READY, and then executes the command.
+
     `su` and `sudo -i` each quote their argument again in a different way, so the command is passed
     as base64. A trailing comment keeps it readable in sudo's log.
     """
@@ -65,6 +71,7 @@ def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dic
     received = dict.fromkeys(sources, b"")
     password, success = become["password"].encode(), become["success"].encode()
     is_answered = False
+    # Read until the line with the success message is complete.
     while b"\n" not in received[sources[0]].partition(success)[2]:
         source = _receive(received, become)
         if success not in received[sources[0]] and _is_prompt(received[source], become["prompt"]):
@@ -183,7 +190,9 @@ def main() -> NoReturn:
     except (RefusedError, OSError) as error:
         os.write(2, f"Error: {error}\n".encode())
         code = 1
-    os._exit(code if code >= 0 else 128 - code)  # a thread may still wait for input
+    # Exit at once, because a thread may still wait for input. A negative code means that a signal
+    # ended the child; report it as 128 plus the signal's number, as shells do.
+    os._exit(code if code >= 0 else 128 - code)
 
 
 if __name__ == "__main__":

@@ -42,6 +42,11 @@ def owner_of(live: Object) -> tuple[str, str] | None:
 def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> list[dict[str, Any]]:
     """Report each Deployment that runs a COSI driver or an NVMe-oF gateway.
 
+    - `record`: the hash of the configuration that we deployed
+    - `described`: the program's own settings behind that hash, if they were stored
+    - `held`: whether the Deployment has Rook's `do-not-reconcile` label
+    - `drifted`: what was edited, is missing or is outdated
+
     If there is no such Deployment, no API request is sent.
     """
     return [
@@ -67,14 +72,18 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
     key_digest = (template["metadata"].get("annotations") or {}).get(kubernetes_nvmeof.KEY_MARK)
     if key_digest is None:  # only the NVMe-oF gateways that we have written carry the digest
         return
-    for kind, needed in _supporting_objects(name, template["spec"]):
-        live = api.get(kind, needed)
-        existing = {needed: live} if live else {}
-        yield from kubernetes_drift.describe_missing_or_edited(kind, [needed], existing)
+    for kind, object_name in _supporting_objects(name, template["spec"]):
+        live = api.get(kind, object_name)
+        existing = {object_name: live} if live else {}
+        yield from kubernetes_drift.describe_missing_or_edited(kind, [object_name], existing)
     for volume in template["spec"].get("volumes") or ():
         source = volume.get("configMap") or {}
-        is_foreign = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
-        if is_foreign and not source.get("optional") and not api.get("ConfigMap", source["name"]):
+        is_users_config_map = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
+        if (
+            is_users_config_map
+            and not source.get("optional")
+            and not api.get("ConfigMap", source["name"])
+        ):
             yield f"its next pod needs ConfigMap {source['name']}, which is missing"
     if key_digest != kubernetes_nvmeof.admin_key_digest(
         api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
@@ -83,6 +92,7 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
 
 
 def _supporting_objects(name: str, pod: Object) -> Iterator[tuple[str, str]]:
+    """Yield (kind, name) of a gateway's Service, and of our ConfigMap if its pod mounts that."""
     yield "Service", name
     config_map = kubernetes_nvmeof.config_map_name(name)
     if any(
@@ -110,6 +120,6 @@ def _pod_problems(pod: Object) -> Iterator[str]:
         yield why
     status = pod.get("status") or {}
     for part in ("initContainerStatuses", "containerStatuses"):
-        for condition in status.get(part) or ():
-            if waiting := (condition.get("state") or {}).get("waiting"):
-                yield f"container {condition['name']}: {waiting.get('reason')}"
+        for container_status in status.get(part) or ():
+            if waiting := (container_status.get("state") or {}).get("waiting"):
+                yield f"container {container_status['name']}: {waiting.get('reason')}"

@@ -1,5 +1,8 @@
 """Manages the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
 
+The "index" object lists the exports, with one `%url` line for each export's own object. The "grace"
+object is NFS Ganesha's grace database; its omap has one byte of flags for each server.
+
 We write the grace database ourselves, because the tool `ganesha-rados-grace` is missing on the
 mons' hosts and in the operator's image. Ganesha's manual `ganesha-rados-cluster-design` describes
 the format.
@@ -37,6 +40,7 @@ class Namespace:
     """The RADOS objects of one NFS cluster. `actions` lists what was changed."""
 
     def __init__(self, connection: Any, cluster: str, *, check: bool) -> None:  # noqa: ANN401 - rados.Rados
+        """Open the RADOS namespace of the NFS cluster. With `check`, nothing is written."""
         import rados  # noqa: PLC0415 - only in the child process
 
         self._rados, self._cluster, self._check = rados, cluster, check
@@ -49,8 +53,8 @@ class Namespace:
         """Create the list of exports and the grace database, unless they already exist."""
         for name, content in ((self._index_name, b""), (_GRACE, _EPOCHS.pack(1, 0))):
             if self._read(name) is None:
-                exists = contextlib.suppress(self._rados.ObjectExists)
-                with exists, self._writing(name, "create") as change:
+                ignore_if_exists = contextlib.suppress(self._rados.ObjectExists)
+                with ignore_if_exists, self._writing(name, "create") as change:
                     change.new(self._rados.LIBRADOS_CREATE_EXCLUSIVE)
                     change.write_full(content)
 
@@ -70,7 +74,8 @@ class Namespace:
 
         Such a line stops servers from starting.
 
-        If the index was truncated, pass its earlier content as `complete`.
+        If the index was truncated, pass its earlier content as `complete`. The index is then
+        rebuilt from that content.
         """
         _retry(lambda: self._mend_index(complete))
 
@@ -87,7 +92,7 @@ class Namespace:
             self.reload()
 
     def prepare_removal(self, export_id: int) -> bytes:
-        """Create the export's object if it is missing, and return the list of exports.
+        """Create the export's object if it is missing, and return the content of the index.
 
         The mgr can only remove an export whose object exists.
         """
@@ -194,6 +199,7 @@ def _retry(write: Callable[[], None]) -> None:
 
 
 def prepare(connection: Any, wanted: Mapping[str, Any], *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
+    """Set up the objects that an NFS cluster's servers need to start. Return what was changed."""
     objects = Namespace(connection, wanted["name"], check=check)
     objects.create()
     objects.mend_index()

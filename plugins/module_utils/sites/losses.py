@@ -23,12 +23,16 @@ _AT_ONCE = 4
 
 
 def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
-    """Raise HostError unless every object in these buckets is known to exist in another zone."""
+    """Raise NotEmptyError unless every object in these buckets is known to exist in another zone.
+
+    `admin` runs `radosgw-admin` for this zone. Its `find` gives None if the thing does not exist.
+    """
     if not buckets:
         return
     zone = admin.find("zone", "get")
     peers, problems = _reach_peers(admin, zone) if zone else ([], ["the zone itself is gone"])
     if peers:
+        # An `index_type` other than 0 marks a placement target whose buckets have no index.
         indexed = not any(place["val"].get("index_type") for place in zone["placement_pools"])
         with ThreadPoolExecutor(_AT_ONCE) as threads:
             losses = threads.map(
@@ -61,7 +65,11 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
 
 
 def _describe_loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) -> str:
-    """Describe the objects of a bucket that may exist only in this zone, or return ""."""
+    """Describe the objects of a bucket that may exist only in this zone, or return "".
+
+    `indexed` says that all buckets of the zone have an index. Otherwise an empty listing does not
+    prove that the bucket is empty.
+    """
     try:
         if not indexed and not any(copies.list_local_bucket(admin, bucket)):
             return "it may have no index to compare"

@@ -1,5 +1,7 @@
 ---
-# Without the orchestrator (no `ceph_targets`), the lists of mons and mgrs may be missing. The hosts are then asked.
+# `ceph_targets` is defined only if the orchestrator runs this role. In a user's own playbook, the lists of mons
+# (`ceph_mons`) and mgrs (`mgr_daemons`) may be missing. The role `daemon` then asks the hosts which ones they have.
+# `_mgr_group` (vars/main.yml) lists the hosts that should have a mgr: the group `mgrs` and the hosts of the play.
 - name: Find the mons and mgrs
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

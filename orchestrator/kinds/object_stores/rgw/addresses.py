@@ -20,7 +20,12 @@ def advertised(spec: ObjectStoreSpec) -> str:
 
 
 def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
-    """Return the URL of the store's virtual address, if haproxy answers there. Otherwise ""."""
+    """Return the URL of the store's virtual IP address, if haproxy answers there. Otherwise "".
+
+    The store's annotations give the address and its HTTP and HTTPS ports. Only the haproxy on the
+    host that now has the address counts. The URL has the port with which that haproxy last started
+    (from `described`, its stored settings), or the annotation's HTTP port if that is unknown.
+    """
     address, name = addon_requests.address(store.annotations), f"haproxy.rgw.{store.key.name}"
     holders = (host for host in facts.hosts.values() if addon_requests.holds(host, address))
     for proxy in (addon for host in holders for addon in host.addons if addon.name == name):
@@ -35,6 +40,7 @@ def of_gateway(host: Host, spec: ObjectStoreSpec) -> str:
 
 
 def of_host(host: Host) -> str:
+    """Return the inventory's address, else the IP at which Ansible reached it, else its name."""
     return host.address or host.reached_at or str(host.name)
 
 

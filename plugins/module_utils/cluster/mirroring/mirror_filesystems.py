@@ -2,6 +2,9 @@
 
 `record` is a config-key entry that lists what we have set up, so that we undo nothing of an
 admin's. `session` sends the commands, or only lists them in check mode.
+
+A peer's filesystem is "marked" if it has the attribute `ceph.mirror.info`. The mark names the one
+source filesystem that may mirror to it.
 """
 
 from __future__ import annotations
@@ -77,10 +80,16 @@ class Mirroring:
         self._schedules = snapshot_schedules.Schedules(session, name)
 
     def turn_on(self, wanted: Entry, filesystem_id: int) -> None:
-        """Enable mirroring, and make directories, schedules and peers match `wanted`."""
+        """Enable mirroring, and make directories, schedules and peers match `wanted`.
+
+        `record.begin` stores what this run will add, so that a later run can undo it after an
+        interruption. The `keep` methods add and remove entries until they match the wanted ones.
+        """
         session, record = self._session, self._record
         enabled = self._is_enabled()
         lacks_caps = mirror_tokens.lacks_filesystem_caps(session.client, self._name)
+        # Without a takeover, fail if somebody else has set another retention: Ceph could delete
+        # snapshots that they want to keep.
         if not wanted["take_over"] and not session.check:
             self._schedules.refuse_other_retention(wanted["retention"], record.listed("retention"))
         record.begin(wanted, filesystem_id, enabled=enabled)
@@ -88,7 +97,7 @@ class Mirroring:
             session.do(f"fs authorize {self._name} {FS_MIRROR_USER}", self._authorize)
         if not enabled:
             session.change_via_mgr(f"{MIRROR} enable", fs_name=self._name)
-            if session.check:
+            if session.check:  # mirroring is still off, so the mgr cannot be asked about it
                 return
         self._sync_directories(wanted["directories"])
         self._schedules.keep(wanted, record.values)
@@ -158,6 +167,7 @@ class _Peers(mirror_steps.Peers):
         return accesses(self.session.client, self.name, self._listed())
 
     def _by_site(self) -> dict[str, str]:
+        """Map each peer's site, in the form `USER@CLUSTER/FILESYSTEM`, to the peer's uuid."""
         return {
             f"{peer['client_name']}@{peer['cluster_name']}/{peer['fs_name']}": uuid
             for uuid, peer in self._listed().items()
@@ -168,6 +178,7 @@ class _Peers(mirror_steps.Peers):
         mirror_access.call(partial(mirror_source.mark, self.name, token))
 
     def remove(self, uuid: str) -> None:
+        """Remove a peer: through the mons if they store its key, and otherwise through the mgr."""
         if access := self._accesses().get(uuid):
             text = f"fs mirror peer_remove {self.name} {uuid}"
             self.session.do(text, partial(self._stop_sending, uuid, access))
@@ -198,10 +209,10 @@ class _Peers(mirror_steps.Peers):
 
         If Ceph already has this peer, only update its cephx key and its mon addresses.
         """
-        known = self._by_site().get(token["site"])
-        uuid = known or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
+        existing_uuid = self._by_site().get(token["site"])
+        uuid = existing_uuid or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
         text = f"import the token of the Secret {wanted['secret']} into {self.name}"
-        self.session.do(text, lambda: self._store(uuid, token, is_new=not known))
+        self.session.do(text, lambda: self._store(uuid, token, is_new=not existing_uuid))
         return uuid
 
     def _store(self, uuid: str, token: Mapping[str, str], *, is_new: bool) -> None:

@@ -1,5 +1,9 @@
 """Builds the ConfigMap, Service and Deployment of one NVMe-oF gateway, as in Rook.
 
+`workload` describes the gateway: its `name`, its `settings` from the manifest, and `record`, a hash
+of its configuration. `owner` is a copy of the `Cluster` that has the kind, name and pod settings of
+the gateway's CephNVMeOFGateway, which owns the objects.
+
 The functions in this file do no I/O.
 """
 
@@ -88,12 +92,16 @@ def _service(owner: Cluster, workload: Mapping[str, Any], labels: Mapping[str, s
         {"name": name, "port": port, "targetPort": port, "protocol": "TCP"}
         for name, port in _ports(settings)
     ]
-    on_host = kubernetes_pod.network(owner, settings["host_network"])
+    host_network_fields = kubernetes_pod.network(owner, settings["host_network"])
     return {
         "apiVersion": "v1",
         "kind": "Service",
         "metadata": owner.metadata(workload["name"], labels),
-        "spec": {"selector": labels, "ports": ports, **({"clusterIP": "None"} if on_host else {})},
+        "spec": {
+            "selector": labels,
+            "ports": ports,
+            **({"clusterIP": "None"} if host_network_fields else {}),
+        },
     }
 
 

@@ -1,5 +1,7 @@
 """Decides where a pod may run among the other pods: affinity, anti-affinity and spread.
 
+A "domain" is one value of a rule's topologyKey, such as one zone or one hostname.
+
 Each rule reads the pods once, and then answers for any node. This file does no I/O.
 """
 
@@ -23,7 +25,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class PodRules:
-    """The rules between `pod` and `placed`, the pods that have one of the `nodes`."""
+    """The rules between `pod` and `placed`, the pods that are already assigned to `nodes`."""
 
     pod: Object
     placed: Sequence[Object]
@@ -31,6 +33,7 @@ class PodRules:
     namespace_labels: Callable[[str], Mapping[str, str]]
 
     def obstacles(self, node: Object) -> Iterator[Obstacle]:
+        """Yield each reason why these rules keep the pod off `node`."""
         name, labels = node["metadata"]["name"], pod_spec.labels(node)
         for label in labels.items():
             if rival := self._forbidden_domains.get(label):
@@ -53,7 +56,10 @@ class PodRules:
 
     @cached_property
     def _forbidden_domains(self) -> dict[tuple[str, str], str]:
-        """The node labels that anti-affinity forbids, each with the pod that is the cause."""
+        """The node labels that anti-affinity forbids, each with the pod that is the cause.
+
+        The anti-affinity of both pods counts. A pod that ours may preempt forbids nothing.
+        """
         forbidden = {}
         for other in self.placed:
             can_preempt = pod_spec.can_preempt(self.pod, other)
@@ -73,7 +79,9 @@ class PodRules:
     def _required_domains(self) -> list[tuple[str, set[str | None]]]:
         """For each term of the affinity, its topology key and the domains that satisfy it.
 
-        No domain stands for all: the first pod of a group that attracts itself may go anywhere.
+        An empty set allows every domain. That is the case if no placed pod matches the terms but
+        the pod itself does: the first pod of such a group may go anywhere. Otherwise the set
+        contains None, so that it is not empty even if no domain satisfies the term.
         """
         terms = _required_terms(self.pod, "podAffinity")
         partners = [other for other in self.placed if terms and self._selects_all(terms, other)]
@@ -99,6 +107,7 @@ class PodRules:
         ]
 
     def _allowed_by_spread(self, constraint: Object, nodes: Sequence[Object]) -> set[str]:
+        """Return the domains that can take the pod without exceeding the constraint's maxSkew."""
         domain_of_node = {
             node["metadata"]["name"]: pod_spec.labels(node)[constraint["topologyKey"]]
             for node in nodes
@@ -112,9 +121,9 @@ class PodRules:
         domains = set(domain_of_node.values())
         has_enough_domains = len(domains) >= (constraint.get("minDomains") or 1)
         fewest = min(counts[domain] for domain in domains) if has_enough_domains else 0
-        itself = int(self._selects(constraint, self.pod, self.pod))
-        most = fewest + constraint["maxSkew"] - itself
-        return {domain for domain in domains if counts[domain] <= most}
+        added_by_this_pod = int(self._selects(constraint, self.pod, self.pod))
+        max_existing_pods = fewest + constraint["maxSkew"] - added_by_this_pod
+        return {domain for domain in domains if counts[domain] <= max_existing_pods}
 
     def _counts_for_spread(self, constraint: Object, node: Object) -> bool:
         honors_affinity = constraint.get("nodeAffinityPolicy") != "Ignore"
