@@ -74,9 +74,12 @@ def validate(  # noqa: PLR0913 - one for each option
     errors = [*_lines(evaluation.mistakes, objects, manifest)]
     warnings = [*_lines(evaluation.warnings, objects, manifest)]
     if kubernetes:
+        # Also apply the operator's own checks: `problems` are errors in the objects, and `reasons`
+        # say why it would ignore the cluster. `by_default` are errors only under its default
+        # settings, which are assumed if the files lack its ConfigMap.
         admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
         errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
-        warnings += map(str, admission.by_default)  # these depend on the operator's settings
+        warnings += map(str, admission.by_default)
     for word, texts in (("Warning", warnings), ("Error", errors)):
         for text in texts:
             ending.print_to_stderr(escaping.line(f"{word}: {text}"))
@@ -90,9 +93,11 @@ def _read_inventory(inventories: tuple[Path, ...], asked: passwords.PasswordOpti
     from orchestrator.validation import inventory
     from orchestrator.workstation.without_manifest import Hosts
 
-    given = passwords.prompt_for_passwords(asked)
+    entered_passwords = passwords.prompt_for_passwords(asked)
     with tempfile.TemporaryDirectory() as scratch:
-        runner = Hosts(inventories, reading.quiet_progress_view(), given, Path(scratch)).runner
+        runner = Hosts(
+            inventories, reading.quiet_progress_view(), entered_passwords, Path(scratch)
+        ).runner
         return inventory.read(runner.members(), runner.variables)
 
 

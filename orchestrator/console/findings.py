@@ -16,16 +16,21 @@ from orchestrator.model.formats.raw import text_at
 from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.shared.wording import pluralize
 
-_UNMANAGED = "ceph_orchestrator_unmanaged_daemon_up", "1 while a daemon that cephadm has left runs"
+_UNMANAGED_METRIC = (
+    "ceph_orchestrator_unmanaged_daemon_up",
+    "1 while a daemon that cephadm has left runs",
+)
 _DETAILED_FINDINGS, _LISTED_FINDINGS, _MOST_LINES = 2, 6, 3
-"""How many findings are shown in detail or as a line, and the lines per list, to fit one screen."""
+"""To fit one screen: how many findings are shown in detail, how many more get one line each, and
+how many lines of evidence or commands a detailed finding may have.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AuditReport:
     """The result of an audit. `accepted` findings were waived by the user with `--accept`.
 
-    `unknown` lists what could not be checked.
+    `findings` are sorted with the worst first. `unknown` lists what could not be checked.
     """
 
     facts: Facts
@@ -69,11 +74,15 @@ def _count_machines(facts: Facts, cluster: Cluster) -> int:
         for daemon in host.daemons_of(DaemonType.OSD)
     }
     located = [osd for osd in cluster.osds if str(osd.id) in machines]
-    unseen = {osd.host for osd in cluster.osds} - {"", *(osd.host for osd in located)}
-    return len({machines[str(osd.id)] for osd in located}) + len(unseen)
+    crush_hosts_without_machine = {osd.host for osd in cluster.osds} - {
+        "",
+        *(osd.host for osd in located),
+    }
+    return len({machines[str(osd.id)] for osd in located}) + len(crush_hosts_without_machine)
 
 
 def _count(findings: Sequence[Finding]) -> str:
+    """Return a text such as "2 critical, 3 warnings". The word "critical" gets no plural s."""
     counts = Counter(str(finding.severity) for finding in findings)
     return (
         ", ".join(
@@ -85,7 +94,7 @@ def _count(findings: Sequence[Finding]) -> str:
 
 
 def text(shown: AuditReport, *, whole: bool) -> str:
-    """Format the audit. Unless `whole`, the worst findings get the screen, and hints are folded."""
+    """Format the audit. With `whole`, all findings are in full; otherwise only the worst are."""
     if whole:
         paragraphs = [list(_in_full(finding, None)) for finding in shown.findings]
     else:
@@ -117,25 +126,35 @@ def line(finding: Finding) -> str:
     return f"{finding.severity!s:<9}{finding.check.name}: {finding.evidence[0]}{more}"
 
 
-def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
+def _in_full(finding: Finding, max_lines: int | None) -> Iterator[str]:
+    """Yield the lines of one finding: its evidence, the danger, the remedy and the commands.
+
+    `max_lines` limits the evidence and the commands; None shows everything. With a limit, only one
+    item is shown of `finding.first` (what must be done before further commands are safe) and of
+    `finding.effects` (what data the commands move). `check.field` is the manifest field that fixes
+    the problem.
+    """
     check = finding.check
     yield f"{finding.severity!s:<9}{check.name}: {finding.evidence[0]}"
     rows = (
-        *(("also", evidence) for evidence in _first(finding.evidence[1:], most and most - 1)),
+        *(
+            ("also", evidence)
+            for evidence in _first(finding.evidence[1:], max_lines and max_lines - 1)
+        ),
         ("danger", check.danger),
         ("remedy", check.remedy),
-        *(("first", step) for step in _first(finding.first, most and 1)),
-        *(("", command) for command in _first(finding.commands, most)),
-        *(("effect", effect) for effect in finding.effects[: most and 1]),
+        *(("first", step) for step in _first(finding.first, max_lines and 1)),
+        *(("", command) for command in _first(finding.commands, max_lines)),
+        *(("effect", effect) for effect in finding.effects[: max_lines and 1]),
         ("field", check.field),
     )
     yield from (f"  {name:<7}{value}" for name, value in rows)
 
 
-def _first(lines: Sequence[str], most: int | None) -> list[str]:
-    """Return the first `most` lines and a count of the rest. With None, return all lines."""
-    hidden_count = len(lines[most:]) if most else 0
-    return [*lines[:most], *([f"# --all shows {hidden_count} more"] if hidden_count else [])]
+def _first(lines: Sequence[str], max_lines: int | None) -> list[str]:
+    """Return the first `max_lines` lines and a count of the rest. With None, return all lines."""
+    hidden_count = len(lines[max_lines:]) if max_lines else 0
+    return [*lines[:max_lines], *([f"# --all shows {hidden_count} more"] if hidden_count else [])]
 
 
 def document(shown: AuditReport) -> dict[str, Any]:
@@ -172,10 +191,10 @@ def metrics(labels: Mapping[str, str], facts: Facts | None) -> str:
     severities = [
         ({**labels, "code": code}, severity) for code, severity in audit.severities(facts).items()
     ]
-    others = [
+    unmanaged_daemons = [
         ({**labels, "host": host.name, "daemon": daemon.name}, int(daemon.running))
         for host in (facts.hosts.values() if facts else ())
         for daemon in host.containers.others
     ]
     findings_text = prometheus.gauge(audit.METRIC, audit.METRIC_HELP, severities)
-    return findings_text + prometheus.gauge(*_UNMANAGED, others)
+    return findings_text + prometheus.gauge(*_UNMANAGED_METRIC, unmanaged_daemons)

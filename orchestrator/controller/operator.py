@@ -92,7 +92,12 @@ def identity(environment: Mapping[str, str]) -> str:
 def runner_for(
     settings: Settings, alone: Callable[[], bool] = lambda: True, visit: Visit | None = None
 ) -> AnsibleFor:
-    """Return a factory that creates the Ansible runner for a CephCluster. See `ClusterRunner`."""
+    """Return a factory that creates the Ansible runner for a CephCluster.
+
+    The last two arguments are for a user's command that runs playbooks in place of the operator.
+    `alone()` returns False if an operator manages the cluster, whose cached disk scans are then
+    used. `visit` holds the Jobs and ConfigMaps of a command that runs without the Lease.
+    """
 
     def make_runner(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
@@ -129,6 +134,7 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
     leadership = Leadership(
         lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
     )
+    # `trouble` answers /healthz and `behind` answers /readyz, each with an error message or "".
     pages = Pages(metrics=metrics.text, alive=leadership.trouble, ready=leadership.behind)
     for warning in operator_settings.invalid_value_warnings(settings.environment):
         log.warning(warning)
@@ -154,7 +160,14 @@ def manager_inputs(
     metrics: Metrics,
     ansible_for: AnsibleFor,
 ) -> ManagerInputs:
-    """Build the dependencies of the controller's Manager, such as its reconcilers."""
+    """Build the dependencies of the controller's Manager, such as its reconcilers.
+
+    - `make_pass` reconciles a CephCluster, and `make_object_pass` its child resources.
+    - `patience` limits the seconds that a pass waits for the list of tenants' resources, such as
+      the ObjectBucketClaims of other namespaces.
+    - `make_budget_loop` creates the loop that maintains a cluster's PodDisruptionBudgets.
+    - `tell` writes a Kubernetes Event.
+    """
     clusters = ManagedClusters(
         settings=settings,
         connection=connection,
@@ -162,14 +175,14 @@ def manager_inputs(
         listeners=log_and_metrics(metrics),
         ansible_for=ansible_for,
     )
-    drivers = client_profiles(settings, connection)
-    child_passes = object_passes(connection, drivers, settings.environment)
+    csi_profiles = client_profiles(settings, connection)
+    child_passes = object_passes(connection, csi_profiles, settings.environment)
     return ManagerInputs(
         connection=connection,
         metrics=metrics,
         managed=clusters.managed,
         make_pass=Passes(
-            connection=connection, tell=event_writer(connection), profiles=drivers
+            connection=connection, tell=event_writer(connection), profiles=csi_profiles
         ).run,
         make_object_pass=replace(child_passes, patience=tenant_reads.PATIENCE_SECONDS).run,
         make_budget_loop=lambda managed: BudgetLoop(managed=managed, tell=event_writer(connection)),
@@ -259,9 +272,16 @@ class ManagedClusters:
     ansible_for: AnsibleFor
 
     def managed(self, raw: Raw) -> ManagedCluster:
+        """Build all that the operator needs to reconcile the CephCluster `raw`.
+
+        The `World` bundles the stores, the runner and the clock for the reconcile loop. `Guarded`
+        wraps the runner with checks that the pass is not canceled and that we hold the Lease.
+        """
         key, uid = key_of(raw), uid_of(raw)
-        applied = operator_settings.read(self.settings.environment).applied
-        source = OneCluster(self.connection, key, uid, latest=dict(raw), with_settings=applied)
+        apply_operator_settings = operator_settings.read(self.settings.environment).applied
+        source = OneCluster(
+            self.connection, key, uid, latest=dict(raw), with_settings=apply_operator_settings
+        )
         statuses = StatusSubresource(self.connection, uid)
         cancellation = Cancellation()
         callbacks = Callbacks(

@@ -1,7 +1,11 @@
 """Plans the Deployments of COSI drivers and NVMe-oF gateways. Both exist only in Kubernetes.
 
-A workload is one such Deployment. It is `held` if it is marked do-not-reconcile, and has a
-`problem` while its pod is not ready.
+A workload is one such Deployment. In the facts, it has these fields:
+
+- `held`: it is marked do-not-reconcile
+- `problem`: why its pod is not ready; empty if it is ready
+- `record`: the hash of the settings that we last applied; `described` has these settings as texts
+- `drifted`: its parts that are missing or were edited by hand
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -33,8 +37,9 @@ def plan_each(
     suggests an alternative, which the caller passes in the argument `instead`.
     """
     active = [child for child in children if not child.deleting]
-    if not facts.platform.places_daemons:
+    if not facts.platform.places_daemons:  # not in Kubernetes
         return ObjectPlan(notices=tuple(_no_equivalent(child, instead) for child in active))
+    # `about` marks the plan's changes and reasons as belonging to this resource.
     plans = [plan_one(child).about(child.key) for child in active]
     entries = [
         entry
@@ -68,6 +73,7 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
 
     `depends_on` has the cluster's settings that affect the pod.
     """
+    # The 0 says that none of the pods must keep running while nodes are drained.
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
     return {**entry, "record": config_hashes.describe(**entry, cluster=depends_on)}
@@ -93,6 +99,9 @@ def plan(
 
     The Deployments in `wanted` are created or updated, and the others are removed. After all
     changes are made, the plan still reports "waiting" until the pods are ready.
+
+    If `may_restart` is false, updates are postponed: the pods must wait for their turn in an
+    upgrade of Ceph.
     """
     present = existing(child, facts)
     pending = list(_creations_and_updates(child, wanted, present, may_restart=may_restart))

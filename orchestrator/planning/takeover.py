@@ -25,12 +25,16 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
     """Yield a notice for each host on which we adopt running daemons.
 
     `facts` must describe the cluster as it is now, before any step of the plan has run.
+
+    If another tool has built the cluster and we have not yet changed a host (`is_untouched`), all
+    its daemons are adopted. There is no notice in Kubernetes (`owns_all_daemons`), or for a host
+    whose whole ceph.conf we have written.
     """
     if not facts.cluster:
         return
-    adopted = as_found.is_adopted(facts)
+    is_cluster_adopted = as_found.is_adopted(facts)
     for host in facts.hosts.values():
-        adopts_all_types = adopted and as_found.is_untouched(host)
+        adopts_all_types = is_cluster_adopted and as_found.is_untouched(host)
         candidates = [  # `kept` types are those of the CephCluster itself: mons, mgrs and OSDs
             daemon for daemon in host.daemons if adopts_all_types or daemon.type.about.kept
         ]
@@ -56,10 +60,11 @@ def _format_daemons(daemons: Sequence[Daemon]) -> str:
 def _files_to_write(
     context: Context, host: Host, adopted_daemons: Sequence[Daemon]
 ) -> Iterator[str]:
-    lines = list(_changed_conf_options(context, host))
-    if lines:
-        yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
+    changed_options = list(_changed_conf_options(context, host))
+    if changed_options:
+        yield f"{', '.join(changed_options)} in /etc/ceph/ceph.conf"
     yield "a drop-in orchestrator.conf for the unit of each"
+    # Only a daemon in a container has a `unit` in the facts.
     if any(daemon.unit for daemon in adopted_daemons):
         yield "a file unit.more for each, which its unit.run reads"
     kinds = {daemon.type for daemon in adopted_daemons}
@@ -71,11 +76,11 @@ def _files_to_write(
 
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
     """Yield the names of the ceph.conf options that change when the host is adopted."""
-    listed = ",".join(mon.addrs for mon in context.mons if mon.address)
+    wanted_mon_host = ",".join(mon.addrs for mon in context.mons if mon.address)
     crush_location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
     if host.conf.fsid != context.fsid:
         yield "fsid"
-    if host.conf.mon_host != listed:
+    if host.conf.mon_host != wanted_mon_host:
         yield "mon_host"
     if crush_location and host.conf.crush_location not in {None, crush_location}:
         yield "crush_location"

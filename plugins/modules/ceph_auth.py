@@ -2,6 +2,7 @@
 
 The "ownership record" is an entry in the mons' config-key store. It lists the users that we
 created (those with the option `noted`), and the original caps of users that we changed temporarily.
+The former are in `record.clients`, and the latter in `record.users`.
 """
 
 from __future__ import annotations
@@ -353,10 +354,14 @@ def resolve_names_and_key_types(
     if not wanted_key_types and not any(user["key_type"] or user["generations"] for user in users):
         return users, []
     monmap = client.command("quorum_status")["monmap"]
+    # `accepted` is empty if this Ceph release has only one key type. Then no type is requested.
     accepted, existing_keys = cephx_keys.accepted_types(monmap), cephx_keys.read_all_keys(client)
-    typed = [{**user, "key_type": user["key_type"] if accepted else ""} for user in users]
+    users_with_key_type = [
+        {**user, "key_type": user["key_type"] if accepted else ""} for user in users
+    ]
     renamed_users = [
-        {**user, "entity": cephx_keys.choose_entity_name(existing_keys, user)} for user in typed
+        {**user, "entity": cephx_keys.choose_entity_name(existing_keys, user)}
+        for user in users_with_key_type
     ]
     ciphers = (
         cephx_keys.types_to_accept(monmap, wanted_key_types, existing_keys)
@@ -381,23 +386,23 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
         current = observe(client, [user["entity"] for user in users], errors)
-        rotated = _users_to_rotate(client, errors.without_failures(users), errors)
+        to_rotate = _users_to_rotate(client, errors.without_failures(users), errors)
         # A user that cannot be read must not be treated as absent.
         users = errors.without_failures(users)
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
-        shown = diff(current, changes)
+        result_diff = diff(current, changes)
         if not module.check_mode:
             _allow_ciphers(client, ciphers)
             current = _change_users(client, users, record, current, errors)
-            current = _rotate_keys(client, users, rotated, current, errors)
+            current = _rotate_keys(client, users, to_rotate, current, errors)
             for user in errors.without_failures(users):
                 with errors.isolate(user["entity"]):
                     _record_adoption(client, user, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
-    changed = bool(changes or ciphers or rotated)
-    result = {"changed": changed, "fsid": fsid, "keys": keys, "diff": shown}
+    changed = bool(changes or ciphers or to_rotate)
+    result = {"changed": changed, "fsid": fsid, "keys": keys, "diff": result_diff}
     if errors:
         module.fail_json(**errors.report(), **result)
     return result
@@ -445,7 +450,11 @@ def _rotate_keys(
     current: Mapping[str, User],
     errors: Errors,
 ) -> dict[str, User]:
-    """Rotate the keys of the users in `due`, and store their generations. Return all users."""
+    """Rotate the keys of the users in `due`, and store their generations. Return all users.
+
+    A user without the option `rotated` keeps its key, but its `key_generation` is stored too,
+    unless that is 0.
+    """
     for user in errors.without_failures(users):
         entity, generation = user["entity"], user["key_generation"]
         with errors.isolate(entity):

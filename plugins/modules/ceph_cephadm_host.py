@@ -109,18 +109,21 @@ def _run_step(given: Mapping[str, Any]) -> list[str]:
     if given["state"] == "joined":
         return _use_host_conf()
     if given["state"] == "parted":
+        # Also write each daemon's service to its `unit.meta`, or cephadm might remove the daemon.
         return [*container_confs.split_into_copies(), *hosts.name_services(given["services"])]
+    # The state is `open`. `unpin` undoes the state `pinned`.
     return [*hosts.authorize(given["user"], given["public_key"]), *prometheus.unpin()]
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = module.params
-    layout.CALLER.fsid = given["fsid"]
+    layout.CALLER.fsid = given["fsid"]  # tells `layout` the fsid, which the host's files may lack
     if (conf_fsid := layout.conf_fsid()) not in ("", given["fsid"]):
         raise managed_file.HostError(
             f"{layout.CONF} names the cluster {conf_fsid}, not {given['fsid']}"
         )
     actions = [] if module.check_mode else _run_step(given)
+    # `settings` are the options that daemons would lose when cephadm rewrites their config files.
     settings = hosts.file_options() if given["state"] == "parted" else {}
     return {"changed": bool(actions), "actions": actions, "settings": settings}
 

@@ -19,7 +19,7 @@ def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
     Raise StoreError if the mons do not answer, and FactsError after any other failure.
     """
     answer = fact_gathering.call(_PROGRAM, kubeconfig, parameters)
-    if "silent" in answer:
+    if "silent" in answer:  # this key holds the error if the mons did not answer
         raise StoreError(
             f"the mons do not answer ({answer['silent']}); `orchestrator plan` says why"
         )
@@ -27,6 +27,7 @@ def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
 
 
 def operators_pod(api: Api) -> dict[str, str]:
+    """Return the namespace, pod and container of a running operator, or raise StoreError."""
     for pod in filter(is_running, api.pods(f"app={OPERATOR}")):
         return {"namespace": api.namespace, "pod": pod["metadata"]["name"], "container": OPERATOR}
     raise StoreError(

@@ -9,7 +9,7 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.model.formats.raw import Raw
 from orchestrator.shared import pending_pods
 
-_RETRIED = ("ErrImagePull",)
+_RETRIED_REASONS = ("ErrImagePull",)
 """The kubelet tries again after these reasons, and reports a back-off if that fails too."""
 
 
@@ -50,5 +50,9 @@ class JobWatch:
 
 
 def _why_not_starting(pod: Raw) -> str:
+    """Return why the pod is pending, or "" if it isn't or Kubernetes is still working on it.
+
+    That is so while the kubelet retries a pull, or the scheduler evicts other pods to make room.
+    """
     why = pending_pods.why_pending(pod)
-    return "" if why.startswith(_RETRIED) or pending_pods.is_preempting(pod) else why
+    return "" if why.startswith(_RETRIED_REASONS) or pending_pods.is_preempting(pod) else why

@@ -45,8 +45,8 @@ def beside() -> Iterator[None]:
     request = os.environ.pop(REQUEST_VARIABLE, "")
     pid = os.fork() if request else None
     if pid == 0:
-        name, *command = json.loads(request)
-        _list(Path(name), command)
+        folder_name, *command = json.loads(request)
+        _list(Path(folder_name), command)
     try:
         yield
     finally:
@@ -56,10 +56,11 @@ def beside() -> Iterator[None]:
 
 
 def _list(folder: Path, command: list[str]) -> NoReturn:
+    """Run the command in the child, save its stdout, stderr and exit code in `folder`, and exit."""
     try:
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-        for number, name in enumerate((_OUTPUT, _ERRORS), 1):
-            os.dup2(os.open(folder / name, os.O_WRONLY | os.O_CREAT, 0o600), number)
+        for descriptor, name in enumerate((_OUTPUT, _ERRORS), 1):
+            os.dup2(os.open(folder / name, os.O_WRONLY | os.O_CREAT, 0o600), descriptor)
         code = _run(command)
         sys.stdout.flush()
         sys.stderr.flush()
@@ -71,7 +72,8 @@ def _list(folder: Path, command: list[str]) -> NoReturn:
 def _run(command: list[str]) -> int:
     from ansible import constants  # noqa: PLC0415 - only Ansible's process has it ready
 
-    # Apply `ansible_environment.LISTING` directly: Ansible read its environment before the fork.
+    # A listing needs these two settings. Environment variables (`ansible_environment.LISTING`)
+    # would have no effect here, because Ansible has read its environment before the fork.
     constants.INVENTORY_EXPORT, constants.DEFAULT_VERBOSITY = False, 0
     sys.argv = command
     try:

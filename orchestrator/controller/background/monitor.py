@@ -52,6 +52,9 @@ class Monitor:
 
     The checks end when the CephCluster is deleted or the operator stops. `wake` queues a reconcile
     pass. `is_mon_check_paused` returns True while missing mons must be ignored.
+
+    `managed` is the operator's state for this cluster. Its `health()` asks Ceph, and its `world`
+    has the clock and the cached facts of the last pass.
     """
 
     managed: ManagedCluster
@@ -60,9 +63,9 @@ class Monitor:
     is_mon_check_paused: Callable[[], bool]
     metrics: Metrics
     clock: Callable[[], float] = time.monotonic
-    _data: DataState = field(default_factory=DataState)
+    _last_data_state: DataState = field(default_factory=DataState)
     _thread: threading.Thread | None = None
-    _checked: dict[str, float] = field(default_factory=dict)
+    _last_check_times: dict[str, float] = field(default_factory=dict)
 
     def start(self) -> None:
         name = f"health of {self.managed.key}"
@@ -92,7 +95,7 @@ class Monitor:
         periods = {"status": wanted.status, "mon": wanted.mon, "osd": wanted.osd}
         now = self.clock()
         seconds_left = {
-            name: self._checked.get(name, -period) + period - now
+            name: self._last_check_times.get(name, -period) + period - now
             for name, period in periods.items()
             if period is not None
         }
@@ -102,10 +105,10 @@ class Monitor:
             if seconds <= SLACK * (periods[name] or 0)
         ]
         if any(seconds <= 0 for seconds in seconds_left.values()):
-            self._checked |= dict.fromkeys(due, now)
+            self._last_check_times |= dict.fromkeys(due, now)
             self._run_due_checks(due)
         next_check_times = [
-            self._checked.get(name, now) + period
+            self._last_check_times.get(name, now) + period
             for name, period in periods.items()
             if period is not None
         ]
@@ -133,9 +136,13 @@ class Monitor:
             self._wake_on_osd_change(cluster)
 
     def _write_health(self, cluster: Cluster | None, why: str) -> None:
+        """Update the status and the metrics. If `cluster` is None, `why` has the error.
+
+        `survived.into_status` adds the widest failure domain whose loss clients would survive.
+        """
         key, now = self.managed.key, self.managed.world.now()
-        known = self.managed.world.cache.facts.get(key)
-        facts = replace(known, cluster=cluster) if known and cluster else None
+        cached_facts = self.managed.world.cache.facts.get(key)
+        facts = replace(cached_facts, cluster=cluster) if cached_facts and cluster else None
 
         def updated(before: dict[str, Any]) -> dict[str, Any]:
             after = status.after_health_check(cluster, before, now, why)
@@ -161,8 +168,8 @@ class Monitor:
             spare=frozenset(map(int, cluster.safe_to_destroy or ())),
             has_osds=bool(cluster.osds),
         )
-        if data_state != self._data:
-            self._data = data_state
+        if data_state != self._last_data_state:
+            self._last_data_state = data_state
             down = sorted(data_state.down)
             log.info("the state of the OSDs has changed", down=down, whole=data_state.whole)
             self.wake(self.managed.key)

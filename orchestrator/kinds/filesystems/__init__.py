@@ -1,4 +1,18 @@
-"""Defines the resource kinds CephFilesystem and CephFilesystemSubVolumeGroup."""
+"""Defines the resource kinds CephFilesystem and CephFilesystemSubVolumeGroup.
+
+The fields of `Kind` whose names need an explanation:
+
+- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
+- `effects`: the spec fields that have an effect. Setting another one causes a warning.
+- `first_status`: default status fields, which are added when a resource is ready
+- `reported`: returns the status fields that are specific to the kind
+- `polled`: the status fields that are refreshed every `poll_seconds`
+- `secrets`: returns the names of the Secrets that the Ansible roles must read
+- `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
+- `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
+- `needed_by`: the kinds that depend on this one, each with the field that refers to it
+- `profile`: returns the ClientProfile for the CSI drivers
+"""
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.filesystems import (

@@ -46,7 +46,10 @@ def belongs_to_filesystem(filesystem: str, daemon_id: str) -> bool:
 
 @dataclass(frozen=True, kw_only=True)
 class Daemons:
-    """Compares the existing MDS daemons of one filesystem with those in its manifest."""
+    """Compares the existing MDS daemons of one filesystem with those in its manifest.
+
+    `view` has the facts, together with the operations that are under way, such as an upgrade.
+    """
 
     name: str
     spec: FilesystemSpec
@@ -63,8 +66,8 @@ class Daemons:
     def wanted(self) -> tuple[str, ...]:
         """The ids of the wanted MDS: all adopted ones, then as many of our own as are needed."""
         count = self.spec.metadata_server.daemons
-        usual = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
-        return tuple(dict.fromkeys((*self.adopted, *usual)))[: max(count, len(self.adopted))]
+        own_ids = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
+        return tuple(dict.fromkeys((*self.adopted, *own_ids)))[: max(count, len(self.adopted))]
 
     @cached_property
     def present(self) -> Mapping[str, tuple[Host, Daemon]]:
@@ -81,6 +84,12 @@ class Daemons:
 
     @cached_property
     def plan(self) -> SetPlan:
+        """Which MDS to create, restart or remove, and on which hosts.
+
+        Several MDS may share a host if no other is free. An MDS is not replaced on another host
+        when its own stops matching the placement. In the result, `new` has the host of each new
+        MDS, and `later` the changes that must wait for their turn.
+        """
         return HostSet(
             wanted=self._daemon_set,
             view=self.view,
@@ -127,6 +136,7 @@ class Daemons:
         return resources.read(given.limits, given.requests)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
+        """Return the input of the Ansible role for one MDS: its id, config hash and limits."""
         config_hash = describe(
             type="mds", id=daemon_id, **resources.config_hash_fields(self.limits)
         )
@@ -155,8 +165,10 @@ class Daemons:
             return False
         placed = self.present.values()
         versions = {mds.version for _, mds in placed if mds.version}
-        unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
-        mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
+        has_unseen_old_mds = any(
+            part.unseen for part in upgrade.parts if part.type is DaemonType.MDS
+        )
+        mixed = len(versions) > 1 or (has_unseen_old_mds and upgrade.target in versions)
         return mixed or any(self.view.directive(host, mds).upgrade_to for host, mds in placed)
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
@@ -200,8 +212,8 @@ class Daemons:
 
     def notices(self) -> Iterator[Reason]:
         """Warn about MDS daemons that have no host, share a host, or have no standby."""
-        if lacking := self.plan.lacking:
-            text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {lacking} of "
+        if unplaced_count := self.plan.lacking:
+            text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {unplaced_count} of "
             text += "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
             yield from self.plan.rejected_host_reasons
@@ -216,6 +228,7 @@ class Daemons:
         yield from self._delayed_restarts()
 
     def _delayed_restarts(self) -> Iterator[Reason]:
+        """Report each MDS that did not come back from its restart, if others wait for it."""
         waiting = ", ".join(change.subject for change in self.plan.later)
         if not waiting:
             return

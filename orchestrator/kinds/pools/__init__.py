@@ -1,4 +1,20 @@
-"""The entries for CephBlockPool and CephBlockPoolRadosNamespace in the table of kinds."""
+"""Defines the resource kinds CephBlockPool and CephBlockPoolRadosNamespace.
+
+The fields of `Kind` whose names need an explanation:
+
+- `opened`: the paths in the spec where the API server keeps unknown fields
+- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
+- `effects`: the spec fields that have an effect. Setting another one causes a warning.
+- `access`: returns the connection details for `orchestrator credentials`
+- `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
+- `needed_by`: the kinds that depend on this one, each with the field that refers to it
+- `contents`: the prefix of the condition that data blocks a deletion, as in `PoolDeletionIsBlocked`
+- `reported`: returns the status fields that are specific to the kind
+- `polled`: the status fields that are refreshed every `poll_seconds`
+- `secrets`: returns the names of the Secrets that the Ansible roles must read
+- `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
+- `profile`: returns the ClientProfile for the CSI drivers
+"""
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access

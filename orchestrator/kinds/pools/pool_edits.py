@@ -10,7 +10,12 @@ from orchestrator.model.subjects import Noun, Subject
 
 
 def of_pool(spec: PoolSpec, existing: Pool, new_rule: str) -> tuple[Edit, ...]:
-    """Return an edit if the pool has data, and its size or its CRUSH rule changes."""
+    """Return an edit if the pool has data, and its size or its CRUSH rule changes.
+
+    An edit is a dict such as `{"key": "pool images", "pool": "images", "copies": 3}`. The forecast
+    evaluates edits with the same `key` together. `new_rule` names a CRUSH rule that is built from
+    the spec, or is "". `existing.stored` is the number of bytes in the pool.
+    """
     edit: dict[str, Any] = {}
     if not existing.erasure_coded and spec.replicated.size not in {0, existing.size}:
         edit["copies"] = spec.replicated.size

@@ -16,6 +16,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.options.option_names import option_key
 
 Key = tuple[str, str]
+"""The section and the name of a Ceph option."""
 PATH = "spec.cephConfigFromSecret"
 
 
@@ -23,7 +24,7 @@ PATH = "spec.cephConfigFromSecret"
 class Secrets:
     """The Ceph options whose value comes from a Secret.
 
-    - `settings`: the options whose value was found
+    - `settings`: the options whose value was found, each with the digest in place of the value
     - `missing`: the required options that lack a value. Each entry says in which Secret and
       under which key the value was expected.
     """
@@ -32,6 +33,7 @@ class Secrets:
     missing: tuple[tuple[Key, SecretKey], ...]
 
     def reasons(self, facts: Facts) -> Iterator[Reason]:
+        """Yield a blocker for each missing value: its Secret is unreadable, or does not have it."""
         for (section, name), secret in self.missing:
             text = f"{PATH} takes {section}/{name} from the key {secret.key} of {secret.name}, and "
             text += "ceph_secrets of the inventory does not have it"
@@ -51,17 +53,18 @@ def digest(context: Context, secret: SecretKey) -> str:
 def resolve_options(context: Context) -> Secrets:
     """Look up the value of each option that the manifest takes from a Secret.
 
-    If an optional value does not exist, its option is left out.
+    If an optional value does not exist, its option is left out. If its Secret cannot be read, the
+    value may exist, so it counts as missing even though it is optional.
     """
     settings, missing = [], []
     for section, options in context.spec.ceph_config_from_secret.items():
         for option, source in options.items():
             key = option_key(section, option)
             secret = SecretKey(name=source.name, key=source.key)
-            value = digest(context, secret)
-            if value:
+            value_digest = digest(context, secret)
+            if value_digest:
                 settings.append(
-                    ConfigSetting(section=key[0], name=key[1], value=value, secret=secret)
+                    ConfigSetting(section=key[0], name=key[1], value=value_digest, secret=secret)
                 )
             elif not source.optional or unreadable_secrets.find(source.name, context.view):
                 missing.append((key, secret))

@@ -36,6 +36,9 @@ def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
     host = view.hosts[change.host or step.admin_host]
     daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
     wanted_hash = dict(_wanted_config_hashes(step)).get(daemon.id, "")
+    # Ask which repair the daemon would need if there were no upgrade. The directive says what
+    # operations ask of the daemon. Only its `renewal` is kept: the need to redeploy the daemon
+    # because its host has another runtime or image. `record` means a config hash.
     without_upgrade = Directive(renewal=view.directive(host, daemon).renewal)
     other_repair = needed_repair(
         host, daemon, without_upgrade, record=wanted_hash, fsid=step.fsid, mons=step.mons
@@ -51,6 +54,7 @@ def _wanted_config_hashes(step: Part) -> Iterator[tuple[str, str]]:
     for host in step.hosts:
         for osd in host.restarts:
             device_class = host.device_classes.get(osd, "")
-            # Classes with their own resources have their own hash. "" stands for all other classes.
+            # `host.classes` has the settings of each device class with its own resources, and so
+            # with its own hash. The key "" stands for all other classes.
             class_settings = host.classes.get(device_class) or host.classes.get("")
             yield str(osd), class_settings.record if class_settings else host.record

@@ -7,6 +7,10 @@
 Disks, data and keys are removed only if `cleanupPolicy.confirmation` is set, as in Rook.
 If the deletion is interrupted after any step, the next run can still find the remaining
 parts. Other clusters are not touched.
+
+`parts` is all that belongs to the cluster on a host: daemons, disks, keys, ceph.conf (`conf`), and
+auxiliary `services` such as the crash collector. `destroy` says how to wipe the disks, and is None
+if the data must stay.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -39,6 +43,7 @@ from orchestrator.planning.services import host_services
 from orchestrator.shared import wording
 
 NAMED = 6
+"""How many places a message lists at most."""
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
@@ -52,16 +57,17 @@ def propose(inputs: Inputs) -> Proposal:
 
     The data of the cluster stays, unless the manifest confirms that it may be destroyed.
     """
-    if inputs.location.is_refused:
+    if inputs.location.is_refused:  # the manifest cannot be applied at all
         return NOTHING
+    # In the view `usable`, hosts that hold another cluster count as unreachable.
     spec, facts, fsid = inputs.spec, inputs.views.usable, inputs.layout.fsid
     destroy = _sanitize_settings(spec)
     unreachable = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
         return Proposal(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *unreachable))
-    claimed = volume_claims.osd_uuids(facts.claims)
+    pvc_osd_uuids = volume_claims.osd_uuids(facts.claims)
     parts = [
-        cluster_parts.find_on_host(host, fsid, claimed)
+        cluster_parts.find_on_host(host, fsid, pvc_osd_uuids)
         for host in facts.hosts.values()
         if host.reachable
     ]
@@ -131,11 +137,12 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
     """Report the unreachable hosts that delay the deletion of the cluster.
 
     A lost Kubernetes node delays it only if disks must be wiped. Otherwise we can ignore the node,
-    because Kubernetes itself removes its pods.
+    because Kubernetes itself removes its pods. `places_daemons` is true in Kubernetes, and
+    `host.refusal` is the reason code of an unreachable host.
     """
     for host in facts.hosts.values():
-        lost = host.platform.places_daemons and host.refusal == LOST
-        if not host.reachable and (destroy or not lost):
+        is_lost_node = host.platform.places_daemons and host.refusal == LOST
+        if not host.reachable and (destroy or not is_lost_node):
             text = (
                 f"it may still have parts of the cluster: {host.error or 'unreachable'}; the "
                 "deletion ends only when it is reachable, or leaves the inventory"
@@ -205,7 +212,7 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=how)
         for subject in _destroyed_files(parts):
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED)
-    if parts.services:
+    if parts.services:  # addons, such as haproxy, are removed with the auxiliary services
         for addon in parts.host.addons:
             subject = Subject(Noun.SERVICE, addon.name)
             yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED)
@@ -215,6 +222,7 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             subject = Subject(Noun.PART, f"service {service.name}")
             yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
     if parts.conf:
+        # `ours` says how much of the file we have written: "all", some "lines", or "nothing".
         only_our_lines = parts.host.conf.ours == "lines"
         subject = CONF.part("lines") if only_our_lines else CONF
         why = f"{DELETED}; what others wrote into it stays" if only_our_lines else DELETED

@@ -9,9 +9,15 @@ the new key. It is completed even if the manifest has changed.
 The manifest requests a rotation by raising the key generation. For each Ceph user (`Member`), the
 generation of its present key is stored in the cluster.
 
-Members are in groups by their kind, such as `mgr` or `osd`. A member's `obstacle` says why it
-cannot get a new key now. A mon is a member without a key of its own: it restarts to read the key
-`mon.`.
+Members are in groups by their kind, such as `mgr` or `osd`. A member has these fields:
+
+- `hosts`: the hosts with a copy of its key
+- `obstacle`: why it cannot get a new key now. It is a `Suspension` if the daemon is suspended.
+- `has_key`: False for a mon, which only restarts to read the common key `mon.`
+- `shared`: the key belongs to no single daemon, so any host may have a copy
+- `live`, `restarts`: whether the daemon can take a new key while it runs, and whether it restarts
+- `listed`: Ceph shows when the daemon is back after a restart, so we can wait for it
+- `record_name`: the name under which the mons store its rotation state, such as `osd/osd.3`
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -68,12 +74,16 @@ class Rotation:
     cluster: Cluster
 
     def resumed_steps(self) -> Iterator[KeyStep]:
-        """Yield the steps that complete an interrupted rotation."""
+        """Yield the steps that complete an interrupted rotation.
+
+        `stored.hosts` already have the new key. If only unreachable hosts may still lack it, a step
+        could do nothing, so there is none.
+        """
         for member in self._unfinished:
             stored = key_generations.record(self.context.view, member.record_name)
-            have_all_hosts_the_key = set(member.hosts) <= set(stored.hosts)
+            reachable_hosts_have_key = set(member.hosts) <= set(stored.hosts)
             is_reachable = member.hosts and not isinstance(member.obstacle, Suspension)
-            if is_reachable and not (have_all_hosts_the_key and self._unreachable_hosts):
+            if is_reachable and not (reachable_hosts_have_key and self._unreachable_hosts):
                 yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
 
@@ -110,6 +120,7 @@ class Rotation:
             yield self._step([], self._generation)
 
     def blocked(self) -> Iterator[Reason]:
+        """Yield why a requested rotation cannot go on, as a whole or for single members."""
         if not self._pending_groups:
             return
         if self._blocker:
@@ -128,14 +139,18 @@ class Rotation:
 
     def notices(self) -> Iterator[Reason]:
         too_old = releases.why_too_old(self.cluster)
-        if self._is_behind("mon") and "mon" not in self._pending_groups and not too_old:
+        if self._has_old_generation("mon") and "mon" not in self._pending_groups and not too_old:
             yield MON_KEY_STAYS
         if self._generation > key_generations.FIRST and (others := self._unmanaged_users()):
             text = f"{FIELD} does not cover daemons that others manage: {', '.join(others)}"
             yield Reason(code="KeysNotCovered", message=text)
         if self._key_type and not self._pending_groups:
-            other = {user.entity for user in self.cluster.auth if user.key_type != self._key_type}
-            if names := [member.name for member in self._members if member.name in other]:
+            users_with_other_type = {
+                user.entity for user in self.cluster.auth if user.key_type != self._key_type
+            }
+            if names := [
+                member.name for member in self._members if member.name in users_with_other_type
+            ]:
                 text = (
                     f"{FIELD}.keyType is {self._key_type}, and {names[0]} has a key of another "
                     "type; set keyRotationPolicy: KeyGeneration and raise keyGeneration"
@@ -162,6 +177,10 @@ class Rotation:
         return bool(member.obstacle) and (member.group != "osd" or member not in self._pending)
 
     def _unmanaged_users(self) -> list[str]:
+        """Return the Ceph users of daemons that we found on no host.
+
+        Return nothing while a host is unreachable, because the daemons may be there.
+        """
         prefixes = ("mgr.", "mds.", "client.rgw.", *members.SERVICE_USERS.values())
         users = {user.entity for user in self.cluster.auth if user.entity.startswith(prefixes)}
         return (
@@ -170,7 +189,7 @@ class Rotation:
             else sorted(users - {member.name for member in self._members})
         )
 
-    def _is_behind(self, group: str) -> bool:
+    def _has_old_generation(self, group: str) -> bool:
         status = key_generations.group_status(self.context.view, group)
         return status.generation < self._generation
 
@@ -180,7 +199,7 @@ class Rotation:
         return [
             group
             for group in members.GROUPS
-            if self._is_behind(group) and (group != "mon" or can_rotate_mon_key)
+            if self._has_old_generation(group) and (group != "mon" or can_rotate_mon_key)
         ]
 
     @cached_property
@@ -245,6 +264,7 @@ class Rotation:
         return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
 
     def _unstable_conditions(self) -> Iterator[str]:
+        """Yield each temporary state of the cluster during which no rotation may begin."""
         cluster, facts = self.cluster, self.context.view
         running = releases.running_versions(cluster)
         if not cluster.requests.are_known or not cluster.auth or cluster.unanswered or not running:
@@ -274,17 +294,22 @@ class Rotation:
 
         If `batch` is empty, the step only records that all keys now have the generation number
         `generation`.
+
+        The step is not "regular" if it only completes an interrupted rotation, while the manifest
+        asks for another generation or a new rotation is blocked. Then it neither applies the
+        manifest's key type nor marks groups as complete (`keys_groups`). `keys_only_hosts` leaves
+        the rotation of a shared key unfinished, so that unreachable hosts get the key later.
         """
         hosts = []
         if not self.context.view.platform.has_secrets:  # else the keys are in Secrets
             hosts = list(dict.fromkeys(host for member in batch for host in member.hosts))
-        skips_some_hosts = self._unreachable_hosts and any(member.shared for member in batch)
+        skips_unreachable_hosts = self._unreachable_hosts and any(member.shared for member in batch)
         is_regular_rotation = generation == self._generation and not self._blocker
         variables = {
             **self._delivery_variables(batch),
             "keys_generation": generation,
             "keys_type": self._key_type if is_regular_rotation else "",
-            "keys_only_hosts": [str(host) for host in hosts] if skips_some_hosts else [],
+            "keys_only_hosts": [str(host) for host in hosts] if skips_unreachable_hosts else [],
             "keys_groups": self._names_by_group if is_regular_rotation else {},
         }
         reason = f"all keys have generation {generation}"
@@ -305,6 +330,9 @@ class Rotation:
 
         A daemon that is down cannot receive a key at runtime. It is restarted instead, and the role
         does not wait for it to come up.
+
+        `keys_commit_first` invalidates the old keys before the restart, for daemons that fetch
+        their key from Ceph. `keys_osds_need_consent` makes the role ask `ceph osd ok-to-stop`.
         """
         working = [member for member in batch if not member.obstacle and not member.shared]
         policy = ok_to_stop.restart_policy(self.context.spec, len(self.cluster.osds))

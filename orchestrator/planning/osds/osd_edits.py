@@ -1,6 +1,7 @@
 """Describes how a new or moved OSD changes the CRUSH map, for the forecast of data movement.
 
-Each such change is an `Edit`: a dict with the OSD's id, weight, device class or location.
+Each such change is an `Edit`: a dict with the OSD's id, weight, device class or location. The
+forecast evaluates edits with the same `key` together, and never refuses those marked `FORCED`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,12 +19,13 @@ _TIB = 1 << 40
 def location(osd_host: OsdHost, host: Host) -> dict[str, str]:
     """Return the CRUSH location of the host's new OSDs, as `{bucket type: bucket name}`.
 
-    `osd_host` is the OSD step's input for this host. Without any configured location, the result is
+    `osd_host` is the OSD step's input for this host. Its `first_place` is where OSDs with an
+    initial weight are added before they start. Without any configured location, the result is
     Ceph's default.
     """
-    line = osd_host.crush_location or host.conf.crush_location or osd_host.first_place
+    location_text = osd_host.crush_location or host.conf.crush_location or osd_host.first_place
     default = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
-    return topology.parse_location(line) or default
+    return topology.parse_location(location_text) or default
 
 
 def of_activation(change: Change, crush_location: Mapping[str, str]) -> Iterator[Edit]:
@@ -70,7 +72,8 @@ def of_device(
 def _initial_weights(cluster: Cluster) -> list[str]:
     """Return the values of `osd_crush_initial_weight` in the mon config database.
 
-    Return nothing if we have set that option ourselves, to fill new OSDs slowly.
+    Return nothing if we have set that option ourselves, to fill new OSDs slowly. `pace.record`
+    lists the options that we have set for this purpose.
     """
     if "osd/osd_crush_initial_weight" in pace.record(cluster).options:
         return []

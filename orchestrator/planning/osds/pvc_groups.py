@@ -24,7 +24,7 @@ from orchestrator.planning.crush.crush_names import crush_name
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """The PersistentVolumeClaims of one OSD, by their role.
+    """The PersistentVolumeClaims of one OSD, by their role: data, metadata or wal.
 
     - `wanted`: the device set of the claims; None if it was removed from the manifest
     - `osd`: the OSD on the claims; None until a Job has created the OSD
@@ -85,11 +85,11 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
     def keep_order(group: Group) -> tuple[bool, bool, bool, int]:
         return not group.taken, group.deleting, bool(group.unbound), group.index
 
-    filled: Counter[str] = Counter()
+    groups_per_set: Counter[str] = Counter()
     for group in sorted(groups, key=keep_order):
-        filled[group.device_set] += 1
+        groups_per_set[group.device_set] += 1
         count = group.wanted.count if group.wanted else 0
-        yield replace(group, surplus=not group.taken and filled[group.device_set] > count)
+        yield replace(group, surplus=not group.taken and groups_per_set[group.device_set] > count)
 
 
 def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
@@ -115,7 +115,11 @@ def _new_osd(
     The OSD's CRUSH location comes from the Kubernetes node that ran the Job.
 
     A portable OSD can move between nodes. Its CRUSH host bucket is named after the claim,
-    not after the node, so that Ceph does not rebalance data when the OSD moves.
+    not after the node, so that Ceph does not rebalance data when the OSD moves. Its `affinity` is
+    the node's narrowest topology label, such as its rack, and keeps it in that failure domain.
+
+    The result is also None while the node's topology labels contradict those of other nodes
+    (`disk_inventory.conflicts`).
     """
     job = claim.job
     host = context.view.hosts.get(HostName(job.node)) if job else None

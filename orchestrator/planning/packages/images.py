@@ -3,6 +3,14 @@
 All hosts pull and check an image before any host uses it. A host switches at the same point of an
 upgrade at which it would get new packages. Daemons that it starts afterwards use the new image.
 The "pinned" image is the digest that the manifest's tag had when it was first pulled.
+
+`host.runtime` is what the inventory asks for: packages or a container engine. `host.containers` is
+what the host has:
+
+- `image`: its Ceph image; `in_use` says whether new daemons run from it
+- `has_commands`: whether Ceph's commands are set up on the host
+- `pulled`: an image that it has pulled but does not use yet; `unused` lists its former images
+- `services`: the cephadm service of each of its containers
 """
 
 import re
@@ -93,10 +101,10 @@ def _step(tasks: Sequence[ImageTask], layout: Layout, admin_host: HostName) -> I
 
 
 def container_hosts(facts: Facts) -> list[Host]:
-    return [host for host in _usable(facts) if host.runtime.has_containers]
+    return [host for host in _hosts_in_service(facts) if host.runtime.has_containers]
 
 
-def _usable(facts: Facts) -> list[Host]:
+def _hosts_in_service(facts: Facts) -> list[Host]:
     paused_hosts = demands.in_maintenance(facts)
     return [
         host for host in facts.hosts.values() if host.reachable and host.name not in paused_hosts
@@ -160,20 +168,27 @@ def validation_errors(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
-    """Plan which hosts pull, use or stop using an image. If `paused`, no upgrade begins."""
+    """Plan which hosts pull, use or stop using an image. If `paused`, no upgrade begins.
+
+    There are up to four steps: hosts finish setting up the image that they have, hosts pull the
+    pinned image, hosts switch to it, and hosts return to packages. If none of them has work and no
+    upgrade is under way, former images are removed.
+    """
     if not any(
         host.runtime.has_containers or host.containers.image for host in gathered.hosts.values()
     ):
         return ImagePlan()
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
-    spec, needed = wanted.cluster.spec, needs.programs(wanted, facts)
+    spec, programs_by_host = wanted.cluster.spec, needs.programs(wanted, facts)
     if any(version_checks.blocking_reasons(spec, facts)):
         return ImagePlan()
-    hosts = [host for host in container_hosts(facts) if needed[host.name]]
+    hosts = [host for host in container_hosts(facts) if programs_by_host[host.name]]
     name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
-    reused = list(_reuse_tasks(hosts))
+    reuse_tasks = list(_reuse_tasks(hosts))
     on_other_image = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
-    ready = [host for host in on_other_image if not paused and _may_use(host, pinned, facts)]
+    switching_hosts = [
+        host for host in on_other_image if not paused and _may_use(host, pinned, facts)
+    ]
     digest = pinned.digest if pinned else ""
     # If no running daemon is at risk, one step both pulls and activates the image.
     affects_daemons = any(host.daemons for host in on_other_image)
@@ -189,15 +204,17 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
         ImageTask(host, "used", Action.ENABLE, name, "for daemons that start", digest)
         if pull_first
         else ImageTask(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
-        for host in ready
+        for host in switching_hosts
     ]
     switching_to_packages = [
         host
-        for host in _usable(facts)
+        for host in _hosts_in_service(facts)
         if host.runtime is Runtime.PACKAGES and host.containers.in_use
     ]
     lacking_packages = [
-        host for host in switching_to_packages if not _has_packages(host, needed[host.name], facts)
+        host
+        for host in switching_to_packages
+        if not _has_packages(host, programs_by_host[host.name], facts)
     ]
     package_switches = [
         ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
@@ -207,13 +224,16 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
     afterwards = (
         *(
-            _using(needs.with_programs(task.host, needed[task.host.name], version), image=True)
-            for task in (*reused, *uses)
+            _using(
+                needs.with_programs(task.host, programs_by_host[task.host.name], version),
+                image=True,
+            )
+            for task in (*reuse_tasks, *uses)
         ),
         *(_using(task.host, image=False) for task in package_switches),
-        *(needs.with_programs(host, needed[host.name], "") for host in lacking_packages),
+        *(needs.with_programs(host, programs_by_host[host.name], "") for host in lacking_packages),
     )
-    tasks_by_step = (reused, pulls, uses, package_switches)
+    tasks_by_step = (reuse_tasks, pulls, uses, package_switches)
     is_idle = not any(tasks_by_step) and not facts.upgrade
     return ImagePlan(
         steps=(list(_prunes(facts)),) if is_idle else tasks_by_step,
@@ -228,7 +248,8 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
 def must_come_first(facts: Facts) -> bool:
     """Return whether the image must be set up before other steps.
 
-    Until a host with containers uses its image, the roles would expect packages there.
+    Until a host with containers uses its image, the roles would expect packages there. That
+    matters for a new cluster, and for hosts that already have containers of cephadm.
     """
     waiting = (host for host in container_hosts(facts) if not host.containers.in_use)
     return demands.is_new(facts) or any(host.containers.services for host in waiting)
@@ -271,7 +292,12 @@ def _reuse_tasks(hosts: Sequence[Host]) -> Iterator[ImageTask]:
 
 
 def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
-    """Return whether the host may switch to the pinned image now."""
+    """Return whether the host may switch to the pinned image now.
+
+    During an upgrade, it switches when the upgrade reaches its daemons. Within one major version,
+    a host with a daemon that is down may switch earlier, because the new image may fix the daemon.
+    That exception does not apply while the upgrade is paused.
+    """
     if view.upgrade:
         source_majors = {source.partition(".")[0] for source in view.upgrade.sources}
         target_major = view.upgrade.target.partition(".")[0]
@@ -309,6 +335,6 @@ def _lacks_packages(host: Host) -> Reason:
 
 
 def _prunes(facts: Facts) -> Iterator[ImageTask]:
-    for host in _usable(facts):
+    for host in _hosts_in_service(facts):
         if names := ", ".join(host.containers.unused):
             yield ImageTask(host, "pruned", Action.REMOVE, names, "no daemon uses it")

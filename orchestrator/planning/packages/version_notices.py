@@ -17,6 +17,11 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
 
 
 def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Report that the packages will not get the version in the image's tag.
+
+    Either the tag names no version, or we may not change a host's packages (`is_managed`). Hosts
+    without daemons count only if no cluster answers, as before its creation.
+    """
     image, image_version = spec.ceph_version.image, host_target.image_tag(spec)
     differing = []
     for host in facts.hosts.values():
@@ -41,18 +46,19 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
 
 
 def _not_restarted(facts: Facts) -> Iterator[Reason]:
+    """Report daemons from packages that run another version than the one installed on the host."""
     for host in facts.hosts.values():
         installed = releases.parse_version(host.ceph_version)
-        others = [
+        daemons_with_other_version = [
             f"{daemon.name} runs {daemon.version}"
             for daemon in host.daemons
             if not (daemon.image or host.containers.in_use)
             if releases.parse_version(daemon.version) not in {None, installed}
         ]
-        if installed and others:
+        if installed and daemons_with_other_version:
             text = (
                 f"Ceph {host.ceph_version} is installed, "
-                f"but {wording.join_limited(others)}, so any "
+                f"but {wording.join_limited(daemons_with_other_version)}, so any "
                 "restart changes the version; for an upgrade in Ceph's order, name that version "
                 "in spec.cephVersion.image"
             )

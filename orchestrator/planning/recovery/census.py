@@ -67,17 +67,20 @@ def _classify(facts: Facts, mon: PlacedMon) -> CountedMon:
         return CountedMon(mon, MonState.GONE)
     if daemons[0].store is Store.BROKEN:
         return CountedMon(mon, MonState.DAMAGED, daemons[0].problem)
-    if not daemons[0].fsid:
+    if not daemons[0].fsid:  # the fsid is read from the mon's data
         return CountedMon(mon, MonState.UNREADABLE, daemons[0].problem)
     ips = set(addresses.host_ips(host))
-    has_its_address = mon.served or not ips or mon.address in ips  # `served`: by a Service's IP
+    # In Kubernetes, a `served` mon has the IP of a Service, which does not depend on its host.
+    has_its_address = mon.served or not ips or mon.address in ips
     return CountedMon(mon, MonState.INTACT if has_its_address else MonState.MOVED)
 
 
 def _classify_without_host(facts: Facts, mon: PlacedMon) -> CountedMon:
     """Find the state of a mon whose monmap address matches no reachable host.
 
-    If the hosts' addresses changed, an interrupted recovery may have moved the mon's store aside.
+    If an unreachable host has that address, the mon is there. If the hosts' addresses changed, an
+    interrupted recovery may have moved the mon's store aside (`host.removed_mons`). Such a mon
+    counts as gone only if all hosts are reachable.
     """
     for host in facts.hosts.values():
         if mon.address in addresses.host_ips(host):
@@ -103,16 +106,20 @@ def unrecoverable_quorum_reason(facts: Facts) -> Reason | None:
 
 
 def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
-    """Report a split brain: a mon that a recovery removed has returned and leads its own quorum."""
+    """Report a split brain: a mon that a recovery removed has returned and leads its own quorum.
+
+    Each mon is tested in turn as `old`. It is such a mon if it is a leader, its monmap is far
+    behind the newest one of its cluster, and that monmap lacks its name with its address.
+    """
     mons = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if mon.monmap]
     for host, old in mons:
         newest = max((mon for _, mon in mons if mon.fsid == old.fsid), key=lambda m: m.monmap_epoch)
-        known = {(member.name, member.addr) for member in newest.monmap}
+        newest_entries = {(member.name, member.addr) for member in newest.monmap}
         old_entries = {(member.name, member.addr) for member in old.monmap if member.name == old.id}
         if (
             old.mon_state == "leader"
             and newest.monmap_epoch - old.monmap_epoch > _RECOVERY_EPOCH_JUMP
-            and old_entries - known
+            and old_entries - newest_entries
         ):
             text = (
                 f"{old.name} leads a quorum of mons that a recovery has removed; {newest.name} has "
@@ -122,7 +129,11 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
 
 
 def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
-    """Report mons that formed a quorum with empty stores. Any step would overwrite the old keys."""
+    """Report mons that formed a quorum with empty stores. Any step would overwrite the old keys.
+
+    This is checked only in Kubernetes (`has_secrets`). The sign is that OSDs exist, but the mons
+    list no OSD, and know no user of an OSD or a mgr.
+    """
     cluster = facts.cluster
     if cluster is None or cluster.osds or not cluster.auth or not facts.platform.has_secrets:
         return

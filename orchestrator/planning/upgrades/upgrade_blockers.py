@@ -25,7 +25,11 @@ def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[
 def pause_blockers(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[UpgradeBlocker]:
-    """Yield a blocker for each pause that stops the upgrade of this daemon type."""
+    """Yield a blocker for each pause that stops the upgrade of this daemon type.
+
+    `ORDER` lists the types in the order of the upgrade. A pause before a later type does not apply
+    yet.
+    """
     for before, remedy in pauses(annotations, cluster):
         later_types = ORDER[ORDER.index(kind) + 1 :]
         if before not in later_types:
@@ -39,7 +43,11 @@ def safety_blockers(
     """Yield the reasons why it is not safe to restart the next daemon for the upgrade.
 
     `part` is the progress of the daemon type that is upgraded now. `begun` is true if at least
-    one mon already has the new version.
+    one mon already has the new version. `part.absent` counts the upgraded daemons that have not
+    rejoined the cluster yet.
+
+    `requests.are_known` says whether we could read the users' requests, such as a pause, from the
+    mons. `passing_causes.of_check` names a temporary cause of a health check, if there is one.
     """
     if not cluster.requests.are_known or not cluster.versions:
         text = "Ceph did not tell which versions run, or whether the upgrade is paused"

@@ -14,6 +14,7 @@ from orchestrator.model.objects import Child, Objects
 
 
 def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
+    """Return the connection details for a user, if we have created it or taken it over."""
     name, store = child.key.name, child.spec.store
     if not facts.cluster or users.record_key(child) not in users.stored_records(facts.cluster):
         text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
@@ -23,6 +24,8 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
 
 def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
     """Return the connection details for an account, with the keys of its root user."""
+    # The mons store `<config hash>/<account id>/<root user id>` for each account that we have set
+    # up. `record.words` has these three parts. It is not `finished` after an interrupted creation.
     record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
     if child.spec.root_user.skip_create:
         return Access(problem="it has no root user; remove rootUser.skipCreate")
@@ -33,8 +36,8 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
 
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
-    described = (child for child in wanted.of(planning.KIND) if child.key.name == store)
-    endpoint = next((store_endpoint(child, facts) for child in described), "")
+    store_resources = (child for child in wanted.of(planning.KIND) if child.key.name == store)
+    endpoint = next((store_endpoint(child, facts) for child in store_resources), "")
     if not endpoint:
         text = f"no RGW of object store {store} serves; `orchestrator run` starts them"
         return Access(problem=text)
@@ -49,22 +52,29 @@ def store_endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
     """Return a URL at which the store answers, or "".
 
     The `advertiseEndpoint` is preferred, then the virtual address, then the address of a gateway.
+
+    In Kubernetes (`has_services`) and with external gateways, the URL is that of the store's
+    Service or external endpoint. On hosts, the result is "" if no gateway listens, unless one may
+    run on an unreachable host.
     """
     spec = child.spec
     if spec.gateway.external_rgw_endpoints or facts.platform.has_services:
         served_store = served.store_in_pods(child, facts)
         return secrets.endpoint(served_store) if served_store else ""
-    of_gateway = next(_gateway_urls(child, facts), "")
-    has_unseen_hosts = not all(host.reachable for host in facts.hosts.values())
-    if not (of_gateway or has_unseen_hosts):
+    gateway_url = next(_gateway_urls(child, facts), "")
+    has_unreachable_hosts = not all(host.reachable for host in facts.hosts.values())
+    if not (gateway_url or has_unreachable_hosts):
         return ""
-    return served.advertised_on_hosts(child, facts) or addresses.virtual(child, facts) or of_gateway
+    return (
+        served.advertised_on_hosts(child, facts) or addresses.virtual(child, facts) or gateway_url
+    )
 
 
 def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
     """Yield the URL of each gateway of the store that serves, then of those that only listen.
 
     A gateway that listens and has missed a probe may just be busy, or wait for a full cluster.
+    The "foreign" or "adopted" gateways are those that another tool has set up.
     """
     store = child.key.name
     listeners = [

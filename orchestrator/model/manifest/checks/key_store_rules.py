@@ -44,23 +44,28 @@ _REQUIRED = {
     ),
     key_stores.IBM: ("IBM_KP_SERVICE_INSTANCE_ID",),
 }
-_IN_TOKEN_SECRET = {
+_TOKEN_SECRET_KEYS = {
     key_stores.VAULT: "token",
     key_stores.KMIP: "CA_CERT, CLIENT_CERT and CLIENT_KEY",
     key_stores.IBM: "IBM_KP_SERVICE_API_KEY",
 }
-_TO_TOKEN_SECRET = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
-_CREDENTIALS = {
-    "VAULT_TOKEN": _TO_TOKEN_SECRET,
-    "IBM_KP_SERVICE_API_KEY": _TO_TOKEN_SECRET,
+_TOKEN_SECRET_REMEDY = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
+_FORBIDDEN_CREDENTIALS = {
+    "VAULT_TOKEN": _TOKEN_SECRET_REMEDY,
+    "IBM_KP_SERVICE_API_KEY": _TOKEN_SECRET_REMEDY,
     "AZURE_CLIENT_SECRET": "use a certificate, and name its Secret in AZURE_CERT_SECRET_NAME",
 }
-_HARMLESS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
+_ALWAYS_KNOWN_OPTIONS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
 _MACROS = "@(yearly|annually|monthly|weekly|daily|midnight|hourly|every +[0-9hms.]+)"
 _SCHEDULE = re.compile(rf"{_MACROS}|[\w*?/,-]+(\s+[\w*?/,-]+){{4}}")
 
 
 def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Check `spec.security.kms`, if a device set is encrypted (`is_needed`).
+
+    Without `connectionDetails`, the provider is `SECRETS`: the keys are in Kubernetes Secrets.
+    With them, the provider must be a KMS.
+    """
     if not key_stores.is_needed(spec):
         return
     name, details = key_stores.provider(spec), key_stores.details(spec)
@@ -72,7 +77,7 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
         uses_service_account = (
             name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
         )
-        secret_keys = _IN_TOKEN_SECRET.get(name)
+        secret_keys = _TOKEN_SECRET_KEYS.get(name)
         if secret_keys and not uses_service_account and not spec.security.kms.token_secret_name:
             yield Finding(
                 (*_KMS, "tokenSecretName"), "is required", f"name a Secret with {secret_keys}"
@@ -86,7 +91,7 @@ def check_details(provider: str, details: Mapping[str, str], path: Path) -> Iter
     for name, (pattern, example) in _FORMS.items():
         if name in details and not re.fullmatch(pattern, details[name], re.ASCII):
             yield Finding((*path, name), "is not valid", f"write {example}")
-    for name, remedy in _CREDENTIALS.items():
+    for name, remedy in _FORBIDDEN_CREDENTIALS.items():
         if name in details:
             yield Finding((*path, name), "must not be in the manifest", remedy)
 
@@ -142,8 +147,8 @@ def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _unknown_options(spec: CephClusterSpec) -> Iterator[Finding]:
-    known = (*_HARMLESS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
+    known = (*_ALWAYS_KNOWN_OPTIONS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
     for name in (name for name in key_stores.details(spec) if name not in known):
-        near = fields.suggest_name(name, known, key_stores.details(spec))
-        remedy = near or "remove it"
+        suggestion = fields.suggest_name(name, known, key_stores.details(spec))
+        remedy = suggestion or "remove it"
         yield Finding((*_DETAILS, name), "has no effect", remedy)

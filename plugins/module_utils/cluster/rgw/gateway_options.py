@@ -2,6 +2,9 @@
 
 The list is a config-key entry ("record"). With it, an option can be unset when the manifest drops
 it. Options that an admin or Rook has set are not in the list, so we never unset them.
+
+The key is `ceph-orchestrator/made/GatewayOptions/<store>`. Its value has one word `SECTION/NAME`
+for each option, separated by spaces.
 """
 
 from __future__ import annotations
@@ -28,6 +31,8 @@ def remove_stale_options(
 
     Each option has the form `SECTION/NAME`. Yield the commands that unset options. Call this before
     setting the options, so that the list is complete even if setting them fails halfway.
+
+    `kind` selects the list: `KIND` or `SECRETS`. With `check`, nothing is changed (check mode).
     """
     record = config_keys.get(client, f"{made_objects.PREFIX}{kind}/{store}")
     recorded = set(str(record or "").strip('"').split())
@@ -49,6 +54,6 @@ def forget(client: CephClient, store: str) -> None:
 
 
 def hidden(records: Mapping[str, str]) -> set[str]:
-    """Return the secret options of all stores."""
+    """Return the secret options of all stores. `records` maps `<kind>/<store>` to a list."""
     texts = (text for key, text in records.items() if key.startswith(f"{SECRETS}/"))
     return {option for text in texts for option in text.split()}

@@ -44,18 +44,30 @@ _PLACEMENT_FIELDS = ("affinity", "tolerations", "topologySpreadConstraints")
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, programs: Mapping[str, str]
 ) -> Object:
-    """Return the Deployment of an OSD on PVCs. `daemon["claim"]` describes the PVCs."""
+    """Return the Deployment of an OSD on PVCs.
+
+    `daemon["claim"]` describes all PVCs of the OSD. Its keys include:
+
+    - `volumes`: the name of each PVC by its role, such as `{"data": ..., "wal": ...}`
+    - `key_store`: where the encryption key is kept; empty if the OSD is not encrypted
+    - `restart_on`: the startup settings. If they change, the pod is replaced.
+    - `scheduling`: the placement fields of the pod; `settings`: the settings of the device set
+
+    `conf_map` names the ConfigMap with the OSD's ceph.conf. `programs` has the source code of the
+    init containers' scripts. A portable OSD has no fixed node, so the name of its data PVC is
+    passed in place of the node's name.
+    """
     claim = daemon["claim"]
-    data = claim["volumes"]["data"]
+    data_pvc = claim["volumes"]["data"]
     osd = {
         **daemon,
-        "path": f"/mnt/{data}",
+        "path": f"/mnt/{data_pvc}",
         "encrypted": bool(claim.get("key_store")),
         "crush_location": claim["location"],
         "restart_on": claim["restart_on"],
         **({"conf_map": CONFIG_OVERRIDE} if claim["portable"] else {}),
     }
-    node = data if claim["portable"] else claim["node"]
+    node = data_pvc if claim["portable"] else claim["node"]
     built = kubernetes_osd.deployment(cluster, osd, fsid, node, programs)
     template = built["spec"]["template"]
     template["spec"] = _pod(cluster, template["spec"], claim, str(daemon["id"]))
@@ -83,8 +95,8 @@ def _labels(claim: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> Object:
-    data, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
-    bridge = {"name": f"{data}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
+    data_pvc, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
+    bridge = {"name": f"{data_pvc}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
     dropped_fields = (*_PLACEMENT_FIELDS, *(["nodeSelector"] if claim["portable"] else []))
     resources = claim["settings"].get("resources") or {}
     init_containers = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
@@ -100,7 +112,7 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
         "volumes": [
             *(volume for volume in pod["volumes"] if volume["name"] not in _LOCAL_DISK_VOLUMES),
             *map(kubernetes_volume_claims.volume, sorted(claim["volumes"].values())),
-            kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data}"),
+            kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data_pvc}"),
         ],
     }
 
@@ -108,18 +120,24 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
 def _with_encryption(
     cluster: Cluster, pod: Object, claim: Mapping[str, Any], program: str
 ) -> Object:
+    """Add an init container that opens the encrypted volumes, and a sidecar that keeps them open.
+
+    The init container runs right after the one that copies the device nodes (`mapper`).
+    """
     mapper, *other_init_containers = pod["initContainers"]
     (folder,) = mapper["volumeMounts"]
-    opener = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
-    holder = kubernetes_osd_encryption.keep_open_container(cluster, claim["volumes"], folder)
+    open_container = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
+    keep_open_container = kubernetes_osd_encryption.keep_open_container(
+        cluster, claim["volumes"], folder
+    )
     return {
         **pod,
         "initContainers": [
             mapper,
-            {**opener, "resources": mapper["resources"]},
+            {**open_container, "resources": mapper["resources"]},
             *other_init_containers,
         ],
-        "containers": [*pod["containers"], holder],
+        "containers": [*pod["containers"], keep_open_container],
         "volumes": [*pod["volumes"], kubernetes_osd_encryption.account_volume()],
     }
 
