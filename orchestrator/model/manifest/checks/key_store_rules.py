@@ -49,10 +49,10 @@ _TOKEN_SECRET_KEYS = {
     key_stores.KMIP: "CA_CERT, CLIENT_CERT and CLIENT_KEY",
     key_stores.IBM: "IBM_KP_SERVICE_API_KEY",
 }
-_TOKEN_SECRET_REMEDY = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
+_SECRET_REMEDY = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
 _FORBIDDEN_CREDENTIALS = {
-    "VAULT_TOKEN": _TOKEN_SECRET_REMEDY,
-    "IBM_KP_SERVICE_API_KEY": _TOKEN_SECRET_REMEDY,
+    "VAULT_TOKEN": _SECRET_REMEDY,
+    "IBM_KP_SERVICE_API_KEY": _SECRET_REMEDY,
     "AZURE_CLIENT_SECRET": "use a certificate, and name its Secret in AZURE_CERT_SECRET_NAME",
 }
 _ALWAYS_KNOWN_OPTIONS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
