@@ -48,7 +48,8 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
         if not other_uses and not pool.name.startswith("."):
             is_rbd = "rbd" in pool.applications
             application = "" if is_rbd else next(iter(pool.applications), "")
-            # RBD statistics are on if a default spec would have to turn them off.
+            # `state_to_set` returns the change that a spec needs: True, False, or None for none.
+            # A default spec has RBD statistics off, so False means that they are on now.
             has_statistics = statistics.state_to_set(pool.name, PoolSpec(), cluster) is False
             block_fields = without_empty(application=application, enableRBDStats=has_statistics)
             spec = _pool(pool, cluster) | block_fields
@@ -141,7 +142,8 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             if not foreign_gateways.was_created_by_us(gateway.daemon)
         ]
         daemons = tuple(gateway.daemon.name for gateway in foreign)
-        # Only our own gateways store the settings with which they were deployed.
+        # `described` has the settings with which we deployed a gateway. Foreign gateways lack it.
+        # Its key `OF_GATEWAY` names the Secret with the TLS certificate.
         deployed_with = {} if foreign else zone_gateways[0].daemon.described
         our_daemons = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
         options = _common_options(foreign) if foreign else _options_without_realm(zone_gateways)
@@ -162,7 +164,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             name=zone,
             spec=spec,
             daemons=daemons,
-            annotations=addons.of_store(zone, facts),
+            annotations=addons.of_store(zone, facts),  # for the store's virtual IP address
         )
 
 
@@ -171,8 +173,10 @@ def _options_without_realm(zone_gateways: list[foreign_gateways.ForeignGateway])
 
     These gateways derive their realm and zone group from the name of the object store.
     """
-    shared = _common_options(zone_gateways).items()
-    return {name: value for name, value in shared if name not in foreign_gateways.REALM_OPTIONS}
+    common_options = _common_options(zone_gateways).items()
+    return {
+        name: value for name, value in common_options if name not in foreign_gateways.REALM_OPTIONS
+    }
 
 
 def _common_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:
@@ -185,7 +189,7 @@ def _common_options(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dic
     return {
         name: value
         for name, value in zone_gateways[0].own_options.items()
-        if value and DIGEST_PREFIX not in value
+        if value and DIGEST_PREFIX not in value  # the facts have only a digest of a secret value
         if all(gateway.options.get(name) == value for gateway in zone_gateways)
     }
 
@@ -194,8 +198,11 @@ def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
     """Return an option's value in the running daemon, or else in ceph.conf or the mons."""
     if running := host.running_options.get(daemon.name, {}).get(name):
         return running.value
-    stored = {entry.who: entry.value for entry in cluster.config if entry.name == name}
-    return file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
+    database_values = {entry.who: entry.value for entry in cluster.config if entry.name == name}
+    return (
+        file_options.value_for(daemon, file_options.values_by_section(host, name), database_values)
+        or ""
+    )
 
 
 def _clients(cluster: Cluster) -> Iterator[Document]:

@@ -16,13 +16,14 @@ _EXAMPLES_OF_A_CODE = 3
 
 def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
-    path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
+    upgrade_lines = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
     first = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
     second = [*_reason_lines(plan, verbose=verbose)]
-    # Show the notices first, while the user can still decide against the take-over.
+    # If the plan takes over daemons that another tool has set up, show the notices before the
+    # steps, so that the user reads them while it is still possible to decide against it.
     if any(change.takes_over for change in plan.changes):
         first, second = second, first
-    return escaping.lines([_headline(key, plan), *path, *first, *second])
+    return escaping.lines([_headline(key, plan), *upgrade_lines, *first, *second])
 
 
 def deletion_text(plan: Plan) -> str:
@@ -45,18 +46,18 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
 
 
 def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
-    verb = phrases.verbs_of(plan)
+    verb_of = phrases.verbs_of(plan)
 
     def lines_of(changes: Sequence[Change]) -> list[tuple[str, Change]]:
         if verbose:
-            return [(verb(change), change) for change in changes]
-        return folding.fold(changes, verb)
+            return [(verb_of(change), change) for change in changes]
+        return folding.fold(changes, verb_of)  # equal changes become one line with a count
 
     sections = {}
     for number, step in enumerate(plan.steps, start=1):
         changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
-    if plan.later:
+    if plan.later:  # changes that are postponed until the previous daemon serves again
         sections["then, each when the daemon before it serves:"] = lines_of(plan.later)
     listed = [change for lines in sections.values() for _, change in lines]
     widths = _column_widths(listed)
@@ -117,7 +118,7 @@ def blocked_lines(reasons: Iterable[Reason], *, short: bool = False) -> Iterator
     return merged_lines("blocked", reasons, short=short)
 
 
-def merged_lines(word: str, reasons: Iterable[Reason], *, short: bool = False) -> Iterator[str]:
+def merged_lines(prefix: str, reasons: Iterable[Reason], *, short: bool = False) -> Iterator[str]:
     """Yield a line for each reason. Equal reasons about several hosts share one line.
 
     With `short`, long lists of hosts are cut, and a code with many lines gets only a few examples.
@@ -125,16 +126,16 @@ def merged_lines(word: str, reasons: Iterable[Reason], *, short: bool = False) -
     by_text = grouped(reasons, lambda reason: (reason.code, reason.message))
     totals = Counter(code for code, _ in by_text)
     printed: Counter[str] = Counter()
-    for (code, message), equal in by_text.items():
+    for (code, message), equal_reasons in by_text.items():
         printed[code] += 1
         is_cut = short and totals[code] > _MOST_REASONS_OF_A_CODE
         if not is_cut or printed[code] <= _EXAMPLES_OF_A_CODE:
-            hosts = list(dict.fromkeys(reason.host for reason in equal if reason.host))
+            hosts = list(dict.fromkeys(reason.host for reason in equal_reasons if reason.host))
             names = wording.join_limited(hosts) if short else ", ".join(hosts)
-            yield escaping.line(": ".join(filter(None, (word, code, names, message))))
+            yield escaping.line(": ".join(filter(None, (prefix, code, names, message))))
         if is_cut and printed[code] == _EXAMPLES_OF_A_CODE:
             left_out = totals[code] - _EXAMPLES_OF_A_CODE
-            yield f"{word}: {code}: {left_out} more; `orchestrator plan -v` lists them"
+            yield f"{prefix}: {code}: {left_out} more; `orchestrator plan -v` lists them"
 
 
 def reason_text(reason: Reason) -> str:

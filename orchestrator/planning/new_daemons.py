@@ -25,7 +25,7 @@ def with_own_ports(
 
 
 def _created_daemon_type(change: Change) -> DaemonType | None:
-    if change.action is Action.PREPARE:
+    if change.action is Action.PREPARE:  # preparing a disk creates an OSD
         return DaemonType.OSD
     noun = change.subject.noun
     return noun if change.action is Action.CREATE and isinstance(noun, DaemonType) else None
@@ -48,9 +48,9 @@ def with_ports(view: View, changes: Iterable[Change]) -> View:
     hosts = {
         name: replace(host, held_ports=(*host.held_ports, *_reserved_ports(by_host[name])))
         for name, host in view.hosts.items()
-        if name in by_host and not host.platform.places_daemons
+        if name in by_host and not host.platform.places_daemons  # not in Kubernetes
     }
-    return view.expecting(hosts)
+    return view.expecting(hosts)  # these hosts replace those of the same names
 
 
 def _reserved_ports(changes: Iterable[Change]) -> Iterator[HeldPort]:

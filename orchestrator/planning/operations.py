@@ -106,6 +106,7 @@ def _osds(state: _State) -> Iterator[Operation]:
     """Yield the unfinished requests to drain, remove, replace or keep an OSD.
 
     `osd.old` is the requested OSD while it still exists, and `osd.successor` is its replacement.
+    The goal `KEEP` means that an earlier request was canceled, so the OSD gets its former state.
     """
     for osd in leaving_osd.find_all(state.view):
         request = osd.request
@@ -179,10 +180,10 @@ def _upgrade(state: _State) -> Iterator[Operation]:
 
     Only a plan knows the target. Without a plan, daemons of two versions indicate an upgrade.
     """
-    planned = state.view.upgrade
+    planned_upgrade = state.view.upgrade
     is_autoscaler_paused = autoscaler.is_paused_by_us(state.cluster)
     running = releases.count_daemons_by_version(state.cluster, "overall")
-    if planned or is_autoscaler_paused or len(running) > 1:
+    if planned_upgrade or is_autoscaler_paused or len(running) > 1:
         counts = (
             f"{running[version]} of {releases.format_version(version)}"
             for version in sorted(running)
@@ -190,40 +191,45 @@ def _upgrade(state: _State) -> Iterator[Operation]:
         autoscaler_note = "; it holds the autoscaler" if is_autoscaler_paused else ""
         yield Operation(
             kind="upgrade",
-            subject=f"Ceph {planned.target}" if planned else "Ceph",
+            subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
             progress=f"daemons: {', '.join(counts)}{autoscaler_note}",
             owner=_MANIFEST,
             cancel="orchestrator upgrade pause",
-            blocks_release=is_autoscaler_paused or planned is not None,
+            blocks_release=is_autoscaler_paused or planned_upgrade is not None,
         )
 
 
 def _key_rotation(state: _State) -> Iterator[Operation]:
-    """Yield the rotation of the cephx keys, until the last group has the wanted generation."""
+    """Yield the rotation of the cephx keys, if it is unfinished.
+
+    The keys are rotated group by group (admin, mon, mgr and so on), in the order of `GROUPS`. So
+    the rotation is finished when the last group has the wanted generation. A key without a record
+    of its own has the generation of its group.
+    """
     facts, stored = state.view, state.cluster.requests.cephx_keys
     wanted = key_generations.wanted_generation(state.spec.security.cephx.daemon)
 
-    def is_new(record: KeyRecord) -> bool:
+    def is_rotated(record: KeyRecord) -> bool:
         return record.generation >= wanted and not record.is_unfinished
 
     is_interrupted = any(record.is_unfinished for record in stored.values())
-    if not is_interrupted and is_new(key_generations.group_status(facts, members.GROUPS[-1])):
+    if not is_interrupted and is_rotated(key_generations.group_status(facts, members.GROUPS[-1])):
         return
     keys = members.in_rotation_order(facts, state.cluster)
-    done = sum(
-        is_new(
+    rotated_count = sum(
+        is_rotated(
             key_generations.record(facts, key.record_name)
             or key_generations.group_status(facts, key.group)
         )
         for key in keys
     )
-    if done or is_interrupted or wanted > 1:
+    if rotated_count or is_interrupted or wanted > 1:
         yield Operation(
             kind="key rotation",
             subject="cephx",
-            progress=f"{done} of {len(keys)}",
+            progress=f"{rotated_count} of {len(keys)}",
             owner=_MANIFEST,
-            blocks_release=bool(done or is_interrupted),
+            blocks_release=bool(rotated_count or is_interrupted),
         )
 
 
@@ -240,6 +246,7 @@ def _conversion(state: _State) -> Iterator[Operation]:
 
 
 def _move(state: _State) -> Iterator[Operation]:
+    """Yield the throttled backfill, if one is under way. The command line calls it a "move"."""
     if move := state.cluster.move:
         requested_state = pace.requested_state(state.cluster)
         yield Operation(
@@ -265,7 +272,10 @@ def _recovery(state: _State) -> Iterator[Operation]:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One kind of operation. `planner` is None if a command or a pass over the plan does it."""
+    """One kind of operation, and the planner that carries it out.
+
+    `planner` is None if a command does the work, or a function that edits the finished plan.
+    """
 
     find: Callable[[_State], Iterator[Operation]]
     planner: Planner | None = None
@@ -304,7 +314,10 @@ def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
 def into_status(
     status: Mapping[str, Any], spec: CephClusterSpec, facts: Facts, *, by_operator: bool = False
 ) -> dict[str, Any]:
-    """Write `status.overview.operations`. Keep the previous list if they cannot be read."""
+    """Return the status with `overview.operations`. Keep the old list if they cannot be read.
+
+    With `by_operator`, omit the advice to resume with `orchestrator run`: the operator does that.
+    """
     if (operations := find_open(spec, facts)) is None:
         return dict(status)
     operations = [

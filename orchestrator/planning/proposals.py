@@ -11,15 +11,19 @@ from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.plan import Change, Layout, ObjectPlan, Plan, Reason, Step
 
 ANY_CODE = ""
+"""As the code in `Proposal.suppresses`, this hides all reasons about that host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """One planner's part of the plan. `Plan` describes the fields that both have.
+    """One planner's part of the plan. `Plan` has the full description of the fields that both have.
 
+    - `later`: changes to daemons that are postponed until the previous daemon serves again
     - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
     - `suppresses`: (code, host) of other planners' reasons that would mislead, and are hidden
     - `vetoes`: no step of any planner may run
+    - `again`: plan again after this many seconds, even if nothing changes
+    - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
     """
 
     steps: tuple[Step, ...] = ()

@@ -34,8 +34,10 @@ def with_run_memory(objects: Objects, facts: Facts, memory: Memory) -> View:
     """Return a view in which the hosts that failed in this run are unreachable."""
     view = View.of(facts).with_adopted_daemons(objects)
     if objects.cluster.deleting and view.identity is None:
+        # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
         view = replace(view, identity=memory.wiped)
     failed = memory.failed_hosts
+    # `expecting` returns a view in which the given hosts replace those of the same names.
     return view.expecting(
         {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
     )
@@ -47,7 +49,10 @@ def _failed(host: Host, failure: Failure) -> Host:
 
 
 def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
-    """Decide the upgrade, the packages and each daemon's directive, and then find the cluster."""
+    """Decide the upgrade, the packages and each daemon's directive, and then locate the cluster.
+
+    Its location is its fsid, its mons, and the admin host, on which `ceph` commands run.
+    """
     only_checks_manifest = isinstance(memory.mode, Adoption | Validation)
     if not only_checks_manifest:
         view = upgrading.mark_daemons(objects, view)
@@ -67,19 +72,24 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     excluded: tuple[Reason, ...] = ()
     if not is_deletion:
         usable, excluded = foreign_hosts.exclude(usable)
-    outside = view.hosts.keys() - {name for name, host in usable.hosts.items() if host.reachable}
+    outside_hosts = view.hosts.keys() - {
+        name for name, host in usable.hosts.items() if host.reachable
+    }
+    # `usable` has only the cluster's hosts, and `in_service` also omits decommissioned OSDs and
+    # hosts. `with_clients` keeps unrelated hosts, because any host may get a client's keyring.
+    # Those in `outside_hosts` get no new daemon.
     views = Views(
         inventory=view,
         usable=usable,
         in_service=in_service.without_decommissioned(usable),
         with_clients=replace(
-            in_service.without_decommissioned(view), outside_hosts=frozenset(outside)
+            in_service.without_decommissioned(view), outside_hosts=frozenset(outside_hosts)
         ),
     )
     if is_deletion:
         cluster_location = location.locate_for_deletion(objects.cluster.spec, views)
     elif isinstance(memory.mode, Adoption) and objects.children:
-        # To check adopted manifests, each resource's changes are enough.
+        # Checking adopted manifests needs only the changes of each resource, and no location.
         cluster_location = Location()
     else:
         cluster_location = _for_mode(
@@ -122,13 +132,16 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
         return
     cluster = objects.cluster
     # If these steps failed, other steps would conflict with cephadm or lack Ceph's programs.
-    needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
-    yield from _failures(memory, *needed)
+    prerequisite_steps = (
+        (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
+    )
+    yield from _failures(memory, *prerequisite_steps)
     if isinstance(memory.mode, Release):
-        if facts.cluster and facts.cluster.move:
+        if facts.cluster and facts.cluster.move:  # a throttled backfill is under way
             yield throttle.UNFINISHED
         return
     yield from shared_conf.blocking_reasons(facts)
+    # These are other clusters on the same hosts, which the user has named in an annotation.
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     is_tolerated_cluster = facts.cluster is not None and facts.cluster.fsid in tolerated_fsids
     is_normal_run = not (memory.mode or cluster.deleting)
@@ -160,6 +173,7 @@ def _images(
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
     failed = _failures(memory, PackageStep)
+    # With `has_one_image` (Kubernetes), all daemons run from an image and need no packages.
     if objects.cluster.deleting or memory.mode or facts.platform.has_one_image or failed:
         return PackagePlan()
     if _failures(memory, ImageStep):

@@ -46,8 +46,11 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
         for name in value.replace(",", " ").split()
     )
     names = dict.fromkeys((*(f"assumed-{number}" for number in range(_ASSUMED_HOST_COUNT)), *named))
-    pods = platform.places_daemons
-    return [Host(name=HostName(name), pods=pods, mon_services=pods) for name in names]
+    is_kubernetes = platform.places_daemons
+    # In Kubernetes, daemons run in pods, and each new mon gets the address of its own Service.
+    return [
+        Host(name=HostName(name), pods=is_kubernetes, mon_services=is_kubernetes) for name in names
+    ]
 
 
 def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
@@ -57,7 +60,10 @@ def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
     """
     tag = host_target.image_tag(objects.cluster.spec)
     version = releases.format_version(tag) if len(tag) == _FULL_VERSION_PARTS else ""
-    ready = {host.name: _ready(host, number, version) for number, host in enumerate(hosts, start=1)}
+    ready = {
+        host.name: _with_requirements_met(host, number, version)
+        for number, host in enumerate(hosts, start=1)
+    }
     assumed = Facts(hosts=ready, namespace=objects.cluster.key.namespace)
     unrelated = (assumed.hosts[name] for name, _ in cluster_hosts.unrelated_hosts(assumed))
     return assumed.merged(
@@ -65,14 +71,16 @@ def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
     )
 
 
-def _ready(host: Host, number: int, version: str) -> Host:
+def _with_requirements_met(host: Host, number: int, version: str) -> Host:
     # The prefix length 0 puts the host into every network.
-    assumed = [f"{first + number}/0" for first in _ADDRESS_BASES]
-    listed = [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
+    assumed_addresses = [f"{base + number}/0" for base in _ADDRESS_BASES]
+    inventory_addresses = (
+        [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
+    )
     return replace(
         supervisor.with_programs(host, *_PROGRAMS),
-        addresses=(*assumed, *listed),
-        interfaces=dict.fromkeys(assumed, "eth0"),
+        addresses=(*assumed_addresses, *inventory_addresses),
+        interfaces=dict.fromkeys(assumed_addresses, "eth0"),
         package_policy=Policy.UNMANAGED,
         ceph_version=version,
     )

@@ -126,16 +126,20 @@ def _find_pool(client: CephClient) -> Mapping[str, Any] | None:
 
 def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[commands.Command]:
     on_pool = {"pool": POOL, "yes_i_really_mean_it": True}
-    tag = commands.Command("osd pool application enable", {**on_pool, "app": "nfs"})
+    enable_application = commands.Command("osd pool application enable", {**on_pool, "app": "nfs"})
     if pool is None and not create:
         raise CephError(errno.ENOENT, f"the pool {POOL} does not exist")
     if pool is None:
-        return [commands.Command("osd pool create", on_pool), tag]
-    return [] if pool["application_metadata"] else [tag]
+        return [commands.Command("osd pool create", on_pool), enable_application]
+    return [] if pool["application_metadata"] else [enable_application]
 
 
 def _request_restart_for_new_pool(client: CephClient, name: str, pool_id: int) -> None:
-    """Ask for a restart of the servers if they watch objects in a pool that was deleted."""
+    """Ask for a restart of the servers if they watch objects in a pool that was deleted.
+
+    That is the case if the cluster's record ends with another pool id. The request is a `REMOUNT`
+    record: the orchestrator restarts the servers when its value changes.
+    """
     record = str(config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") or "").strip('"')
     if record and record.rpartition("-")[2] != str(pool_id):
         made_objects.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
@@ -150,13 +154,13 @@ class _Task:
         self.failures: list[Failure] = []
 
     def ensure_clusters(self, given: Mapping[str, Any]) -> None:
-        needed = _pool_commands(
+        pool_commands = _pool_commands(
             _find_pool(self._client), create=given["create_pool"] or self._check
         )
         if not self._check:
-            for command in needed:
+            for command in pool_commands:
                 self._client.command(command.prefix, **command.arguments)
-        self.done += [command.shown for command in needed]
+        self.done += [command.shown for command in pool_commands]
         if pool := _find_pool(self._client):
             for wanted in given["clusters"]:
                 with self._isolate_errors(f"NFS cluster {wanted['name']}"):
@@ -168,6 +172,7 @@ class _Task:
         if wanted["record"]:
             if not check:
                 _request_restart_for_new_pool(client, name, pool_id)
+            # Write the cluster's record, and then one for each server that names its cluster.
             made_objects.OwnerMark(client, KIND, name, pool_id, check=check).write(wanted["record"])
             if not check:
                 for server in wanted["servers"]:

@@ -21,7 +21,10 @@ from orchestrator.model.manifest import SpecError
 _DEFAULT_COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
 """cephadm's default counts for a service without a placement. Other services get one daemon."""
 _MAX_COUNTS = {"mon": 9, "mgr": 5}
-"""The highest counts that a manifest allows. Every cluster has these two services."""
+"""The highest counts that a manifest allows.
+
+Every cluster needs these two services, so they are translated even if their spec is `unmanaged`.
+"""
 _SPARE_PORTS = (7480, 7481)
 """Ports for gateways that must leave their own port to haproxy."""
 _GENERAL_NOTES = (
@@ -62,8 +65,10 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
     spec = without_empty(
         dataDirHostPath="/var/lib/rook", **draft.spec, storage=without_empty(nodes=nodes)
     )
-    main = Document(kind="CephCluster", name=name, spec=spec, annotations=draft.annotations)
-    all_documents = (main, *draft.resources.values())
+    cluster_document = Document(
+        kind="CephCluster", name=name, spec=spec, annotations=draft.annotations
+    )
+    all_documents = (cluster_document, *draft.resources.values())
     inventory = {"all": {"hosts": {host.hostname: draft.variables(host) for host in hosts}}}
     notes = "".join(
         f"- {note}\n"
@@ -129,7 +134,8 @@ class _Draft:
             self.notes.append(f"{service.name}: a host gets at most one daemon")
         count, node_placement = min(count, len(hosts)), self._affinity(hosts)
         if kind == "ingress" and not placement.selects:
-            count = 0  # the ingress may run anywhere, so use the hosts of the gateways
+            # The ingress may run anywhere. Pass no hosts, so that it uses the gateways' hosts.
+            count = 0
         if resource := _resource(service, count, node_placement, untranslated):
             self.resources[service.name] = resource
         else:
@@ -182,14 +188,14 @@ class _Draft:
             return True
         backend, port = self.resources[name], untranslated.pop("frontend_port", None)
         annotations = {addon_requests.ADDRESS: str(untranslated.pop("virtual_ip"))}
-        daemons = backend.spec["server" if name.startswith("nfs.") else "gateway"]
+        daemon_spec = backend.spec["server" if name.startswith("nfs.") else "gateway"]
         if name.startswith("nfs."):
             if port:
-                daemons["port"] = port
+                daemon_spec["port"] = port
         else:
             tls = [untranslated.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
-            annotations |= self._frontend(backend, port, is_secure=any(tls))
-        has_other_hosts = node_placement != daemons.get("placement", {})
+            annotations |= self._adapt_gateway_to_ingress(backend, port, is_secure=any(tls))
+        has_other_hosts = node_placement != daemon_spec.get("placement", {})
         if has_other_hosts and hosts and name.startswith("rgw."):
             annotations[addon_requests.HOSTS] = ", ".join(hosts)
         elif has_other_hosts:
@@ -197,7 +203,9 @@ class _Draft:
         self.resources[name] = replace(backend, annotations=annotations)
         return True
 
-    def _frontend(self, store: Document, port: object, *, is_secure: bool) -> dict[str, str]:
+    def _adapt_gateway_to_ingress(
+        self, store: Document, port: object, *, is_secure: bool
+    ) -> dict[str, str]:
         """Return the ingress annotations that preserve the port and protocol that clients use.
 
         This also edits the store's spec. If the ingress uses TLS, the gateway is switched to HTTPS.

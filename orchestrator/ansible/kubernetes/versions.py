@@ -19,7 +19,9 @@ from orchestrator.shared.well_known import DETECT_VERSION
 from orchestrator.stores import StoreError
 
 TRIAL = "rook-ceph-try-image"
+"""The `app` label and name prefix of the Jobs that test a new image on the nodes."""
 SECONDS = 900.0
+"""The timeout of a Job, including the time to pull the image."""
 PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
@@ -121,7 +123,8 @@ def trial_job(cluster: Raw, beside: Raw) -> Object:
 def _network(cluster: Raw) -> Object:
     """Return the network settings of the Job.
 
-    The Job uses the host network only if the operator's settings demand it for all pods.
+    The Job uses the host network only if the operator's settings demand it for all pods. We add
+    those settings to the CephCluster under the key `operator`.
     """
     if not (cluster.get("operator") or {}).get("hostNetwork"):
         return {}
@@ -134,9 +137,9 @@ def _placement(spec: Raw) -> Object:
     The mons' pod affinity and anti-affinity are left out.
     """
     placement = spec.get("placement") or {}
-    common, mon = placement.get("all") or {}, placement.get("mon") or {}
-    affinity = mon.get("nodeAffinity") or common.get("nodeAffinity")
-    tolerations = [*(common.get("tolerations") or []), *(mon.get("tolerations") or [])]
+    for_all, mon = placement.get("all") or {}, placement.get("mon") or {}
+    affinity = mon.get("nodeAffinity") or for_all.get("nodeAffinity")
+    tolerations = [*(for_all.get("tolerations") or []), *(mon.get("tolerations") or [])]
     return {
         **({"affinity": {"nodeAffinity": affinity}} if affinity else {}),
         **({"tolerations": tolerations} if tolerations else {}),
@@ -173,6 +176,7 @@ class Detector:
         if not image:
             return NO_IMAGE
         cache_entry = self._cached_result(image)
+        # An entry without `programs`, such as one that Rook wrote, is incomplete: detect again.
         cached_output = str(cache_entry.get("stdout", "")) if "programs" in cache_entry else ""
         output = cached_output or self._run_detection_job(cluster, is_upgrade=is_upgrade)
         error = image_error(output, image, allow_unsupported=bool(version.get("allowUnsupported")))
@@ -186,10 +190,10 @@ class Detector:
 
     def detected(self) -> Image:
         """Return the cached version and programs of the manifest's image. This starts no Job."""
-        known = self._cached_result(str(self._ceph_version_spec().get("image") or ""))
-        programs = known.get("programs")
+        cache_entry = self._cached_result(str(self._ceph_version_spec().get("image") or ""))
+        programs = cache_entry.get("programs")
         return Image(
-            version=parse_version(str(known.get("stdout", ""))),
+            version=parse_version(str(cache_entry.get("stdout", ""))),
             programs=None if programs is None else tuple(programs.split()),
         )
 
@@ -218,8 +222,8 @@ class Detector:
 
         The cache holds the result for only one image. For any other image, this returns {}.
         """
-        known = (self._api().config_map(DETECT_VERSION) or {}).get("data") or {}
-        return known if known.get("image") == image else {}
+        cache_entry = (self._api().config_map(DETECT_VERSION) or {}).get("data") or {}
+        return cache_entry if cache_entry.get("image") == image else {}
 
     def _run_detection_job(self, cluster: Raw, *, is_upgrade: bool) -> str:
         api, image = self._api(), cluster["spec"]["cephVersion"]["image"]
@@ -236,19 +240,20 @@ class Detector:
     def _wait_for_output(self, watch: JobWatch, *, is_upgrade: bool) -> str:
         """Return the output of the Job's pod. Raise StoreError if Kubernetes does not start it.
 
-        Outside of an upgrade no other work can go on, so a Pending pod stays for an autoscaler.
+        During an upgrade, a pod that is stuck in Pending is an error. Otherwise we keep waiting for
+        it: no other work can go on, and a cluster autoscaler may add a node for it.
         """
-        until, last = time.monotonic() + SECONDS, "its pod did not come up"
+        until, last_message = time.monotonic() + SECONDS, "its pod did not come up"
         while time.monotonic() < until and not self._canceled():
             pods = job_pods.by_owner(watch.api.pods(self._selector))[watch.uid]
             for message, ended in map(_pod_message, pods):
                 if ended:
                     return message
-                last = message or last
+                last_message = message or last_message
             if (is_upgrade or not pods) and (why := watch.why_stuck(pods)):
                 raise StoreError(why)
             time.sleep(PAUSE_SECONDS)
-        return last
+        return last_message
 
     def _try_on_nodes(self, cluster: Raw, image: str) -> str:
         """Try the image on each node with daemons. Return why it does not run, or "".
@@ -256,16 +261,19 @@ class Detector:
         A node that is not ready is skipped, so that it does not block the upgrade of the others.
         """
         api = self._api()
+        # A node's `trouble` is empty if the node is ready.
         ready = {node.object_name for node in nodes.read(api.nodes()) if not node.trouble}
-        specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._cluster_selector}"))
-        daemons = {spec["nodeName"]: spec for spec in specs if spec.get("nodeName") in ready}
+        pod_specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._cluster_selector}"))
+        pod_spec_by_node = {
+            spec["nodeName"]: spec for spec in pod_specs if spec.get("nodeName") in ready
+        }
         self._delete_trials(api)
         try:
             watches = {
                 node: JobWatch(
                     api, api.create_job(trial_job(cluster, spec), SECONDS, self._canceled)
                 )
-                for node, spec in daemons.items()
+                for node, spec in pod_spec_by_node.items()
             }
             outputs = self._wait_for_trials(api, watches)
         finally:
@@ -282,9 +290,9 @@ class Detector:
         until, waiting = time.monotonic() + SECONDS, dict(watches)
         while waiting and time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
-            owned = job_pods.by_owner(api.pods(f"app={TRIAL},{self._cluster_selector}"))
+            pods_by_job_uid = job_pods.by_owner(api.pods(f"app={TRIAL},{self._cluster_selector}"))
             for node, watch in list(waiting.items()):
-                pods = owned[watch.uid]
+                pods = pods_by_job_uid[watch.uid]
                 message, ended = _trial_message(pods[0]) if pods else ("", False)
                 outputs[node] = message or outputs[node]
                 if ended:

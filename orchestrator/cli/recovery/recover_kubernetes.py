@@ -45,7 +45,8 @@ def recover(  # noqa: PLR0913 - one for each option
 ) -> NoReturn:
     """Prepare the mons for their start, wait until the operator has done the rest, and exit.
 
-    `lost` names what is gone for good, and `patience` is --timeout in seconds.
+    `lost` names what is gone for good, and `patience` is --timeout in seconds. With `check`, this
+    only shows what would be done.
     """
     kubernetes.refuse_options_for_hosts(target)
     if not target.kubeconfig:
@@ -101,15 +102,18 @@ def _await_operator(target: options.Target, backup: Backup | None, timeout: floa
 def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecoveryRunner:
     """Return the object that runs the recovery's pods on the nodes."""
     connection = connect(target.kubeconfig)
-    stored = on_nodes.stored_settings(connection, target.operator_namespace)
-    settings = operator_settings.read(stored)
+    stored_settings = on_nodes.stored_settings(connection, target.operator_namespace)
+    settings = operator_settings.read(stored_settings)
     cluster = settings.applied(kubernetes.stored_or_given_cluster(target))
+    # A `Visit` lets a command work without holding the operator's Lease. `lasts` is always true,
+    # because this command never takes the Lease. `announce` would print the name of each Job.
     visit = Visit(lasts=lambda: True, announce=lambda _name: None)
     if backup and "kubernetes.json" not in backup.files:
         raise RefusedError("the backup is of another cluster, which is on hosts")
     return NodeRecoveryRunner(
         api=VisitorApi(connection, key_of(cluster).namespace, visit),
         kubeconfig=target.kubeconfig,
+        # `told` has the operator's non-default settings, for the code that builds the pods.
         cluster={**cluster, "operator": settings.told},
         settings=settings,
         saved=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),

@@ -15,7 +15,11 @@ POLL_SECONDS = 0.5
 
 @dataclass(slots=True, kw_only=True)
 class Leadership:
-    """The main loop of the operator process."""
+    """The main loop of the operator process.
+
+    The `Manager` does the reconciling. `make` builds a new one each time the Lease is acquired,
+    and after SIGHUP.
+    """
 
     lease: Lease
     make: Callable[[], Manager]
@@ -39,6 +43,7 @@ class Leadership:
                     self._run_manager()
                 else:
                     self.signals.wait(POLL_SECONDS)
+                    # Discard a SIGHUP that arrives now, because there is no manager to rebuild.
                     self.signals.was_reload_requested()
         finally:
             self._ended.set()
@@ -63,6 +68,7 @@ class Leadership:
 
     def _renew(self) -> None:
         while not self._ended.is_set():
+            # `confirm` acquires or renews the Lease, and returns whether we hold it.
             self.metrics.leader.set(self.lease.confirm())
             self._ended.wait(self.lease.times.retry)
 

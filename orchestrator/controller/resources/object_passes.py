@@ -49,7 +49,7 @@ WRITE_RETRY_SECONDS = 30.0
 """The retry interval after the API server has refused a write to one resource."""
 
 OVERSIZED_SECONDS = 10.0
-"""The minimum time budget of a pass for writing the status of oversized resources."""
+"""The minimum time that a pass may spend on reporting resources that exceed our size limits."""
 
 NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
@@ -61,6 +61,8 @@ WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready y
 class ObjectPasses:
     """Reconciles child resources, such as CephBlockPools.
 
+    - `objects`: reads the resources from the API server
+    - `tell`: writes Kubernetes Events
     - `view`: the progress display of the command line, if any
     - `patience`: the timeout in seconds for listing the tenants' resources; None has no limit
     """
@@ -71,7 +73,10 @@ class ObjectPasses:
     patience: float | None = None
 
     def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
-        """Reconcile the child resources once. Ready OBCs that are not in `claims` may be skipped.
+        """Reconcile the child resources once.
+
+        `claims` names the OBCs that must be reconciled, as `namespace/name`; None means all of
+        them. Other OBCs may be skipped if they are ready.
 
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
@@ -80,7 +85,8 @@ class ObjectPasses:
         delay = self._read_and_reconcile(writer, managed, claims)
         writer.report_oversized(max(OVERSIZED_SECONDS, time.monotonic() - began))
         if delay and managed.tenant_reads.is_behind:
-            # The list of tenants' resources is stale, and newer changes trigger no pass again.
+            # This pass used an outdated list of the tenants' resources. The changes that it has
+            # missed will not trigger another pass, so run again soon.
             return min(delay, WAITING_SECONDS)
         return min(delay, WRITE_RETRY_SECONDS) if delay and writer.unwritten else delay
 
@@ -90,7 +96,7 @@ class ObjectPasses:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
-        if cluster_view(raw).skipped:
+        if cluster_view(raw).skipped:  # it has Rook's label `do-not-reconcile`
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
             source = f"CephCluster {managed.key}"
@@ -99,7 +105,9 @@ class ObjectPasses:
             return WAITING_SECONDS
         usable = is_ceph_usable(raw.get("status") or {})
         is_external = cluster.spec.external.enable
-        if not is_external and (resources := self._read_some(managed, cluster, claims)):
+        if not is_external and (
+            resources := self._read_only_changed_claims(managed, cluster, claims)
+        ):
             obcs = tuple(
                 str(key_of(resource.raw)) for resource in resources if resource.kind is CLAIM
             )
@@ -121,7 +129,7 @@ class ObjectPasses:
         )
         return _reconcile(work, resources, usable=usable)
 
-    def _read_some(
+    def _read_only_changed_claims(
         self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
     ) -> Sequence[ChildResource] | None:
         """Return all resources except the ready OBCs that are not in `claims`.
@@ -167,10 +175,15 @@ def _reconcile(
         for resource in active
         if resource.deleting and resource.held and resource.kind.remove
     ]
+    # A resource may be deleted indirectly, not by a user's choice. Its data is then kept, and a new
+    # resource of the same kind and name adopts it.
     deleted = removals.indirect.deleted_on_purpose(deleted)
     to_apply = removals.indirect.adopt(to_apply)
+    # A deleted resource that has a duplicate only loses its finalizer.
     deleted = removals.without_duplicates(deleted, all_children)
     if not (to_apply and usable):
+        # Nothing is applied below, so update the state of replication between sites in the
+        # CephCluster's status here. None means that it is unknown, and () that there is none.
         write_replication(work.managed, None if to_apply else ())
     if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
         for resource in deleted:  # all data of the cluster will be destroyed
@@ -204,7 +217,7 @@ def _apply_and_remove(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
-    valid = work.admit(to_apply)
+    valid = work.admit(to_apply)  # adds our finalizer to valid resources, and reports the others
     if not removable and not valid:
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 
@@ -243,6 +256,8 @@ def _report_and_schedule(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
+    # `isolate` calls a function. If that raises, it reports the error in the resource's status and
+    # returns None.
     facts, isolate = planned.facts, work.writer.isolate
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
     phases = work.reporter.write_statuses(tried, planned.plan.resources, facts, failures)
@@ -252,7 +267,7 @@ def _report_and_schedule(
     ]
 
     # Poll, because no watch event reports that a pool has its first OSD, or that a key rotation has
-    # ended.
+    # ended. `OF_RESOURCES` lists the daemon types that belong to child resources, such as MDS.
     waits_for_ceph = Phase.PROGRESSING in phases or key_generations.is_rotating(
         facts, *members.OF_RESOURCES
     )

@@ -33,15 +33,20 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     object_bucket = claim.context.object_bucket
     released = object_bucket is None or object_bucket.phase == "Released"
+    # `existing` takes the binding from the mons or else from the ObjectBucket. `recorded` looks
+    # only in the mons.
     binding = bindings.existing(claim, facts)
     if binding is None or (released and bindings.recorded(claim, facts) is None):
         return ObjectPlan()
     binding = replace(binding, retain=binding.retain or _file_says_retain(claim, facts))
-    files = delivery.plan_removal(claim, facts)
-    location = foreign_gateways.realm_input(binding.store, facts)
+    # The files on hosts through which applications got the claim's settings and keys.
+    file_removals = delivery.plan_removal(claim, facts)
+    location = foreign_gateways.realm_input(binding.store, facts)  # realm, zone group and zone
     bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
+    # `unlocked` saves the module from asking again whether the bucket has object lock.
     unlocked = {"unlocked": True} if bucket and not bucket.object_lock else {}
     variables = {
+        # `stores_objects` is true in Kubernetes, where claims are objects in the API server.
         "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
         "buckets_removed": [
             {**planning.module_input(claim, binding), "location": location, **unlocked}
@@ -49,9 +54,9 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         "buckets_released": [] if released else [names.qualified(claim)],
     }
     return ObjectPlan(
-        changes=(_change(claim, binding, bucket), *files.changes),
+        changes=(_change(claim, binding, bucket), *file_removals.changes),
         roles={planning.ROLE: variables},
-        hosts=planning.file_variables([(claim, files)]),
+        hosts=planning.file_variables([(claim, file_removals)]),
     )
 
 

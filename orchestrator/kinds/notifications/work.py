@@ -15,7 +15,7 @@ from orchestrator.shared.stored import NEW_MARK
 
 @dataclass(frozen=True, slots=True)
 class NotificationChange:
-    """A line of the plan, and its input for the module `ceph_bucket_notification`."""
+    """A line of the plan (`change`), and its input for `ceph_bucket_notification` (`entry`)."""
 
     change: Change
     entry: Mapping[str, Any]
@@ -34,8 +34,10 @@ def writing(
 ) -> NotificationChange:
     """Return the change that creates or updates a topic or a notification.
 
-    `before` is our entry for it in the mons' config-key store, and `after` the wanted entry.
-    `NEW_MARK` in an entry means that the creation was interrupted. `purpose` is the plan's text.
+    `before` is our record of it in the mons' config-key store, and `after` is the wanted record.
+    `before.settings` is `NEW_MARK` if its creation was interrupted. `entry` is the module's input,
+    and `purpose` is the plan's text. `takeover` adds to both what happens if a topic or
+    notification of this name exists that we did not create.
     """
     exists = before is not None and before.settings != NEW_MARK
     change = Change(
@@ -69,13 +71,14 @@ def to_plan(
 ) -> ObjectPlan:
     """Return one plan from a mix of changes and blocking reasons."""
     listed = list(changes_and_reasons)
-    pending = [step for step in listed if isinstance(step, NotificationChange)]
+    pending = [item for item in listed if isinstance(item, NotificationChange)]
+    # A notification belongs to a bucket, and a topic does not.
     variables = {
-        "notifications_topics": [step.entry for step in pending if "bucket" not in step.entry],
-        "notifications_wanted": [step.entry for step in pending if "bucket" in step.entry],
+        "notifications_topics": [item.entry for item in pending if "bucket" not in item.entry],
+        "notifications_wanted": [item.entry for item in pending if "bucket" in item.entry],
     }
     return ObjectPlan(
-        changes=tuple(step.change for step in pending),
+        changes=tuple(item.change for item in pending),
         roles={"notifications": variables} if pending else {},
         blocked=tuple(reason for reason in listed if isinstance(reason, Reason)),
         notices=tuple(notices),

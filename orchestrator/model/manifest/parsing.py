@@ -87,15 +87,18 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     """
     all_documents, syntax_errors = documents.read(files)
     effective, replacement_warnings = choice.apply_overrides(all_documents, overriding)
+    # The module `unread` reports the documents that no parser here will read.
     earlier_errors = (*syntax_errors, *unread.errors(effective, kinds))
     try:
         cluster_document = choice.select_cluster(effective, source=source, name=name)
     except SpecError as error:
+        # An earlier error, such as a syntax error, may be why no cluster was found.
         raise SpecError(earlier_errors or error.problems) from None
     reader = _Reader(place=cluster_document.place, platform=platform)
     manifest = reader.read(cluster_document.raw, earlier_errors)
 
-    # Parse the resources, such as pools, that belong to the selected cluster.
+    # Parse the resources, such as pools, that belong to the selected cluster. Through
+    # `surroundings` they look up other documents, such as Secrets. `index.used` lists those.
     index, namespace = documents.Index(effective), cluster_document.key.namespace
     surroundings = Surroundings(get=index.get, platform=platform, settings=settings)
     resource_documents = [
@@ -111,7 +114,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
         ),
         manifest.cluster,
     )
-    if resources.refused:
+    if resources.refused:  # `refused` has the errors, and `told` the warnings
         raise SpecError(resources.refused)
 
     # Warn about the documents that have no effect.
@@ -120,15 +123,21 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
         for document in effective
         if override.is_override_config_map(document, cluster_document)
     ]
-    objects = [
+    resources_with_namespace = [
         (document, cluster_namespace) for document, _, cluster_namespace in resource_documents
     ]
     used_ids = {
         id(document)
-        for document in (*override_config_maps, *index.used, *(resource for resource, _ in objects))
+        for document in (
+            *override_config_maps,
+            *index.used,
+            *(resource for resource, _ in resources_with_namespace),
+        )
     }
     clusters = [document for document in effective if document.is_cluster]
-    namespace_warnings = children.wrong_namespace_warnings(objects, clusters, cluster_document)
+    namespace_warnings = children.wrong_namespace_warnings(
+        resources_with_namespace, clusters, cluster_document
+    )
     unread_warnings = unread.warnings(
         document for document in effective if id(document) not in used_ids
     )
@@ -151,9 +160,9 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
 
 
 def _override_warnings(
-    options: Iterable[documents.Document], spec: CephClusterSpec
+    config_maps: Iterable[documents.Document], spec: CephClusterSpec
 ) -> Iterable[Problem]:
-    for config_map in options:
+    for config_map in config_maps:
         yield from override.ignored_option_warnings(config_map, spec)
 
 
@@ -170,7 +179,7 @@ def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
 class _Reader:
     """Parses and validates one CephCluster."""
 
-    place: Place
+    place: Place  # finds the file and line of a field, and so turns Findings into Problems
     platform: Platform
 
     def read(self, raw: Mapping[str, object], earlier: Iterable[Problem]) -> Manifest:
@@ -178,11 +187,12 @@ class _Reader:
 
         An error in a field that has no effect on this platform is only a warning.
         """
-        _, oversized = limits.cut(raw, limits.VALUES_OF_CLUSTER)
+        _, oversized = limits.cut(raw, limits.VALUES_OF_CLUSTER)  # an error for each huge field
         if oversized:
             raise SpecError((*earlier, *self.place.problems(oversized)))
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
+        # `frame` checks the top level of the object: apiVersion, kind, metadata and so on.
         unknown = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)
         errors = (
             *frame.check_required_fields(raw, API_VERSION, KIND),
@@ -231,6 +241,7 @@ class _Reader:
 def _spec_errors(
     spec: validation.Checked[CephClusterSpec], unknown_fields: Iterable[Finding], platform: Platform
 ) -> Iterable[Finding]:
+    """Yield the schema's errors, unknown fields that seem to limit OSDs, and the rules' errors."""
     yield from spec.refused
     yield from (finding for finding in unknown_fields if misplaced.seems_to_limit_osds(finding))
     yield from rule.apply(rules.REFUSALS[platform], spec.model, spec.refused)

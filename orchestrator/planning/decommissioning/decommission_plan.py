@@ -33,31 +33,36 @@ For example, an OSD waits for a new disk. No event tells us when the disk arrive
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that drain, remove or replace OSDs, and for host drains and maintenance."""
+    # The view `usable` has the facts of the cluster's hosts, including those that are leaving.
     spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
     cluster = facts.cluster
-    if cluster is None or "osds" in cluster.unanswered:
+    if cluster is None or "osds" in cluster.unanswered:  # Ceph did not report its OSDs
         return NOTHING
-    osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
+    requested_osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
+    # The ids of destroyed OSDs that the planned new OSDs will get.
     reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
-    request_changes = kubernetes_requests.work(spec, facts, cluster, osds)
+    request_changes = kubernetes_requests.work(spec, facts, cluster, requested_osds)
     steps_storing_requests = tuple(work.steps(layout, request_changes))
     notices = (
-        *kubernetes_requests.notices(spec, facts, cluster, osds),
-        *osd_steps.notices(osds, reused_ids),
+        *kubernetes_requests.notices(spec, facts, cluster, requested_osds),
+        *osd_steps.notices(requested_osds, reused_ids),
         *host_steps.notices(facts, cluster),
     )
     hosts_in_maintenance = (notice.host for notice in notices if notice.code == "HostInMaintenance")
     noout_steps = work.steps(layout, host_steps.flag_work(facts, cluster))
     # New requests are stored first. The steps for OSDs then follow in the next plan.
-    steps_for_osds = steps_storing_requests or osd_steps.steps(layout, facts, osds, reused_ids)
+    steps_for_osds = steps_storing_requests or osd_steps.steps(
+        layout, facts, requested_osds, reused_ids
+    )
     return Proposal(
         steps=(
             *noout_steps,
             *steps_for_osds,
             *host_steps.drain_steps(layout, facts, cluster),
         ),
-        blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),
-        report_first=True,
+        blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(requested_osds)),
+        report_first=True,  # list these blockers before those of other planners
+        # A host in maintenance may be switched off, so hide the blocker that it is unreachable.
         suppresses=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
         again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,

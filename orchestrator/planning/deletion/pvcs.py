@@ -20,6 +20,8 @@ _DELETED = "the cluster is deleted"
 def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[PvcStep]:
     """Yield the step that removes the PVCs' Jobs and CronJobs, and with `destroy` the PVCs."""
     pvcs = facts.claims or ()
+    # Each item is a pair: the changes to show in the plan, and the task for the Ansible module.
+    # `pvc.job` prepares the PVC's OSD, and `pvc.rotation` is the CronJob that rotates its key.
     changes = [pvc_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
     changes += [pvc_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
     for pvc in pvcs:

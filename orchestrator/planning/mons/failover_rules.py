@@ -57,6 +57,11 @@ class FailoverEvaluator:
         return self._placement_fault(mon) or self._address_fault(mon) or self._timeout_fault(mon)
 
     def _placement_fault(self, mon: PlacedMon) -> str:
+        """Return why the mon cannot stay on its host, or "" if it can.
+
+        `mon.host` is None if the mon was found on no host. Its host is then looked up by address.
+        If that fails too, the host counts as gone, unless the mon may be on an unreachable host.
+        """
         is_any_unreachable = any(not host.reachable for host in self.view.hosts.values())
         if mon.host is not None:
             return self.evicted(self.view.hosts[mon.host])
@@ -70,7 +75,7 @@ class FailoverEvaluator:
         for request in decommissioning.host_requests(self.view):
             if request.goal is HostGoal.DRAIN and mon.name in request.mons:
                 return f"{request.host} is drained"
-        if self.view.platform.places_daemons:
+        if self.view.platform.places_daemons:  # in Kubernetes
             return "its node is gone"
         return f"no host of the inventory has {mon.address}"
 
@@ -117,6 +122,7 @@ class FailoverEvaluator:
         meanwhile.
         """
         mons = self.view.daemons(DaemonType.MON)
+        # A directive's `rest` says why the daemon is suspended. It is None if it is not.
         suspensions = (self.view.directive(host, mon).rest for host, mon in mons)
         return any(suspensions)
 

@@ -12,24 +12,29 @@ from orchestrator.shared.wording import join_limited
 
 
 def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
-    """Yield what would stop without the host, which may differ since its maintenance began."""
+    """Yield a text for each thing that would stop without the host.
+
+    The cluster may have changed since the maintenance began, so this is checked again.
+    """
     evaluator = LossEvaluator(view, cluster)
+    # Simulate the loss of the host's failure domain, from the pools' CRUSH rules alone.
     own_domains = [domain for domain in evaluator.representatives("host") if host in domain.hosts]
     outcome = evaluator.by_rules(own_domains)
     if not outcome.has_quorum:
         yield "the quorum needs it"
     if pools := join_limited(outcome.damage.may_stop):
         yield f"without it, these pools can stop: {pools}"
-    if not view.platform.places_daemons:  # Kubernetes starts these daemons on another node
+    # Skip this in Kubernetes (`places_daemons`), which starts such daemons on another node.
+    if not view.platform.places_daemons:
         yield from _services_without_spare(view, cluster, host)
 
 
 def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> Iterator[str]:
     """Yield the filesystems, object stores and NFS services that other hosts could not serve."""
-    in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
-    serving = [row for row in roster.rows(facts) if row.serves]
+    hosts_in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
+    serving = [row for row in roster.rows(facts) if row.serves]  # a row describes one daemon
     local = [row for row in serving if row.host == host]
-    remaining = [row for row in serving if row.host not in {host, *in_maintenance}]
+    remaining = [row for row in serving if row.host not in {host, *hosts_in_maintenance}]
 
     # A standby MDS takes over a rank of any filesystem.
     filesystems = cluster.filesystems or ()
@@ -38,6 +43,7 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     if local_mds and sum(row.type is DaemonType.MDS for row in remaining) < ranks:
         yield f"CephFS needs {join_limited(local_mds)}, as no other MDS could take over"
 
+    # A set is a group of redundant daemons, such as the gateways of one object store.
     remaining_sets = {row.set_name for row in remaining}
     for row in local:
         if row.type in {DaemonType.RGW, DaemonType.NFS} and row.set_name not in remaining_sets:

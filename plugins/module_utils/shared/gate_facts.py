@@ -29,7 +29,10 @@ class _Quorum(TypedDict):
 
 
 class QuorumFacts(_Quorum, total=False):
-    """The quorum, from one mon's status. If it is missing, all other cluster facts are ignored."""
+    """The quorum, from one mon's status. If it is missing, all other cluster facts are ignored.
+
+    `ciphers` has the types of cephx keys that the mons accept.
+    """
 
     ciphers: list[str]
     tiebreaker: str
@@ -72,7 +75,12 @@ class OkToStopFacts(TypedDict):
 
 
 class RequestFacts(TypedDict, total=False):
-    """The state of a stored request to remove an OSD or to put a host into maintenance."""
+    """The state of a stored request to remove an OSD or to put a host into maintenance.
+
+    - `objection`: why the OSD must not be destroyed yet; empty if that is safe
+    - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have the flag `noout`
+    - `restarted`: every running OSD of the host was started after the maintenance began
+    """
 
     objection: str
     lacks_noout: bool

@@ -126,20 +126,24 @@ class Objects:
 
     @cached_property
     def slices(self) -> Mapping[str, Object]:
+        """The cluster's EndpointSlices, by name."""
         slices = self.api.list(kubernetes_slices.KIND, self._cluster_selector)
         return {body["metadata"]["name"]: body for body in slices}
 
     @cached_property
     def monitors(self) -> list[Object] | None:
+        """The ServiceMonitors for Prometheus. These are not Ceph's mons."""
         version, plural = kubernetes_monitors.VERSION, kubernetes_monitors.PLURAL
         return self.api.custom(version, plural, self._cluster_selector)
 
     @cached_property
     def pruner(self) -> Object | None:
+        """The CronJob that deletes old crash reports."""
         return self.api.get(kubernetes_cluster.CRON_JOB, kubernetes_pruner.OBJECT)
 
     @cached_property
     def drains(self) -> Object | None:
+        """Rook's ConfigMap that tracks node drains, for the PodDisruptionBudgets."""
         return self.api.get("ConfigMap", PDB_STATE)
 
     @cached_property
@@ -155,10 +159,10 @@ class Objects:
         that daemons need are also looked up by name.
         """
         by_name = {secret["metadata"]["name"]: secret for secret in self.secrets}
-        asked = {
+        looked_up = {
             name: self.api.get("Secret", name) for name in self._needed_secret_names - set(by_name)
         }
-        by_name |= {name: secret for name, secret in asked.items() if secret}
+        by_name |= {name: secret for name, secret in looked_up.items() if secret}
         return frozenset(name for name, secret in by_name.items() if _has_keyring(secret))
 
     @cached_property
@@ -168,6 +172,7 @@ class Objects:
 
     @cached_property
     def free_volumes(self) -> dict[str, list[str]]:
+        """The storage classes of each node's free local PersistentVolumes, if mons use PVCs."""
         if not kubernetes_volume_claims.are_wanted_for_mons(self.cluster):
             return {}
         return kubernetes_claim_report.free_classes(self.api, self.cluster.hostname_label)
@@ -185,9 +190,10 @@ class Objects:
     @property
     def _needed_secret_names(self) -> set[str]:
         """The names of the Secrets that daemons and services need."""
-        kinds = kubernetes_daemons
+        daemon_reader = kubernetes_daemons
         daemons = (
-            (kinds.kind_of(deployment), kinds.id_of(deployment)) for deployment in self.deployments
+            (daemon_reader.kind_of(deployment), daemon_reader.id_of(deployment))
+            for deployment in self.deployments
         )
         of_daemons = (daemon_types.by_name(kind).secret(name) for kind, name in daemons if kind)
         users = kubernetes_services.USERS.values()
@@ -216,19 +222,27 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 
     To query only Ceph and not Kubernetes, pass the mons' Secret and ConfigMap in
     `parameters["stored"]`. `hosts` is then empty. With `parameters["pod"]`, Ceph is queried there.
+
+    One node in `parameters["nodes"]` is marked as `first`. Its report also has the facts that
+    belong to no node.
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
+        # Item 2 is the `CephAnswer`.
         return {"hosts": {}, **vars(_query_cluster(stored, parameters)[2])}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
+    # The store, bucket and user of each bound ObjectBucketClaim.
     claimed = bucket_claims.claimed(api, cluster.namespace, parameters.get("only_claims"))
     identity, mon_map, ceph_answer = _query_cluster(api, {**parameters, "claimed": claimed})
     ceph_facts = ceph_answer.cluster
     if ceph_facts and cluster.section("external").get("enable"):
+        # `made` has our records of the resources that we created. For an external cluster, they
+        # are in a Secret instead of the mons' config-key store.
         ceph_facts = {**ceph_facts, "made": made_objects.parse_records(RecordSecret(api).records)}
         ceph_facts.pop("object_stores", None)  # its zones need not have the names of our stores
     objects = Objects(cluster, api)
+    # From here on, "claims" are the PersistentVolumeClaims of mons and OSDs.
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
     snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
@@ -257,7 +271,9 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
         hostnames=objects.hostnames if has_claims else {},
     )
-    config = kubernetes_identity.secret_values(api.get("Secret", kubernetes_identity.CONFIG))
+    mon_host_secret = kubernetes_identity.secret_values(
+        api.get("Secret", kubernetes_identity.CONFIG)
+    )
     nodes = parameters.get("nodes") or {}
     first_node_facts = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
     first_node_facts["workloads"] = kubernetes_workloads.report(
@@ -267,7 +283,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         first_node_facts["claims"] = kubernetes_claim_report.report(api, snapshot)
     hosts = {
         name: {
-            **node_facts(snapshot, name, node, config),
+            **node_facts(snapshot, name, node, mon_host_secret),
             **cluster_wide_facts(snapshot, nodes, first=node["first"]),
             **(first_node_facts if node["first"] else {}),
             **(
@@ -302,15 +318,15 @@ def _query_cluster(
     has_mons = mon_map.mons or kubernetes_client_conf.deployed_mons(api).mons
     if not (identity.fsid and identity.user_key and has_mons):
         return identity, mon_map, CephAnswer()
-    if parameters.get("pod"):
-        given = {
+    if parameters.get("pod"):  # run this file in that pod, and let it query only Ceph
+        pod_parameters = {
             **parameters,
             "pod": None,
             "stored": kubernetes_client_conf.objects_for_client(api),
         }
-        answer = in_pod.call(parameters["pod"], "views.kubernetes_view", given)
+        answer = in_pod.call(parameters["pod"], "views.kubernetes_view", pod_parameters)
         return identity, mon_map, CephAnswer(answer["cluster"], answer["monmap_age"])
-    waiting = questions.Waiting(
+    query_options = questions.Waiting(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
@@ -322,7 +338,7 @@ def _query_cluster(
     digests = (parameters.get("digests") or {}).values()
     hidden = [digest for keys in digests for digest in keys.values()]
     seconds = float(parameters.get("timeout") or 10.0)
-    return identity, mon_map, query_ceph(identity.user, seconds, waiting, hidden)
+    return identity, mon_map, query_ceph(identity.user, seconds, query_options, hidden)
 
 
 def node_facts(
@@ -347,6 +363,7 @@ def node_facts(
             "mon_host": mon_host,
         },
         "admin_keyring": staying and kubernetes_identity.ADMIN_KEYRING in snapshot.keyrings,
+        # The mons that no longer exist. Their names must not be used again.
         "put_aside": kubernetes_daemons.former_mons(snapshot) if node.get("first") else [],
         "memory_bytes": int(node.get("memory_bytes") or 0),
         "mon_services": not snapshot.cluster.host_network,
@@ -365,7 +382,8 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     """Report a node's services that are not Ceph daemons, such as the crash collector.
 
     For the first node, include cluster-wide services, such as the CSI config. During cluster
-    deletion, Kubernetes removes the services. Only the budgets count then, as it may be blocked.
+    deletion, Kubernetes removes the services. Only the PodDisruptionBudgets are reported then,
+    because the deletion may be blocked while the daemons still run.
     """
     mons_need_budget = first and bool(kubernetes_desired.budgets(snapshot.cluster, {"mon"}, ""))
     budgets = kubernetes_budgets.report_state(
@@ -429,9 +447,9 @@ def query_ceph(
         return CephAnswer()
     if not isinstance(status, dict) or not status.get("quorum"):
         return CephAnswer()
-    view = monmap.parse_status({**status, "state": "leader"})
-    cluster = cluster_view.collect(view, timeout, [(user, "")], hidden, waiting)
-    return CephAnswer(cluster=cluster, monmap_age=view.age(datetime.now(timezone.utc)))
+    mon_status = monmap.parse_status({**status, "state": "leader"})
+    cluster = cluster_view.collect(mon_status, timeout, [(user, "")], hidden, waiting)
+    return CephAnswer(cluster=cluster, monmap_age=mon_status.age(datetime.now(timezone.utc)))
 
 
 def answer(parameters: Mapping[str, Any]) -> Object:

@@ -26,6 +26,6 @@ _daemon_mon_group: >-
   {{ dict(_daemon_mon_hosts
           | zip(_daemon_mon_hosts | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}
 # The failed query of this host as a list of one, or an empty list. `_daemon_answers` has one result for each asked
-# host, and a failed result has no `mons`.
+# host, whose name is in the loop variable `_daemon_host`. A failed result has no `mons`.
 _daemon_failed_queries: >-
   {{ _daemon_answers.results | selectattr('_daemon_host', 'eq', inventory_hostname) | rejectattr('mons', 'defined') }}

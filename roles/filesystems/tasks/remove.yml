@@ -3,7 +3,7 @@
 # removed.
 - name: Remove a filesystem
   block:
-    # Otherwise the peer clusters would refuse to mirror from any other filesystem.
+    # If it were deleted while it is mirrored, its peers would refuse to mirror from any other filesystem.
     - name: Disable its mirroring
       ceph_orchestrator.ceph.ceph_mirroring:
         fsid: "{{ ceph_fsid | default('') }}"
@@ -23,7 +23,7 @@
         wait: "{{ filesystems_timeout }}"
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
-      when: filesystem_removed.name | length > 0
+      when: filesystem_removed.name | length > 0  # with an empty name, only MDS daemons are removed
 
     - name: Remove its MDS
       ansible.builtin.include_role:
