@@ -30,7 +30,7 @@ MOST_SECONDS = 30
 A longer wait would not help. If a host is off, it does not come back within seconds.
 """
 
-_SSH = "ssh_connection"
+_SSH_SECTION = "ssh_connection"
 SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
 """Ansible's default arguments for ssh, without `-C` (compression).
 
@@ -46,7 +46,7 @@ waits for the TCP timeout, which is 15 minutes or more. Long tasks are not affec
 because sshd itself answers the keepalive probes.
 """
 
-_COLLECTIONS = ("~/.ansible/collections", "/usr/share/ansible/collections")
+_DEFAULT_COLLECTION_PATHS = ("~/.ansible/collections", "/usr/share/ansible/collections")
 
 _ATTEMPTS = re.compile(r"ConnectionAttempts", re.IGNORECASE)
 _LOCALES = ("C.UTF-8", "C.utf8", "en_US.UTF-8")
@@ -72,6 +72,7 @@ OURS = {
     "MAX_EVENT_RES": str(LARGEST_RESULT),
     "PYTHONUNBUFFERED": "1",
 }
+"""The variables that we set for every Ansible program, whatever the user has configured."""
 
 LISTING = {
     "ANSIBLE_INVENTORY_EXPORT": "False",
@@ -116,7 +117,7 @@ class AnsibleEnvironment:
         """Return the environment variables that every Ansible program gets."""
         path = self.config.environment.get("PATH", os.defpath)
         plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
-        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
+        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH_SECTION, "ssh_extra_args"))
         variables: dict[str, str] = {}
         if self.config.path:
             variables["ANSIBLE_CONFIG"] = str(self.config.path)
@@ -144,7 +145,9 @@ class AnsibleEnvironment:
         An empty value also counts as set. Users choose it to turn off SSH connection sharing.
         """
         config = self.config
-        return "ANSIBLE_SSH_ARGS" in config.environment or (_SSH, "ssh_args") in config.values
+        return (
+            "ANSIBLE_SSH_ARGS" in config.environment or (_SSH_SECTION, "ssh_args") in config.values
+        )
 
     def short_timeouts(self) -> dict[str, str]:
         """Return environment variables with shorter timeouts and fewer retries.
@@ -152,10 +155,10 @@ class AnsibleEnvironment:
         They are used when facts are read from all hosts, because some hosts may be off.
         """
         retries = self.config.number(
-            "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH, "retries")
+            "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH_SECTION, "retries")
         )
         limits = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
-        ssh_args = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
+        ssh_args = self.config.get("ANSIBLE_SSH_ARGS", (_SSH_SECTION, "ssh_args"))
         limit_options = self._ssh_limit_options(ssh_args)
         if limit_options:  # they come first, because ssh takes the first value of an option
             limits["ANSIBLE_SSH_ARGS"] = f"{limit_options}{ssh_args or SSH_ARGS}"
@@ -163,8 +166,8 @@ class AnsibleEnvironment:
 
     def _ssh_limit_options(self, ssh_args: str) -> str:
         """Return ssh options that cap the user's connection attempts and timeout, if needed."""
-        common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
-        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
+        common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH_SECTION, "ssh_common_args"))
+        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH_SECTION, "ssh_extra_args"))
         seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
         attempts = _ATTEMPTS.search(f"{ssh_args} {common} {extra}")
         return "".join(
@@ -178,9 +181,13 @@ class AnsibleEnvironment:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         configured = self.config.get(variable, ("defaults", "collections_path"))
-        start = self.config.start(variable, self.here)
-        user_paths = [str(start / config_file.expand_path(path)) for path in configured.split(":")]
-        return ":".join((str(own_directory), *(user_paths if configured else _COLLECTIONS)))
+        base_directory = self.config.start(variable, self.here)
+        user_paths = [
+            str(base_directory / config_file.expand_path(path)) for path in configured.split(":")
+        ]
+        return ":".join(
+            (str(own_directory), *(user_paths if configured else _DEFAULT_COLLECTION_PATHS))
+        )
 
 
 def load_environment(environment: Mapping[str, str]) -> AnsibleEnvironment:

@@ -59,7 +59,7 @@ from ..module_utils.shared import daemon_types
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-_WITH_REPLICAS = ("rgw", "rbd-mirror")
+_TYPES_WITH_SEVERAL_PODS = ("rgw", "rbd-mirror")
 _POD_SECONDS = 300.0
 
 
@@ -70,23 +70,30 @@ def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str,
     names = [
         name for name in map(_type_and_id, parameters["daemons"]) if name not in in_maintenance
     ]
-    pods = {pod["metadata"]["name"] for name in names for pod in _pods(api, cluster, *name)}
+    old_pod_names = {
+        pod["metadata"]["name"] for name in names for pod in _pods(api, cluster, *name)
+    }
     if not check:
         for kind, daemon_id in names:
-            if kind in _WITH_REPLICAS:
+            if kind in _TYPES_WITH_SEVERAL_PODS:
                 one_by_one.restart(api, daemon_types.by_name(kind).entity(daemon_id), _POD_SECONDS)
             else:
                 _delete_pods(api, cluster, kind, daemon_id)
         watch = stuck_pods.Watch(api)
         kubernetes_api.wait_until(
-            lambda: _are_pods_replaced(api, watch, cluster, names, pods), float(parameters["wait"])
+            lambda: _are_pods_replaced(api, watch, cluster, names, old_pod_names),
+            float(parameters["wait"]),
         )
-    return {"changed": bool(pods), "actions": [f"delete Pod {pod}" for pod in sorted(pods)]}
+    return {
+        "changed": bool(old_pod_names),
+        "actions": [f"delete Pod {pod}" for pod in sorted(old_pod_names)],
+    }
 
 
 def _delete_pods(
     api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
 ) -> None:
+    """Delete the daemon's pods. Raise CannotStartError first if a new pod could not start."""
     if live := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
         next_pod.require_start(api, live)
     for pod in _pods(api, cluster, kind, daemon_id):

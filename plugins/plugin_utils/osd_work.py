@@ -26,10 +26,12 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
 
     - `ignored`: the uuids of OSDs to leave alone
     - `restarts`: the ids of the OSDs that may restart
-    - `rekeyed`: the OSDs with a new key. With `restart`, they cannot receive it at runtime.
+    - `rekeyed`: the OSDs with a new key. One with the flag `restart` cannot receive the key at
+      runtime, and must restart for it.
     - `renewed`: the ids of the OSDs to redeploy
     - `unknown`: the stopped OSDs that are no longer in the OSD map
-    - `kept`: the daemons that systemd or Kubernetes has set up, each with a flag `restarted`
+    - `kept`: the daemons that systemd or Kubernetes has set up so far. The flag `restarted` of each
+      says whether that restarted it.
 
     The lists in the result:
 
@@ -79,8 +81,9 @@ def osd_outcome(  # noqa: PLR0913 - the options of a filter
 
     An existing OSD keeps its class unless `class_update` is set, because a change can move data.
 
-    `work` is the result of `osd_work`. `mapped` has the OSDs in the OSD map, `missing` the names of
-    those that did not come up, and `refused` the devices that could not be prepared.
+    `work` is the result of `osd_work`. `mapped` has the OSDs in the OSD map. `missing` has the
+    names of those that did not come up, and `why` the explanation. `refused` has the devices that
+    could not be prepared.
     """
     current_classes = {osd["id"]: osd["device_class"] for osd in mapped}
     with_wanted_class = [

@@ -19,7 +19,8 @@ from orchestrator.shared import redact
 def new_cluster_variables(step: MonStep) -> dict[str, Any]:
     """Return the variables with the settings for a new cluster.
 
-    Settings with `owned=False` are only initial values. Users may change them later.
+    A setting is `owned` if we remove it from Ceph when it is removed from the manifest. Settings
+    with `owned=False` are only initial values. Users may change them later.
     """
     return {
         "mon_initial_settings": [
@@ -33,6 +34,11 @@ def new_cluster_variables(step: MonStep) -> dict[str, Any]:
 
 
 def config_variables(step: ConfigStep) -> dict[str, Any]:
+    """Return the variables for the role `config`.
+
+    A `removed` option is unset in Ceph. A `released` option or full ratio keeps its value, but we
+    no longer manage it. `osd_release` is unrelated: it is the value for `require-osd-release`.
+    """
     secret_settings = [setting for setting in step.settings if _is_secret_setting(setting)]
     optional = {
         "config_secret_settings": [_setting(setting) for setting in secret_settings],

@@ -36,7 +36,7 @@ USAGE = (
 )
 # Seconds to wait before each attempt. After a PG split or a mgr failover, the PGs need a few
 # seconds to report their state.
-_PAUSES = (0, 5, 10, 15)
+_FORECAST_PAUSE_SECONDS = (0, 5, 10, 15)
 _FILE_ENDINGS = (
     ".json",
     ".txt",
@@ -58,15 +58,21 @@ _UNKNOWN_WITHOUT = {
 }
 """For each Ceph command, what is unknown if its output is missing."""
 
-_UNPROVED = "whether the PGs are where they were computed to be: an estimate without num_pg_by_osd"
+_UNVERIFIED_PG_PLACEMENT = (
+    "whether the PGs are where they were computed to be: an estimate without num_pg_by_osd"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """The facts of a cluster, and a way to query it. `lacks` lists what is not known.
+    """The facts of a cluster, and ways to query it.
 
-    `report` is the output of `ceph report`, if the facts are derived from it.
-    `has_more_than_report` says that further Ceph commands have contributed.
+    - `ask`: returns a forecast of where the data would be after a described change
+    - `lacks`: texts for the user that say what is not known
+    - `query`: gathers facts again with a question, such as `{"details": True}`; None if the facts
+      are derived from a report
+    - `report`: the output of `ceph report`, if the facts are derived from it
+    - `has_more_than_report`: whether further Ceph commands have contributed
     """
 
     name: str
@@ -97,6 +103,9 @@ def opened(
 ) -> Iterator[Source]:
     """Yield the cluster that the options name.
 
+    `named` is the command's argument: a report file, `-` for standard input, or `[USER@]HOST`.
+    `ssh_words` has further arguments for ssh, and `target` the options -f, -i and --kubeconfig.
+
     In Kubernetes, `by_kubectl` queries Ceph in an existing pod. Otherwise a Job gathers the facts,
     as it does for a plan.
     """
@@ -110,8 +119,10 @@ def opened(
         yield _of_answers(named, _answers(named, ssh_words, target))
     elif target.kubeconfig and by_kubectl:
         namespace = target.namespace or target.operator_namespace
-        ask = partial(any_cluster.from_pod, target.kubeconfig, target.operator_namespace, namespace)
-        yield _of_answers("Kubernetes", _run_and_parse(namespace, ask))
+        run_ceph_commands = partial(
+            any_cluster.from_pod, target.kubeconfig, target.operator_namespace, namespace
+        )
+        yield _of_answers("Kubernetes", _run_and_parse(namespace, run_ceph_commands))
     elif target.inventories and not (target.manifest or target.kubeconfig):
         with tempfile.TemporaryDirectory() as scratch:
             yield ending.report_user_errors(_source_from_inventory)(target, Path(scratch))
@@ -120,6 +131,7 @@ def opened(
 
 
 def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, Any]:
+    """Return the output of Ceph's commands, by command: from a report file, or from a host."""
     from orchestrator.cli.audit import report_files
     from orchestrator.workstation.shells import any_cluster
 
@@ -131,23 +143,24 @@ def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, An
         or path.suffix in _FILE_ENDINGS
     ):
         return {"report": report_files.read(path)}
-    if "@" not in named and (alike := _files_like(named)):
+    if "@" not in named and (similar_files := _files_like(named)):
         raise click.UsageError(
-            f"there is no file {named}; write {alike[0]}, or USER@{named} if it is a host"
+            f"there is no file {named}; write {similar_files[0]}, or USER@{named} if it is a host"
         )
     login = init.parse_login(named)
-    given = passwords.prompt_for_passwords(target.asked) if target.asked else NONE
+    login_passwords = passwords.prompt_for_passwords(target.asked) if target.asked else NONE
     return _run_and_parse(
-        named, partial(any_cluster.from_host, login, shlex.split(ssh_words), given)
+        named, partial(any_cluster.from_host, login, shlex.split(ssh_words), login_passwords)
     )
 
 
-def _run_and_parse(name: str, ask: Callable[[], str]) -> dict[str, Any]:
+def _run_and_parse(name: str, run_ceph_commands: Callable[[], str]) -> dict[str, Any]:
+    """Run Ceph's commands on a host or in a pod, and return the output of each by command."""
     from orchestrator.cli.audit import report_files
     from orchestrator.workstation.shells import UnreachableError
 
     try:
-        return report_files.split_answers(ask(), name)
+        return report_files.split_answers(run_ceph_commands(), name)
     # The normal exit code for this error, 3, means a warning in `audit`.
     except UnreachableError as error:
         raise click.ClickException(str(error)) from None
@@ -168,6 +181,7 @@ def of_report(name: str, report: Mapping[str, Any]) -> Source:
 
 
 def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
+    """Build a Source from `answers`, which maps Ceph commands such as `report` to their output."""
     from orchestrator.ansible import content
     from orchestrator.ansible.results import facts as parsing
     from orchestrator.cli.audit.bundles import UnreadableError
@@ -175,6 +189,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     from orchestrator.planning.moves.what_if import OTHER_SERVICES
 
     try:
+        # `module_util` imports Python code of our Ansible collection. `raw` has the facts as JSON.
         report = content.module_util("views.report_view").Report(answers)
         raw = report.facts()
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as error:
@@ -185,13 +200,15 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
         raise UnreadableError(
             f"the report is not understood ({why}); give it as Ceph has printed it"
         )
+    # Without the output of `ceph orch ps`, NFS servers and proxies are unknown. `unanswered` lists
+    # the parts of the facts that could not be read.
     if not answers.get("orch ps"):
         cluster = replace(cluster, unanswered=(*cluster.unanswered, OTHER_SERVICES))
     hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
     facts = _require_osds(Facts(hosts=hosts, cluster=cluster))
     lacks = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]
     if not answers.get("pg ls") and "num_pg_by_osd" not in answers["report"]:
-        lacks.append(_UNPROVED)
+        lacks.append(_UNVERIFIED_PG_PLACEMENT)
     return Source(
         name=cluster.fsid if name == "-" else name,
         facts=facts,
@@ -223,6 +240,7 @@ def asker(workstation: on_hosts.Workstation) -> Ask:
 
 
 def _querier(workstation: on_hosts.Workstation) -> Query:
+    """Return a function that gathers the cluster's facts with a question about data placement."""
     from orchestrator.reconcile import one_round
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
@@ -238,8 +256,8 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.model.facts import FactsQuery
     from orchestrator.workstation.without_manifest import Hosts
 
-    given = passwords.prompt_for_passwords(target.asked)
-    hosts = Hosts(target.inventories, reading.quiet_progress_view(), given, scratch)
+    login_passwords = passwords.prompt_for_passwords(target.asked)
+    hosts = Hosts(target.inventories, reading.quiet_progress_view(), login_passwords, scratch)
 
     @ending.report_user_errors
     def query(question: Mapping[str, Any]) -> Cluster | None:
@@ -294,7 +312,7 @@ def _require_osds(facts: Facts) -> Facts:
 def _forecast_with_retries(query: Query, question: Mapping[str, Any]) -> Forecast:
     from orchestrator.model.disks.forecast import Forecast
 
-    for pause in _PAUSES:
+    for pause in _FORECAST_PAUSE_SECONDS:
         time.sleep(pause)
         cluster = query(question)
         if not (cluster and cluster.forecast and cluster.forecast.transient):

@@ -18,11 +18,13 @@ class Context:
 
 
 def read(raw: Raw, around: Surroundings) -> Context:
+    """Read the context of the topic whose manifest is `raw`. `around` looks up other objects."""
     namespace, name = (text_at(raw, "spec", f"objectStore{part}") for part in ("Namespace", "Name"))
     store = around.get("CephObjectStore", namespace, name) if namespace else None
     options = (
         texts_at(store, "spec", "gateway", field) for field in ("rgwConfig", "rgwCommandFlags")
     )
+    # `relaxation` returns the value of `rgw_relaxed_topic_names`, or "". The later section wins.
     return Context(
         secrets=logins.read_secrets(raw, around), relaxed_names=topic_names.relaxation(*options)
     )

@@ -1,6 +1,10 @@
 """Finds the user name and the password that a CephBucketTopic reads from Secrets.
 
-A plan contains only digests of these values.
+A plan contains only digests of these values. The functions return mappings whose keys are the two
+parts of a Kafka login: `user` and `password`.
+
+In Kubernetes (`platform.has_secrets`), `read_secrets` reads the Secrets, and its result is kept in
+`topic.context`. On hosts, the values come from the inventory, and the facts have their digests.
 """
 
 from collections.abc import Mapping
@@ -15,15 +19,18 @@ from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 
-_PARTS = ("user", "password")
+_LOGIN_PARTS = ("user", "password")
 
 
 def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, SecretDigests]:
-    """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
+    """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes.
+
+    `raw` is the topic's manifest, and `around` looks up other objects.
+    """
     kafka = mapping_at(raw, "spec", "endpoint", "kafka")
     return {
         part: secret_value
-        for part in _PARTS
+        for part in _LOGIN_PARTS
         if (secret_value := given_secrets.read(raw, mapping_at(kafka, f"{part}SecretRef"), around))
     }
 
@@ -35,7 +42,9 @@ def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, SecretDigests]:
 def references(spec: TopicSpec) -> dict[str, SecretValue]:
     kafka = spec.endpoint.kafka
     named = (kafka.user_secret_ref, kafka.password_secret_ref) if kafka else ()
-    return {part: reference for part, reference in zip(_PARTS, named, strict=False) if reference}
+    return {
+        part: reference for part, reference in zip(_LOGIN_PARTS, named, strict=False) if reference
+    }
 
 
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
@@ -51,13 +60,19 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
 
 
 def unusable_reason(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reason | None:
-    """Return why the user name or the password cannot be used, although its Secret exists."""
+    """Return why the user name or the password cannot be used, although its Secret exists.
+
+    `user` is not the Kafka user. It names the resource that needs the value, for the message.
+    """
     name = references(topic.spec)[part].name
     return given_secrets.unusable_reason(name, _secrets_of(topic).get(part), user, facts)
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
-    """Return the digests of the user name and password, in the form that Ceph's facts use."""
+    """Return the digests that the facts show if the topic in Ceph has the wanted login.
+
+    In Kubernetes they differ from those of `digests`, which also depend on the Secret's uid.
+    """
     if facts.platform.has_secrets:
         return {part: secret_value.in_ceph for part, secret_value in _secrets_of(topic).items()}
     return digests(topic, facts)

@@ -38,9 +38,18 @@ from orchestrator.shared.stored import RGW_ROOT_POOL
 class ComparedStore:
     """Compares a CephObjectStore with its current state in the cluster.
 
-    If `root` is true, the plan for this store includes the shared pool `.rgw.root`. `stored` is the
-    plan for the store's pools. `adopted` has the ids of gateways that another tool created. `site`
-    is its realm, zone group and zone, if it uses a CephObjectZone.
+    `child` is the CephObjectStore, and `wanted` has all resources of the cluster. `view` has the
+    facts. If `root` is true, the plan for this store includes the shared pool `.rgw.root`.
+
+    - `stored`: the plan for the store's pools
+    - `adopted`: the ids of gateways that another tool created
+    - `site`: the store's realm, zone group and zone, if it uses a CephObjectZone
+    - `gateways.present`: the existing gateways, as (host, daemon) pairs
+    - `gateways.lacking`: how many of the wanted gateways are missing, as when no host fits
+    - `gateways.plan`: `work` has the gateways that the next step sets up, `later` the changes that
+      follow one at a time, and `new` the host of each new gateway
+
+    `platform.places_daemons` is true in Kubernetes, where the scheduler chooses the nodes.
     """
 
     def __init__(
@@ -51,7 +60,7 @@ class ComparedStore:
         *,
         root: bool,
     ) -> None:
-        self.name, self.spec, self._facts = child.key.name, child.spec, view
+        self.name, self.spec, self._view = child.key.name, child.spec, view
         self.adopted = (
             () if view.platform.places_daemons else adoption.daemon_ids(child.annotations)
         )
@@ -80,7 +89,7 @@ class ComparedStore:
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
 
     def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
-        facts, cluster = self._facts, self._wanted.cluster.spec
+        facts, cluster = self._view, self._wanted.cluster.spec
         if self._platform.places_daemons:
             return PodGateways(child=replace(self._child, spec=spec), view=facts, site=self.site)
         if self.adopted:
@@ -98,16 +107,19 @@ class ComparedStore:
         We recognize a gateway of an older release because no settings are stored with its config
         hash. Those releases refused stores with Vault, so such a store is not affected.
         """
+        # `record` is a daemon's config hash, and `described` has the settings stored with it.
         daemons = [daemon for _, daemon in self.gateways.present]
         is_from_older_release = daemons and all(
             daemon.record and not daemon.described for daemon in daemons
         )
+        # With the take-over annotation, the user allows the restart.
         restart_is_allowed = takeover.is_allowed(self._child) or vault.of_store(self.spec)
         if not self.adopted and (restart_is_allowed or not is_from_older_release):
             return []
         without_newer_fields = self._gateways(
             unbuilt.without_newer_fields(self.spec, self._platform)
         )
+        # Apply the newer fields if the gateways change anyway, or if these fields change nothing.
         if not self.adopted and (
             without_newer_fields.plan.changes or not self.gateways.plan.changes
         ):
@@ -118,7 +130,7 @@ class ComparedStore:
     def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
         yield from zone_pools.wanted_pools(self.key.kind, self.name, self.spec, root=root)
         if root and shared_pools.metadata_pool(self.spec.shared_pools):
-            settings = zone_pools.root_settings(self._wanted, self._facts)
+            settings = zone_pools.root_settings(self._wanted, self._view)
             yield zone_pools.metadata_pool(
                 RGW_ROOT_POOL, settings, owners.build_tag(self.key.kind, self.name)
             )
@@ -128,16 +140,18 @@ class ComparedStore:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        if is_external(self.spec) or sites.is_external(self.name, self._facts.cluster):
+        if is_external(self.spec) or sites.is_external(self.name, self._view.cluster):
             text = f"object store {self.name}: its clients would lose their buckets. Undo the "
             text += "change of spec.gateway.externalRgwEndpoints, or use another name"
             yield Reason(code="ObjectStoreImpossible", message=text)
             return
+        # `unbuilt` knows the fields of Rook that we have not implemented.
         if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
             yield from unsupported  # the other remedies would lead away from this one
             return
         yield from self.stored.blocked
-        yield from zone_blockers.of_store(self._child, self._wanted, self._facts)
+        yield from zone_blockers.of_store(self._child, self._wanted, self._view)
+        # The layout's `as_input` is empty unless the store uses shared pools.
         if self.adopted and (self.spec.zone.name or self._layout.as_input):
             text = f"object store {self.name}: adopted RGWs keep their zone; remove spec."
             text += "zone" if self.spec.zone.name else "sharedPools"
@@ -145,17 +159,20 @@ class ComparedStore:
         if self._has_own_zone:
             yield from self._own_zone_blockers()
         yield from self.secrets.missing()
+        # A new certificate must have all host names that are served now, except those that the
+        # user has given up in an annotation.
         yield from self.secrets.lost_names(confirmations.names_to_lose(self._child.annotations))
         if self.gateways.plan.work:  # an expired certificate must not block new users
             yield from self.secrets.certificate_errors()
+        # This blocks only if all gateways are missing. Otherwise `notices` reports it.
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.missing_gateway_reasons()
 
     def _own_zone_blockers(self) -> Iterator[Reason]:
         if not self.gateways.present:
-            yield from foreign_gateways.new_realm_blockers(f"object store {self.name}", self._facts)
+            yield from foreign_gateways.new_realm_blockers(f"object store {self.name}", self._view)
         yield from list(self._layout.refusals()) or zone_blockers.pool_blockers(
-            self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._facts
+            self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._view
         )
 
     @property
@@ -164,16 +181,19 @@ class ComparedStore:
         return (*self.stored.changes, *self._store_changes(), *gateways)
 
     def _store_changes(self) -> Iterator[Change]:
+        # `all_ids` also has the gateways of which only the cephx key is known.
         on_unreachable_hosts = self.gateways.all_ids and not self.gateways.plan.changes
         if not (self.gateways.present or on_unreachable_hosts):
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"
             yield Change(action=Action.CREATE, subject=self.subject, reason=reason)
-        elif self.site and not sites.of_store(self.name, self._facts.cluster):
+        elif self.site and not sites.of_store(self.name, self._view.cluster):
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
-        elif lost := self._missing_zone_parts():
-            reason = f"Ceph lacks its {' and its '.join(lost)}, so no RGW could start again"
+        elif missing_parts := self._missing_zone_parts():
+            reason = (
+                f"Ceph lacks its {' and its '.join(missing_parts)}, so no RGW could start again"
+            )
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
         elif self._has_own_zone and (reason := self._layout.difference()):
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
@@ -182,7 +202,7 @@ class ComparedStore:
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
 
     def _missing_zone_parts(self) -> list[str]:
-        names = self._facts.cluster.object_stores.names if self._facts.cluster else None
+        names = self._view.cluster.object_stores.names if self._view.cluster else None
         if names is None or not self._has_own_zone:
             return []
         return [
@@ -195,9 +215,9 @@ class ComparedStore:
 
         Without a cluster the plan is only a preview, which must show the mistakes of users too.
         """
-        if not self._platform.has_services or self._facts.cluster is None:
+        if not self._platform.has_services or self._view.cluster is None:
             return False
-        return served.store_in_pods(self._child, self._facts) is None
+        return served.store_in_pods(self._child, self._view) is None
 
     @property
     def is_rolled_out(self) -> bool:
@@ -210,13 +230,15 @@ class ComparedStore:
     def endpoints(self) -> list[str] | None:
         """The URLs at which other zones reach the gateways. None if they are not certain yet."""
         if isinstance(self.gateways, PodGateways):
-            return [secrets.endpoint(served.store_for_clients(self._child, self._facts))]
+            return [secrets.endpoint(served.store_for_clients(self._child, self._view))]
         if advertised := addresses.advertised(self.spec):
             return [advertised]
         urls = [
             served.listener(host, gateway, self.spec).url for host, gateway in self.gateways.present
         ]
         urls += [addresses.of_gateway(host, self.spec) for host in self.gateways.plan.new.values()]
+        # The list is uncertain if a gateway may be on an unreachable host (`unseen`), or cannot get
+        # the ports of the manifest.
         return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
 
     def _api_notices(self) -> Iterator[Reason]:
@@ -240,7 +262,7 @@ class ComparedStore:
                 f"`{takeover.ANNOTATION}: {takeover.CONFIRMATION}`"
             )
             yield Reason(code="ObjectStoreIncomplete", message=text)
-        yield from contents.unread_notices(self.name, self._facts)
+        yield from contents.unread_notices(self.name, self._view)
         yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
         if self.gateways.lacking < self.gateways.count:
             yield from self.gateways.missing_gateway_reasons()

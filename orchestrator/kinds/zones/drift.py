@@ -14,7 +14,10 @@ from orchestrator.model.objects import Child, Objects
 
 GONE = "it is gone from Ceph, so its RGWs would not start again"
 REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"
-"""Gateways need a restart: each watches a RADOS object of the realm, until that is deleted."""
+"""Each gateway learns of new periods by watching a RADOS object of the realm.
+
+The watch ends when that object is deleted, so the gateways need a restart.
+"""
 
 
 def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
@@ -30,8 +33,10 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     # Report this only if no other resource asks to be the default realm. Otherwise each run would
     # switch the default back and forth.
     candidates = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
-    asking = [candidate.key for candidate in candidates if candidate.spec.default_realm]
-    is_only_default = asking == [child.key]
+    default_realm_candidates = [
+        candidate.key for candidate in candidates if candidate.spec.default_realm
+    ]
+    is_only_default = default_realm_candidates == [child.key]
     return "it is no longer the default realm" if is_only_default and not realm.default else ""
 
 
@@ -45,10 +50,13 @@ def of_zone(entry: Mapping[str, Any], facts: Facts) -> str:
     realm = realm_in_ceph(entry["realm"], facts)
     if realm is None or entry["zonegroup"] not in realm.groups:
         return ""
+    # `realm.zones` has this cluster's zones, and `realm.members` the period's zones at all sites.
     zone = realm.zones.get(entry["name"])
     if zone is None:
         return GONE if entry["name"] in realm.members else "it was taken out of its zone group"
     endpoints_differ = entry["endpoints"] and set(entry["endpoints"]) != set(zone.endpoints)
+    # `other_keys` means that the zone's system keys differ from those that we stored for the realm.
+    # That counts only if the user provides the keys, in the Secret that `keys_from` names.
     keys_differ = not zone.has_keys or (zone.other_keys and "keys_from" in entry)
     differences = {
         f"its endpoints were changed to {' '.join(zone.endpoints) or 'none'}": endpoints_differ,

@@ -17,7 +17,7 @@ from orchestrator.model.spec.kube import KubeObject
 from orchestrator.model.spec.storage import FILTER_USES, FILTERS, filter_key
 
 # Keys of the `config` maps in storage: settings of OSDs, and selectors of devices.
-_SETTINGS = (
+_OSD_SETTINGS = (
     "databaseSizeMB",
     "deviceClass",
     "encryptedDevice",
@@ -28,19 +28,25 @@ _SETTINGS = (
     "walDevice",
     "walSizeMB",
 )
-_SELECTORS = ("wholeDisks", *(filter_key(use, name) for use in FILTER_USES for name in FILTERS))
-# The pod types that may be used as keys in sections such as `spec.placement`.
+_DEVICE_SELECTORS = (
+    "wholeDisks",
+    *(filter_key(use, name) for use in FILTER_USES for name in FILTERS),
+)
+# The pod types that may be used as keys in sections such as `spec.placement`. `about` has the fixed
+# properties of a daemon type, such as its keys in `spec.placement` and `spec.resources`. Its `kept`
+# is true for the daemons that the CephCluster itself sets up: mons, mgrs and OSDs.
 _CORE_DAEMONS = tuple(kind.about for kind in DaemonType if kind.about.kept)
 _PODS = ("all", *(str(kind) for kind in DaemonType if kind.about.kept))
 _AUXILIARY_PODS = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
-_OF_DEVICE_SETS = (
+_DEVICE_SET_FIELDS = (
     *("name", "count", "portable", "volumeClaimTemplates[]", "tuneDeviceClass"),
     *("tuneFastDeviceClass", "placement", "preparePlacement", "resources", "schedulerName"),
     "encrypted",
 )
 
+# The fields that have an effect on both platforms: on hosts and in Kubernetes.
 # Paths below spec; `*` stands for any key of a map, `[]` for any element of a list.
 ACTED_ON = frozenset(
     {
@@ -135,9 +141,13 @@ ACTED_ON = frozenset(
         *(
             f"storage.{level}config.{key}"
             for level in ("", "nodes[].", "devices[].", "nodes[].devices[].")
-            for key in _SETTINGS
+            for key in _OSD_SETTINGS
         ),
-        *(f"storage.{level}config.{key}" for level in ("", "nodes[].") for key in _SELECTORS),
+        *(
+            f"storage.{level}config.{key}"
+            for level in ("", "nodes[].")
+            for key in _DEVICE_SELECTORS
+        ),
     }
 )
 
@@ -192,7 +202,7 @@ _IN_PODS = frozenset(
         *(f"{section}.keyrotation.*" for section in ("annotations", "labels")),
         "storage.flappingRestartIntervalHours",
         *(f"mon.{at}volumeClaimTemplate" for at in ("", "zones[].", "stretchCluster.zones[].")),
-        *(f"storage.storageClassDeviceSets[].{name}" for name in _OF_DEVICE_SETS),
+        *(f"storage.storageClassDeviceSets[].{name}" for name in _DEVICE_SET_FIELDS),
     }
 )
 
@@ -270,6 +280,11 @@ class _Search:
     given: Mapping[str, object]
 
     def section(self, path: Path, pattern: str, section: Section) -> Iterator[Path]:
+        """Yield the paths of the fields without effect in a section of the spec.
+
+        `path` is the section's place, such as `("storage", "nodes", 0)`. `pattern` is the same
+        place as it is written in `acted_on`: `storage.nodes[]`.
+        """
         for name, info in type(section).model_fields.items():
             if name not in section.model_fields_set:
                 continue
@@ -284,7 +299,7 @@ class _Search:
         if pattern in self.acted_on or self.given.get(pattern) == value:
             return
         match value:
-            case KubeObject():
+            case KubeObject():  # a Kubernetes type is reported as a whole, not field by field
                 yield path
             case Section():
                 yield from self.section(path, pattern, value)

@@ -25,6 +25,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     by_priority = sorted(
         mgrs.existing(context), key=lambda placed: _keep_priority(context, placed[1])
     )
+    # A host is `skipped` for the rest of this run if a task has failed there.
     surplus = [(host, mgr) for host, mgr in by_priority[count:] if not host.skipped]
     staying = {mgr.name for host, mgr in by_priority if (host, mgr) not in surplus}
     if surplus:
@@ -35,13 +36,16 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
         step = daemon_removal.step(
             Phase.MGRS, removals, data, context.fsid, context.mons, context.admin_host
         )
+        # `users` are the Ceph users to delete. If a mgr with the same name stays on another host,
+        # it still needs its user.
         yield replace(step, users=tuple(mgr.name for _, mgr in surplus if mgr.name not in staying))
 
 
 def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
     """Return the sort key that puts the mgrs to keep first, and the mgrs to remove last.
 
-    The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
+    The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs (those that must
+    leave their host).
     """
     active = context.view.cluster.mgr.active if context.view.cluster else ""
     return (

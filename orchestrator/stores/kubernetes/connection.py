@@ -135,7 +135,7 @@ class Connection:
         return tuple(
             Kind(api_version, resource["kind"])
             for resource in resources
-            if "/" not in resource["name"]
+            if "/" not in resource["name"]  # not a subresource, such as `cephclusters/status`
         )
 
     def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
@@ -155,12 +155,13 @@ class Connection:
     ) -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces.
 
-        Objects that tenants can write, such as bucket claims, are cut down by `excerpts`.
+        Tenants can write some objects, such as bucket claims, and so could make them very large.
+        The module `excerpts` keeps only a part of each such object.
         """
         if namespace and not _can_be_name(namespace):
             return []
         with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
-            ask = partial(
+            request_page = partial(
                 self.resource(kind).get,
                 serialize=False,
                 namespace=namespace or None,
@@ -168,8 +169,8 @@ class Connection:
                 field_selector=fields or None,
                 _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS),
             )
-            cut = partial(excerpts.of_listed, kind.api_version, kind.name, labels)
-            return pages.read_list(ask, cut)[0]
+            trim_object = partial(excerpts.of_listed, kind.api_version, kind.name, labels)
+            return pages.read_list(request_page, trim_object)[0]  # without the resourceVersion
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
         """Create the object. Raises ConflictError if an object with this name exists."""

@@ -31,9 +31,13 @@ def checked_restart_order(
     """
     cluster = workstation.cluster
     objects = Objects(cluster=cluster, children=workstation.world.children(cluster))
-    unedited = dict.fromkeys(names, ())
-    facts = start_checks.with_answers(facts, unedited, workstation.world.start_obstacles)
+    no_edited_settings = dict.fromkeys(names, ())
+    # In Kubernetes, ask whether each daemon's pod could start again, and add the answers to the
+    # facts. The question lists each daemon's edited settings, and a plain restart has none.
+    facts = start_checks.with_answers(facts, no_edited_settings, workstation.world.start_obstacles)
+    # Add what a running upgrade or a maintenance asks of each daemon.
     facts = views.with_directives(objects, facts)
+    # `queue` has (host, daemon) pairs. The gate decides whether the cluster can spare a daemon now.
     queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):
         raise RefusedError(why)
@@ -45,6 +49,7 @@ def checked_restart_order(
 def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
     """Ask `ceph osd ok-to-stop` by gathering facts again. Raise RefusedError if Ceph refuses."""
     cache, key = workstation.world.cache, workstation.cluster.key
+    # Fact gathering asks `ok-to-stop` for the OSDs that the cache lists as waiting for a restart.
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
     facts = mon_playbooks.gather_facts(workstation)
@@ -67,8 +72,10 @@ def follow(
 ) -> Result:
     """Perform the requested restarts, or wait for them.
 
-    If `lock_seconds` is None, only wait: the operator performs them.
+    `lock_seconds` is how long the cluster's lock is valid. If it is None, only wait: the operator
+    performs the restarts.
     """
+    # In this mode, the planner plans only the requested restarts, and no edits of the manifest.
     workstation.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # another run holds the lock, and will do the restarts
@@ -83,12 +90,12 @@ def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit)
     fewest_remaining, deadline = len(names) + 1, 0.0
     while remaining := _unfinished(mon_playbooks.gather_facts(workstation), names):
         text = f"still to restart, or to serve again: {', '.join(remaining)}"
-        waits = Reason(code="RestartWaits", message=text)
+        wait_reason = Reason(code="RestartWaits", message=text)
         if len(remaining) < fewest_remaining:
             fewest_remaining, deadline = len(remaining), timeout.clock() + timeout.seconds
-            workstation.world.on_wait(waits)
+            workstation.world.on_wait(wait_reason)
         if timeout.clock() >= deadline:
-            return Result(plan=Plan(blocked=(waits, *workstation.plan()[0].blocked)))
+            return Result(plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
         workstation.world.cache.facts.clear()
     return Result(plan=Plan())
@@ -96,6 +103,8 @@ def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit)
 
 def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
     """Return the daemons whose restart request still exists, or that do not serve yet."""
+    # If the stored requests could not be read, no daemon counts as done. The roster has one row for
+    # each daemon.
     is_known = facts.requests.are_known
     done = {row.name for row in roster.rows(facts) if row.serves and is_known}
     return sorted(set(names) - (done - facts.requests.restarts.keys()))

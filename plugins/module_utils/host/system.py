@@ -21,6 +21,10 @@ _OSD_UUID = re.compile(r"ceph\.osd_fsid=([0-9a-f-]{36})")
 
 
 def collect(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[str, Any]:
+    """Return the facts about these features. A failure of `lvs` is appended to `errors`.
+
+    `limits_haproxy` means that SELinux lets haproxy use only the standard HTTP ports.
+    """
     enforces = _selinux_switch("enforce") == "1"
     return {
         "needrestart": _NEEDRESTART.exists(),
@@ -47,6 +51,7 @@ def _ignored_groups(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[st
     if not (has_inactive_pv and _LVM_DEVICES.exists()):
         return {}
     try:
+        # An empty `--devicesfile` turns the devices file off, so that LVM sees all disks.
         visible, every = _osds_by_group(), _osds_by_group("--devicesfile", "")
     except (OSError, child.ChildGoneError) as error:
         errors.append(f"lvs: {error}")

@@ -52,15 +52,24 @@ _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 class Snapshot:
     """Everything that was read from Kubernetes and Ceph.
 
-    - `members`: the mons in Ceph's monmap
+    - `identity`: the cluster's fsid and keys
+    - `mons`: the content of the mon endpoints ConfigMap. Its `highest` is Rook's maxMonId, as a
+      number: `letters.place` converts mon a to 0, mon b to 1, and so on.
+    - `members`: the mons in Ceph's monmap; empty if Ceph did not answer
+    - `budgets`, `slices`: the PodDisruptionBudgets and the EndpointSlices, by name
+    - `csi`, `csi_objects`: the ConfigMap and the custom resources that configure Ceph CSI
+    - `drains`: the ConfigMap with the state of the disruption budgets during node drains
+    - `pruner`: the CronJob that prunes crash reports
     - `monitors`: the ServiceMonitors; None if the server does not have this kind
     - `maps`: the names of the cluster's own ConfigMaps that exist
     - `overrides`: the names of the ConfigMaps with a ceph.conf for a single node
+    - `keyrings`: the names of the Secrets that contain the key of a Ceph user
     - `monmap_age`: in seconds, and -1 if unknown
     - `now`: the time when the objects were read
+    - `version`, `programs`: the Ceph version and the programs of the cluster's image
     - `nodes`: the nodes that are ready
     - `deleted_nodes`: the nodes that no longer exist, but still have a crash collector or exporter
-    - `hostnames`: the host name of each Node object; only read if the cluster has claims
+    - `hostnames`: the host name of each Node object; only read if the cluster has PVCs
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -96,8 +105,10 @@ class Snapshot:
         One proof is that a mgr or an OSD has a Deployment. Before the first quorum, only mons get
         Deployments.
         """
-        later = any(kind_of(deployment) not in ("", "mon") for deployment in self.deployments)
-        return self.mons.formed or later or bool(self.members)
+        has_other_daemons = any(
+            kind_of(deployment) not in ("", "mon") for deployment in self.deployments
+        )
+        return self.mons.formed or has_other_daemons or bool(self.members)
 
     def is_in_maintenance(self, kind: str, name: str) -> bool:
         """Return whether any Deployment of this daemon is marked `do-not-reconcile`."""
@@ -228,22 +239,24 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     if pinned:
         return pinned
-    placed = [pod for pod in snapshot.pods_of(deployment) if _pod_node_name(pod)]
-    running = sorted(placed, key=_is_terminating)
-    if running and claim_of(deployment):
-        return snapshot.hostnames.get(_pod_node_name(running[0]), _pod_node_name(running[0]))
+    scheduled_pods = [pod for pod in snapshot.pods_of(deployment) if _pod_node_name(pod)]
+    pods_terminating_last = sorted(scheduled_pods, key=_is_terminating)
+    if pods_terminating_last and claim_of(deployment):
+        return snapshot.hostnames.get(
+            _pod_node_name(pods_terminating_last[0]), _pod_node_name(pods_terminating_last[0])
+        )
     if kind == "mon":
         mon = snapshot.mons.mons.get(id_of(deployment))
         return mon.node if mon else ""
-    if kind in kubernetes_cluster.OF_OBJECTS:
+    if kind in kubernetes_cluster.OF_OBJECTS:  # an MDS, RGW, NFS server or mirror daemon
         # If the pod's node is gone, report the daemon under the first node. Otherwise the daemon
         # would seem to be missing.
-        node = _pod_node_name(running[0]) if running else ""
+        node = _pod_node_name(pods_terminating_last[0]) if pods_terminating_last else ""
         return node if node in snapshot.nodes else ""
     annotations = deployment["metadata"].get("annotations") or {}
     return (
-        _pod_node_name(running[0])
-        if running
+        _pod_node_name(pods_terminating_last[0])
+        if pods_terminating_last
         else str(annotations.get(kubernetes_cluster.HOST) or "")
     )
 
@@ -285,8 +298,8 @@ def _mons_without_deployment(snapshot: Snapshot, node: str) -> Iterator[Object]:
     the node. At other times, report only the mons that were once in quorum.
     """
     for mon in snapshot.mons.mons.values():
-        counted = snapshot.cluster.deleting or _was_ever_in_quorum(snapshot, mon.name)
-        if mon.node == node and mon.name not in snapshot.deployed_ids["mon"] and counted:
+        is_reported = snapshot.cluster.deleting or _was_ever_in_quorum(snapshot, mon.name)
+        if mon.node == node and mon.name not in snapshot.deployed_ids["mon"] and is_reported:
             yield _mon_report(
                 {**_empty_report("mon", mon.name), "data": True, "active": MISSING}, snapshot
             )
@@ -319,20 +332,34 @@ def _max_mon_id_drift(snapshot: Snapshot, mon: str) -> list[str]:
     maxMonId is a counter in the mon endpoints ConfigMap. An interrupted run can leave the
     counter too low. A new mon could then get an id that was already used.
     """
-    noted = letters.place(mon) <= snapshot.mons.highest
-    if noted or not _is_member(snapshot, mon):
+    is_within_max_mon_id = letters.place(mon) <= snapshot.mons.highest
+    if is_within_max_mon_id or not _is_member(snapshot, mon):
         return []
     return [f"ConfigMap {MON_ENDPOINTS}: mon.{mon} is above maxMonId"]
 
 
 def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> Object:
+    """Return the facts about the daemon of one Deployment.
+
+    The Deployment's annotations say how we set it up:
+
+    - `SETTINGS` is a hash of the pod settings that came from the CephCluster.
+    - `BESIDE` lists the other objects that the daemon needs, such as its Service.
+    - `described` reads the applied settings in readable form: the daemon's `own`, or its `pod`'s.
+
+    In the report, `data` says that the daemon has a data directory, `left_alone` that it is marked
+    `do-not-reconcile`, and `stale` why it needs a restart.
+    """
     name = id_of(deployment)
     annotations = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited_paths(deployment)
-    settings = annotations.get(kubernetes_cluster.SETTINGS)
-    wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, existing=str(settings or ""))
-    outdated = settings is not None and (
-        settings != wanted or privileges.are_missing(snapshot.cluster, deployment)
+    applied_settings_hash = annotations.get(kubernetes_cluster.SETTINGS)
+    wanted_settings_hash = kubernetes_pod.settings_hash(
+        snapshot.cluster, kind, existing=str(applied_settings_hash or "")
+    )
+    outdated = applied_settings_hash is not None and (
+        applied_settings_hash != wanted_settings_hash
+        or privileges.are_missing(snapshot.cluster, deployment)
     )
     in_maintenance = snapshot.is_in_maintenance(kind, name)
     lost = _lost_keyrings(snapshot, kind, name)
@@ -372,7 +399,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         elif _has_conf_map_changed(snapshot, deployment):
             report["stale"] = "its ceph.conf comes from another ConfigMap now"
         return _osd_report(report, snapshot, deployment, stale="stale" in report)
-    if kind in kubernetes_cluster.OF_OBJECTS:
+    if kind in kubernetes_cluster.OF_OBJECTS:  # an MDS, RGW, NFS server or mirror daemon
         pods = snapshot.pods_of(deployment)
         report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
         if kind == "rgw":
@@ -418,6 +445,7 @@ def _mon_report(report: Object, snapshot: Snapshot) -> Object:
             snapshot, str(report["id"]), runs=report.get("running_seconds", -1) >= 0
         ),
         "monmap_age": snapshot.monmap_age,
+        # The real epoch is not read. As on hosts, 0 means that the mon was never in quorum.
         "monmap_epoch": 1 if _may_have_joined(snapshot, str(report["id"])) else 0,
         "monmap": _monmap(snapshot),
     }
@@ -446,13 +474,13 @@ def _running_seconds(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any
         for pod in pods
         for status in (pod.get("status") or {}).get("containerStatuses") or []
     )
-    begun = [
+    start_times = [
         ((status.get("state") or {}).get("running") or {}).get("startedAt")
         for status in statuses
         if status.get("name") == kubernetes_cluster.container_name(kind)
         and (kind != "nfs" or status.get("ready"))  # Ceph cannot tell whether an NFS server works
     ]
-    moments = filter(None, map(kubernetes_cluster.parse_timestamp, begun))
+    moments = filter(None, map(kubernetes_cluster.parse_timestamp, start_times))
     ages = [snapshot.now - seconds for seconds in moments]
     return max(0.0, min(ages)) if ages else -1.0
 
@@ -481,6 +509,7 @@ def _monmap(snapshot: Snapshot) -> list[Object]:
 
 
 def _ip_address(addrs: Sequence[str]) -> str:
+    """Return the IP of the first address, such as `10.0.0.1` for `v2:10.0.0.1:3300`."""
     text = str(addrs[0]) if addrs else ""
     return text.split(":", 1)[-1].rpartition(":")[0].strip("[]")
 
@@ -503,6 +532,7 @@ def _osd_report(
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
         **kubernetes_replacement.report(deployment),
         "key_digest": _key_digest(snapshot, deployment),
+        # The error of the init container `expand-bluefs`, which grows the OSD with its disk.
         "growth_error": max(
             _termination_messages(snapshot, deployment, kubernetes_osd.GROWTH), default=""
         ),
@@ -578,6 +608,7 @@ def _lost_owner(snapshot: Snapshot, deployment: Mapping[str, Any]) -> Iterator[s
 
 
 def _lost_keyrings(snapshot: Snapshot, kind: str, name: str) -> list[str]:
+    """Return the names of the keyring Secrets that the daemon needs, and that do not exist."""
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
     daemon_secret = daemon_types.by_name(kind).secret(name)
     return sorted({*shared, daemon_secret} - {""} - snapshot.keyrings)
@@ -585,29 +616,30 @@ def _lost_keyrings(snapshot: Snapshot, kind: str, name: str) -> list[str]:
 
 def _shared_object_drift(snapshot: Snapshot, kind: str, name: str) -> list[str]:
     """List the missing or edited Services, disruption budgets and ConfigMaps of a daemon."""
-    wanted: list[str] = []
-    noted = _max_mon_id_drift(snapshot, name) if kind == "mon" else []
+    service_names: list[str] = []
+    max_mon_id_messages = _max_mon_id_drift(snapshot, name) if kind == "mon" else []
     if kind == "mon" and not snapshot.cluster.host_network:
         mon = snapshot.mons.mons.get(name)
         mon_service = kubernetes_cluster.deployment_name("mon", name)
-        wanted = [mon_service] if mon and mon.address != mon.node_address else []
+        service_names = [mon_service] if mon and mon.address != mon.node_address else []
     if kind == "mgr":
-        wanted = [
+        service_names = [
             service["metadata"]["name"] for service in kubernetes_mgr.services(snapshot.cluster)
         ]
     messages = [
-        *noted,
-        *kubernetes_drift.describe_missing_or_edited("Service", wanted, snapshot.services),
+        *max_mon_id_messages,
+        *kubernetes_drift.describe_missing_or_edited("Service", service_names, snapshot.services),
     ]
+    # The remaining objects are shared by all daemons of the type, so only one daemon reports them.
     if name != snapshot.lowest_ids[kind]:
         return messages
     budgets = kubernetes_desired.budgets(snapshot.cluster, {kind}, "")
     names = [budget["metadata"]["name"] for budget in budgets]
-    wrong = kubernetes_drift.describe_missing_or_edited(
+    budget_messages = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, snapshot.budgets
     )
-    stale = _stale_endpoints(snapshot) if kind == "mon" else []
-    return [*messages, *wrong, *stale, *_missing_config_maps(snapshot, kind)]
+    endpoint_messages = _stale_endpoints(snapshot) if kind == "mon" else []
+    return [*messages, *budget_messages, *endpoint_messages, *_missing_config_maps(snapshot, kind)]
 
 
 def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -615,9 +647,12 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
 
     Each Deployment lists them in its annotation `orchestrator.ceph.io/beside`.
     """
-    notes = (deployment["metadata"].get("annotations") or {} for deployment in deployments)
+    all_annotations = (
+        deployment["metadata"].get("annotations") or {} for deployment in deployments
+    )
     listed = (
-        str(annotations.get(kubernetes_cluster.BESIDE) or "").split(",") for annotations in notes
+        str(annotations.get(kubernetes_cluster.BESIDE) or "").split(",")
+        for annotations in all_annotations
     )
     pairs = (reference.partition("/") for names in listed for reference in names)
     return [name for kind, __, name in pairs if kind == "ConfigMap"]
@@ -651,16 +686,20 @@ def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     """
     if not snapshot.quorum:
         return []
-    listed = snapshot.mons
+    config_map = snapshot.mons
     deployed = snapshot.deployed_ids["mon"]
     members = {member["name"]: _ip_address(member["addrs"]) for member in snapshot.members}
-    usable = {name: mon.address for name, mon in listed.mons.items() if name not in listed.out}
+    # `out` has the mons that the ConfigMap marks as out of quorum.
+    usable = {
+        name: mon.address for name, mon in config_map.mons.items() if name not in config_map.out
+    }
     serving = deployed & members.keys() & set(snapshot.quorum)
     wrong = {name for name in serving if usable.get(name) != members[name]}
+    # Also wrong: a former mon that is still listed, but has left the monmap and has no Deployment.
     wrong |= {
         name
-        for name in listed.mons.keys() - members.keys() - deployed - set(listed.external)
-        if letters.place(name) <= listed.highest
+        for name in config_map.mons.keys() - members.keys() - deployed - set(config_map.external)
+        if letters.place(name) <= config_map.highest
     }
     names = ", ".join(f"mon.{name}" for name in sorted(wrong))
     return [f"ConfigMap {MON_ENDPOINTS} is wrong about {names}"] if wrong else []

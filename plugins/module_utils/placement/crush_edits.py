@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_ONE = 0x10000
+_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
 _STRAW2_BIT = 1 << 5
 
 
@@ -67,7 +67,11 @@ def _parse_step(step: str, bucket_ids: Mapping[str, int]) -> Json:
 
 
 class _Tree:
-    """A copy of the real buckets. `dump` derives the sums of weights and the shadow buckets."""
+    """A copy of the real buckets. `dump` derives the sums of weights and the shadow buckets.
+
+    A weight set (`choose_args`) overrides the weights in a bucket. It has one row of weights for
+    each replica position, and a row has one weight for each item of the bucket.
+    """
 
     def __init__(self, crush: Json) -> None:
         self._crush = crush
@@ -85,8 +89,10 @@ class _Tree:
         self.classes = {
             device["id"]: device.get("class", "")
             for device in crush["devices"]
-            if device["name"] == f"osd.{device['id']}"
+            if device["name"] == f"osd.{device['id']}"  # an unused id is dumped as `deviceN`
         }
+        # Ceph assigns bucket ids from -1 downwards. So the ids of the shadow buckets show the order
+        # in which the classes got them.
         by_age = sorted(self._ids, key=self._ids.__getitem__, reverse=True)
         self.class_order = list(dict.fromkeys(name.partition("~")[2] for name in by_age))
 
@@ -104,6 +110,8 @@ class _Tree:
             del parent["items"][index]
             for row in self._weight_rows(parent["id"]):
                 del row[index]
+        # Go up from the narrowest level. A bucket that is created needs a parent too, so it becomes
+        # the next `item`. The first existing bucket ends the loop.
         for level in levels:
             name = location[level["name"]]
             exists = name in self._ids
@@ -139,6 +147,7 @@ class _Tree:
             yield from entries.get(bucket, {}).get("weight_set", ())
 
     def _id_for(self, name: str) -> int:
+        """Return the id of the bucket with this name. A new name gets the first free id."""
         if name not in self._ids:
             taken = set(self._ids.values())
             self._ids[name] = next(number for number in count(-1, -1) if number not in taken)

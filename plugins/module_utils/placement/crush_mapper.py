@@ -36,7 +36,7 @@ UNNAMED_STEPS = {
 }
 """Ceph dumps these steps with a number in place of their name."""
 
-_ONE = 0x10000
+_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
 _PGS_AT_ONCE = 4096
 _DEFAULT_WEIGHT_SET = "-1"
 _OSD_TYPE = 0
@@ -83,7 +83,7 @@ class Mapper:
         self._buckets_bottom_up = [item for item in bottom_up if item in self._buckets]
         self._types = {bucket["id"]: bucket["type_id"] for bucket in crush["buckets"]}
         self._reweights: dict[int, int] = {}
-        self._out: set[int] = set()  # the OSDs that are out, and the buckets that have no other
+        self._out: set[int] = set()  # the OSDs that are out, and buckets with only such OSDs
         self._usable_counts: dict[tuple[int, int, bool], int] = {}
         self.remembers = remembers
         self._size = pool["size"]
@@ -103,6 +103,11 @@ class Mapper:
         return [osds for batch in batches for osds in self._run_together(batch)]
 
     def _run_together(self, inputs: Sequence[int]) -> list[list[int]]:
+        """Run the rule for each x in `inputs`, and return the OSDs of each.
+
+        Each round advances all generators to their next request. Then each bucket answers all of
+        its requests in one call.
+        """
         places: list[list[int]] = [[] for __ in inputs]
         runs = [self._run_rule(x) for x in inputs]
         answers: list[tuple[int, Any]] = [(index, None) for index in range(len(inputs))]
@@ -114,16 +119,19 @@ class Mapper:
                 except StopIteration as finished:  # noqa: PERF203 - a generator returns this way
                     places[index] = finished.value
                 else:
-                    row = bucket.last_position and min(position, bucket.last_position)
-                    waiting[bucket, row].append((index, r))
+                    # A bucket may have a row of weights for each replica position. Later positions
+                    # use its last row.
+                    weight_row = bucket.last_position and min(position, bucket.last_position)
+                    waiting[bucket, weight_row].append((index, r))
             answers = []
-            for (bucket, row), requests in waiting.items():
+            for (bucket, weight_row), requests in waiting.items():
                 choose = bucket.choose_again if self.remembers else bucket.choose
-                items = choose([(inputs[index], r) for index, r in requests], row)
+                items = choose([(inputs[index], r) for index, r in requests], weight_row)
                 answers += zip([index for index, __ in requests], items)
         return places
 
     def _run_rule(self, x: int) -> Choosing:
+        """Run the rule's steps for one PG. `current` has the items that the last step chose."""
         osds: list[int] = []
         current: list[int] = []
         for step in self._steps:
@@ -159,7 +167,11 @@ class Mapper:
         items: list[int],
         leaves: list[int],
     ) -> Generator[Request, int, bool]:
-        """Append an item to `items`, and its OSD to `leaves`. Return whether one was found."""
+        """Append an item to `items`, and its OSD to `leaves`. Return whether one was found.
+
+        This follows the retry loop of Ceph's `crush_choose_firstn`. `failures` counts all rejected
+        items, and `local_failures` those since the descent last started at `parent`.
+        """
         bucket, failures, local_failures = parent, 0, 0
         while True:
             r, collides = first_r + failures, False
@@ -205,7 +217,7 @@ class Mapper:
         taken: set[int] = set()
         leaves = [HOLE] * room
         usable = self._count_usable(step, parent)
-        open_shards: Sequence[int] = range(room)
+        open_shards: Sequence[int] = range(room)  # the shards that have no item yet
         for failures in range(step.tries):
             if not open_shards or (usable < room and len(taken) == usable):
                 break
@@ -252,6 +264,8 @@ class Mapper:
         """
         first_r, failures = attempt
         while bucket.items:
+            # In a uniform bucket whose size is a multiple of the count, steps of `count` would
+            # reach the same items again. Ceph then adds 1 to the step.
             would_repeat = bucket.algorithm == "uniform" and not len(bucket.items) % step.count
             r = first_r + (step.count + would_repeat) * failures
             item = yield bucket, position, r
@@ -264,7 +278,8 @@ class Mapper:
 
     def _count_usable(self, step: _Choice, parent: Bucket) -> int:
         """Count the items that a step can choose. Once all are taken, each retry would fail."""
-        # `choose` does not look below a bucket, and `chooseleaf` of OSDs can keep one that is out.
+        # In two cases an item counts although it is out. `choose` of a bucket type does not look at
+        # the OSDs below the bucket. And `chooseleaf` of the type OSD can keep an OSD that is out.
         may_be_out = step.wants_leaves == (step.type_id == _OSD_TYPE)
         key = (parent.id, step.type_id, may_be_out)
         if key not in self._usable_counts:
@@ -311,6 +326,8 @@ def _parse_steps(rule: Json, crush: Json, size: int) -> Iterator[int | _Choice |
             yield _choice(name, count, type_ids[step["type"]], tunables)
         elif verb == "set" and argument.startswith("choose"):
             value = step.get("num", step.get("arg1"))
+            # As in Ceph, the steps in UNNAMED_STEPS accept the value 0. The other two,
+            # `set_choose_tries` and `set_chooseleaf_tries`, are ignored with that value.
             if value >= (0 if name in UNNAMED_STEPS.values() else 1):
                 tunables[argument] = value
         elif name != "noop":

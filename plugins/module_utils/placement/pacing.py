@@ -43,6 +43,9 @@ class PgRemap:
 class Pacing:
     """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`.
 
+    Both mappings are simulations of the cluster's maps (`Future`). Their `places` lists the OSDs of
+    each PG. We hold a PG back, or move it, with a `pg-upmap` entry: "our upmap".
+
     By pool, `sent` has the numbers (seeds) of the PGs that have our upmap, and `refused` those
     whose upmap the mons rejected. The results are:
 
@@ -61,9 +64,11 @@ class Pacing:
         self, number: int, now: Future, end: Future, sent: Collection[int], refused: Collection[int]
     ) -> None:
         pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
+        # Each PG's OSDs now, now without our upmap, and at the end without our upmap.
         places = (now.places(number), now.places(number, sent), end.places(number, sent))
         for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
             self._replicas += pg.objects * pool.entry["size"]
+            # `arrivals` lists the OSDs that receive data when a PG moves between two lists of OSDs.
             # A PG's report may be older than the OSD map, or list OSDs that do not have its objects
             # yet. So compare it with the current mapping, and count a peering or recovering PG as
             # fully misplaced.
@@ -76,9 +81,12 @@ class Pacing:
             if copies_in_transit and not arrivals and seed in sent:
                 self.moving += 1
             if arrivals or (copies_in_transit and seed in sent):
+                # `needed` is k in an erasure-coded pool, and 1 in a replicated pool.
                 self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
                 self.recovered_bytes += pg.bytes
             if arrivals:
+                # Ceph applies `pg-upmap-items` pairs after our upmap. So keep only the pairs that
+                # would not change the goal.
                 harmless_swaps = [
                     swap for swap in swaps.get(seed, ()) if upmaps.swapped(goal, [swap]) == goal
                 ]

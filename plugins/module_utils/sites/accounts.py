@@ -1,4 +1,9 @@
-"""Creates, changes and removes an account of an object store, with its root user."""
+"""Creates, changes and removes an account of an object store, with its root user.
+
+The argument `account` is the module's input for one account. `root_user` is the uid of its root
+user, and an empty `root_display_name` means that it should have none. A command (`Words`) is a
+tuple of arguments for `radosgw-admin`.
+"""
 
 from __future__ import annotations
 
@@ -25,10 +30,14 @@ KIND = "CephObjectStoreAccount"
 def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
     """List the commands that create or update the account.
 
-    Raise ForeignError if the account belongs to somebody else.
+    Raise ForeignError if somebody else created the account and it differs from the manifest, unless
+    `account["take_over"]` allows us to change it.
 
-    This also marks the account as managed by us, in the config-key entry `record`. The text to
-    store there is `account["record"]`. An account that we adopt gets no new keys.
+    This also marks the account as managed by us, in the config-key entry `record`.
+    `account["record"]` is the entry's final text: `HASH/ACCOUNT_ID/ROOT_USER`. Until a new account
+    exists, the entry has `new` (NEW_MARK) in place of the hash of the settings.
+
+    An account that we adopt (`record.taken`) gets no new keys.
     """
     existing, root = _read(account)
     commands = list(_commands(account, existing, root))
@@ -108,6 +117,7 @@ def _account_of(account: Raw, root: Raw) -> str:
 
 
 def _find(account: Raw, words: Words) -> Raw | None:
+    """Run a query. Return None if the user or the account does not exist (rc 2 is ENOENT)."""
     try:
         answer: Raw = user_commands.query(account, words)
     except HostError as error:

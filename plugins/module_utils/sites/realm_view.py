@@ -22,12 +22,16 @@ if TYPE_CHECKING:
 
     Raw = Mapping[str, Any]
 
-_AT_ONCE = 4
+_THREAD_COUNT = 4
 _MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float) -> dict[str, Any]:
-    """Describe each realm that we manage. Omit a realm that cannot be read in time."""
+    """Describe each realm that we manage. Omit a realm that cannot be read within `seconds`.
+
+    `records` is the output of `ceph config-key dump`. Each resource that we manage has an entry
+    there, whose key ends with `<kind>/<name>`.
+    """
     try:
         record_keys = (key.partition("/") for key in made_objects.parse_records(records))
         names = [name for kind, __, name in record_keys if kind == REALM]
@@ -45,12 +49,17 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
         except ANY_ERROR:
             return {}
 
-    with ThreadPoolExecutor(_AT_ONCE) as threads:
+    with ThreadPoolExecutor(_THREAD_COUNT) as threads:
         return {name: realm for name, realm in zip(names, threads.map(describe, names)) if realm}
 
 
 def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str, Any]:
-    with ThreadPoolExecutor(_AT_ONCE) as threads:
+    """Describe one realm. `admin` runs `radosgw-admin` for it, and `keys` are its stored S3 keys.
+
+    In the result, `groups` and `zones` are those in this cluster. `members` has the zone group of
+    each zone in the period, at all sites.
+    """
+    with ThreadPoolExecutor(_THREAD_COUNT) as threads:
         groups, zones = (threads.submit(admin.names, noun) for noun in ("zonegroup", "zone"))
         realms = admin.find("realm", "list") or {}
         if admin.realm not in realms.get("realms", ()):
@@ -73,24 +82,34 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
 
 
 def _zone(
-    admin: Admin, period: periods.Period, stored: Keys | None, pools: Collection[str]
+    admin: Admin, period: periods.Period, stored_realm_keys: Keys | None, pools: Collection[str]
 ) -> dict[str, Any]:
+    """Describe a zone of this cluster.
+
+    - `other_keys`: its system keys differ from those that we stored for the realm
+    - `lacks_user`: it is the master zone, and no RGW user has its system keys
+    - `sources`: the sync status for each zone that it syncs from
+    """
     zone = admin.query("zone", "get")
-    keys = realm_keys.parse(zone.get("system_key"))
+    system_keys = realm_keys.parse(zone.get("system_key"))
     member = periods.member(period.group(admin.zonegroup), admin.zone) or {}
     facts = {
         "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
         "endpoints": member["endpoints"],
         "read_only": str(member.get("read_only")).lower() == "true",
-        "has_keys": keys is not None,
-        "other_keys": keys != stored,
+        "has_keys": system_keys is not None,
+        "other_keys": system_keys != stored_realm_keys,
         "storage_classes": {
             entry["key"]: sorted(entry["val"]["storage_classes"])
             for entry in zone["placement_pools"]
         },
     }
-    needed = (zone[field] for field in ("control_pool", "log_pool", "user_keys_pool"))
-    if keys is None or any(entry.partition(":")[0] not in pools for entry in needed):
+    needed_pools = (zone[field] for field in ("control_pool", "log_pool", "user_keys_pool"))
+    if system_keys is None or any(entry.partition(":")[0] not in pools for entry in needed_pools):
         return facts  # `sync status` would create the missing pools
-    lacks_user = period.is_master(admin.zone) and not realm_keys.has_owner(admin, zone, keys)
-    return {**facts, "lacks_user": lacks_user, "sources": sources.describe(admin, period, keys)}
+    lacks_user = period.is_master(admin.zone) and not realm_keys.has_owner(admin, zone, system_keys)
+    return {
+        **facts,
+        "lacks_user": lacks_user,
+        "sources": sources.describe(admin, period, system_keys),
+    }

@@ -1,4 +1,9 @@
-"""Removes zones, zone groups and realms from this cluster, unless they are still needed."""
+"""Removes zones, zone groups and realms from this cluster, unless they are still needed.
+
+`admin` runs `radosgw-admin` for the realm, zone group and zone in question. Its `find` returns None
+if the object does not exist, and its `change` runs nothing in check mode (`admin.check`).
+`records` are the config-key entries that mark realms, zone groups and zones as managed by us.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +27,7 @@ if TYPE_CHECKING:
 
     Raw = Mapping[str, Any]
 
-_OUR_OWNERS = (f"{REALM}=", "CephObjectStore=")
+_OUR_OWNER_TAG_PREFIXES = (f"{REALM}=", "CephObjectStore=")
 
 
 def read_pools(client: CephClient) -> dict[str, Raw]:
@@ -56,7 +61,11 @@ def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
 
 
 def remove_zone(admin: Admin, records: SiteEntries, entry: Raw) -> None:
-    """Remove the zone from the period, delete it, and then delete the given pools."""
+    """Remove the zone from the period, delete it, and then delete the pools in `entry["pools"]`.
+
+    `entry` is the module's input for the zone. If pools are to be deleted, refuse unless each
+    bucket's objects exist in another zone, or the user has listed it in `entry["lose_buckets"]`.
+    """
     existing_pools = read_pools(records.client)
     refuse_if_needed(admin, existing_pools, buckets=False)
     if entry["pools"]:
@@ -81,6 +90,7 @@ def _remove_from_period(admin: Admin, zone: Raw) -> None:
     if not member or period.is_master(admin.zone):
         return
     if keys:
+        # Pull the newest period, because the master refuses a commit that is based on an older one.
         zones.refresh(admin, period, keys)
         refuse_if_needed(admin, {}, buckets=False)  # it may have been promoted
     if periods.member(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
@@ -158,9 +168,10 @@ def remove_realm(admin: Admin, records: SiteEntries, leaving: Collection[str]) -
 def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
     existing_pools, root = read_pools(client), RGW_ROOT_POOL
+    # We tag each pool that we manage with its resource, such as `CephObjectStore=NAME`.
     owner = str(existing_pools[root].get("owner") or "")
     was_adopted = "taken" in owner.split("=")[2:]  # the pool's owner tag then ends with `=taken`
-    is_created_by_us = owner.startswith(_OUR_OWNERS) and not was_adopted
+    is_created_by_us = owner.startswith(_OUR_OWNER_TAG_PREFIXES) and not was_adopted
     rgw_pools = [name for name, pool in existing_pools.items() if "rgw" in pool["applications"]]
     is_last_rgw_pool = rgw_pools == [root]
     if (

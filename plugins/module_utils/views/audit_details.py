@@ -78,6 +78,7 @@ def _osd(metadata: Json) -> dict[str, Any]:
         ),
         "min_alloc_size": _number(metadata, "bluestore_min_alloc_size"),
         "created_by": str(metadata.get("ceph_version_when_created", "")),
+        # An OSD in a container reports the image's operating system, not the host's.
         **({} if "container_image" in metadata else _operating_system(metadata)),
     }
 
@@ -103,7 +104,11 @@ def _pools(report: Json) -> Iterator[dict[str, Any]]:
 
 
 def _has_cephadm(answers: Json) -> bool:
-    """Return whether `ceph orch` is cephadm's. A report alone only shows OSDs in containers."""
+    """Return whether cephadm manages the cluster.
+
+    OSDs with a `pod_name` run in Kubernetes. If we have only a report, which does not tell, OSDs
+    in other containers are taken as a sign of cephadm.
+    """
     osds = answers["report"].get("osd_metadata", ())
     if any("pod_name" in osd for osd in osds):
         return False

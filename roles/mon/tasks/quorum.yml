@@ -1,4 +1,6 @@
 ---
+# Waits until the mons that this run has set up are in quorum. Variables that begin with `_mon_` are defined in
+# vars/main.yml, or registered here. `_mon_identity.new` is true if the cluster is being created.
 - name: Change the mons' addresses in the monmap
   ceph_orchestrator.ceph.ceph_mon:
     fsid: "{{ _mon_identity.fsid }}"
@@ -11,6 +13,7 @@
   when: mon_readdressed | length > 0
 
 # A mon that has not restarted since another mon got new addresses may keep that mon out of quorum.
+# `_mon_restarted` has this host's mons that must restart for that reason.
 - name: Restart mons that keep another mon out of quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
@@ -31,6 +34,7 @@
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
 
+# `_mon_outside` has this host's mons that did not join in time. The tasks set `daemon_explained`.
 - name: Ask why mons are not in quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon

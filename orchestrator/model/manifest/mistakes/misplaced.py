@@ -44,14 +44,17 @@ _POOL_PARAMETERS = {"minsize": "min_size", "pgnum": "pg_num", "pgnummin": "pg_nu
 
 
 def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Container[str]) -> str:
-    """Suggest a fix for an unknown field. `beside` are the other fields of its mapping."""
-    name, above = str(loc[-1]), loc[:-1]
+    """Suggest a fix for an unknown field.
+
+    `loc` is the field's path in `model`, and `beside` has the other fields of its mapping.
+    """
+    name, parent_path = str(loc[-1]), loc[:-1]
     return (
         _KNOWN_MISTAKES.get(loc[-2:])
         or _suggest_pool_parameter(model, loc, value)
         or _suggest_outer_section(model, loc, value)
-        or _suggest_inner_section(model, above, name, value)
-        or fields.suggest_name(name, fields.names_at(model, above), beside)
+        or _suggest_inner_section(model, parent_path, name, value)
+        or fields.suggest_name(name, fields.names_at(model, parent_path), beside)
         or "remove it, or correct its name"
     )
 
@@ -61,6 +64,7 @@ def _suggest_pool_parameter(model: type[BaseModel], loc: Path, value: object) ->
     parameter = _POOL_PARAMETERS.get(str(loc[-1]).lower().replace("_", ""))
     if not parameter:
         return ""
+    # The field may be directly in the pool, or in one of its sections, such as `replicated`.
     for pool in (loc[:-1], loc[:-2]):
         if "parameters" in fields.names_at(model, pool):
             setting = f"parameters: {{{parameter}: {value_text(str(value))}}}"
@@ -86,7 +90,8 @@ def _suggest_inner_section(
     """Return the advice to indent an unknown field further, or "".
 
     The advice is given if the field is valid inside a section next to it. For example,
-    `spec.useAllNodes` belongs in `spec.storage`.
+    `spec.useAllNodes` belongs in `spec.storage`. There is no advice if more than three sections
+    fit; three is the number of placement keys for OSDs.
     """
     sections = tuple(_sections_with_field(model, parent_path, name, value))
     return (
@@ -139,6 +144,7 @@ def seems_to_limit_osds(finding: Finding) -> bool:
 
 def _is_node_affinity_path(path: Path) -> bool:
     """Return whether an element of `path` is `nodeAffinity` or a misspelling of it."""
+    # `podAffinity` is a candidate too, so that it is not taken for a misspelt `nodeAffinity`.
     return any(
         fields.closest_match(str(part), (_NODE_AFFINITY, "podAffinity")) == _NODE_AFFINITY
         for part in path

@@ -39,6 +39,8 @@ def read_existing(api: Api, cluster: Cluster) -> Held:
     A kind is unreadable if its CRD is missing or access is denied. If CephConnection is
     unreadable, return {}. Any other unreadable kind has the value None in the result.
     """
+    # `elsewhere` returns a client for another namespace. `custom` lists custom resources, and its
+    # last argument is a label selector.
     operator_api = api.elsewhere(cluster.operator_namespace)
     connections = operator_api.custom(VERSION, PLURALS[CONNECTION], "")
     if connections is None:  # the Ceph CSI operator is not installed
@@ -55,7 +57,8 @@ def write(
 ) -> list[str]:
     """Create or update the CephConnection and the ClientProfile. Return the actions taken.
 
-    With `new=False`, only existing resources are updated, and none are created.
+    `mons` has the mons' addresses, and `check` is Ansible's check mode. With `new=False`, only
+    existing resources are updated, and none are created.
     """
     operator_api = api.elsewhere(cluster.operator_namespace)
     actions = []
@@ -93,13 +96,16 @@ def resources_to_write(cluster: Cluster, mons: Sequence[str], existing: Held) ->
     """
     to_write = []
     for wanted in (_connection(cluster, mons, existing.get(MIRROR) or ()), _profile(cluster)):
-        listed = existing.get(wanted["kind"])
-        if listed is None:  # the CRD is missing, or access is denied
+        existing_of_kind = existing.get(wanted["kind"])
+        if existing_of_kind is None:  # the CRD is missing, or access is denied
             continue
         if wanted["kind"] == CONNECTION and not mons:
             continue
         name = wanted["metadata"]["name"]
-        live = next((resource for resource in listed if resource["metadata"]["name"] == name), None)
+        live = next(
+            (resource for resource in existing_of_kind if resource["metadata"]["name"] == name),
+            None,
+        )
         body = _merge_spec(live, wanted) if live else wanted
         if live is None or body["spec"] != live.get("spec"):
             to_write.append(_with_node_secret(cluster, body) if body["kind"] == PROFILE else body)
