@@ -115,7 +115,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import budgets as kubernetes_budgets
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
@@ -438,9 +438,10 @@ class DaemonReconciler:
             return True
         try:
             next_pod.require_start(self._api, live, wanted["spec"]["template"])
-        except next_pod.CannotStartError as error:
+        except ANY_ERROR as error:  # without an answer the pod stays too, and the others go on
             name = f"{daemon['type']}.{daemon['id']}"
-            self.run.refused.append(Failure(name, error, error.code))
+            code = error.code if isinstance(error, next_pod.CannotStartError) else "Failed"
+            self.run.refused.append(Failure(name, error, code))
             return False
         return True
 
