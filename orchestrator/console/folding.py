@@ -59,7 +59,7 @@ def _by_reason(changes: Sequence[Change]) -> list[Change]:
 def _summary(changes: Sequence[Change]) -> Change:
     """Return one change that stands for all of them. `Noun.PART` prints its text unchanged."""
     first = changes[0]
-    has_one_reason = all(change.reason == first.reason for change in changes)
+    has_one_reason = len(grouped(changes, lambda change: change.reason)) == 1
     return replace(
         first,
         subject=Subject(Noun.PART, subjects_text(changes)),
@@ -74,7 +74,8 @@ def subjects_text(changes: Sequence[Change]) -> str:
     if all(change.subject == subject for change in changes):
         return str(subject)
     if subject.of:
-        return subject.removesuffix(subject.of) + pluralize(len(changes), _noun(subject.of))
+        parents = Subject(Noun.PART, pluralize(len(changes), _noun(subject.of)))
+        return str(Subject(subject.noun, subject.name, parents, subject.link))
     return pluralize(len(changes), _noun(subject))
 
 

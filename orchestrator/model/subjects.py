@@ -57,6 +57,7 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
     noun: Noun | DaemonType
     name: str
     of: "Subject | None"
+    link: str
 
     def __new__(
         cls, noun: Noun | DaemonType, name: str | int, of: "Subject | None" = None, link: str = "of"
@@ -65,6 +66,7 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
         text = form.format(name) if "{}" in form else name
         subject = super().__new__(cls, f"{text} {link} {of}" if of else text)
         subject.noun, subject.name, subject.of = noun, str(name), of
+        subject.link = link
         return subject
 
     def __deepcopy__(self, _memo: object) -> Self:
