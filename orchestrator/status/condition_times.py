@@ -25,6 +25,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.stored_requests.records import Loss
 from orchestrator.shared import wording
 
+# When a new Rook condition is set, older conditions with one of these reasons or types stay.
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
 PODS_PENDING = "PodsPending"
@@ -68,6 +69,7 @@ class Condition:
     A reconcile pass can succeed and still leave a problem, for example a refused disk. The field
     `lacking` describes that problem. Its text becomes the message of the condition UpToDate. `lost`
     lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
+    `cause` becomes the reason of the condition UpToDate.
     """
 
     type: str
@@ -112,11 +114,11 @@ def _surviving_conditions(
 def _new_entries(
     new: Condition, old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
-    current = new.cause is Cause.AS_DESCRIBED
-    text = new.lacking or ("the hosts are as the manifest says" if current else new.message)
-    up_to_date = condition_entry("UpToDate", str(current), new.cause, text)
-    rook = condition_entry(new.type, str(new.status), new.reason, new.message)
-    return [_with_timestamps(entry, old_conditions, now) for entry in (up_to_date, rook)]
+    is_up_to_date = new.cause is Cause.AS_DESCRIBED
+    text = new.lacking or ("the hosts are as the manifest says" if is_up_to_date else new.message)
+    up_to_date = condition_entry("UpToDate", str(is_up_to_date), new.cause, text)
+    rook_entry = condition_entry(new.type, str(new.status), new.reason, new.message)
+    return [_with_timestamps(entry, old_conditions, now) for entry in (up_to_date, rook_entry)]
 
 
 def with_health(
@@ -152,9 +154,11 @@ def with_losses(
     cluster: Cluster,
     now: datetime,
 ) -> list[Mapping[str, Any]]:
-    """Update the condition NewAndEmpty.
+    """Update the condition NewAndEmpty, whose type is `losses.CODE`.
 
-    Leave it unchanged if the stored losses could not be read.
+    A loss is an object, such as a pool, that vanished from Ceph. `pending` has the losses that the
+    plan is about to recreate. Earlier losses are stored in the mons (`cluster.requests`). Leave the
+    condition unchanged if those could not be read.
     """
     if not cluster.requests.are_known:
         return list(conditions)
@@ -171,10 +175,10 @@ def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:
         text = str(details["error"].get("message", ""))
         return condition_entry("Healthy", "Unknown", "NotAnswered", text)
     codes = sorted(details)
-    named = f"{health}: {wording.join_limited(codes, MOST_CODES)}" if codes else health
+    message = f"{health}: {wording.join_limited(codes, MOST_CODES)}" if codes else health
     reasons = {"HEALTH_OK": "HealthOk", "HEALTH_WARN": "HealthWarning", "HEALTH_ERR": "HealthError"}
     return condition_entry(
-        "Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), named
+        "Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), message
     )
 
 
@@ -217,9 +221,9 @@ def find_condition(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
 
 def is_in_status(condition: Condition, status: Mapping[str, Any]) -> bool:
     """Return whether the status already has this condition and needs no update."""
-    known = find_condition(status, condition.type)
-    same = (str(condition.status), condition.message)
-    return (known.get("status"), known.get("message")) == same
+    existing = find_condition(status, condition.type)
+    wanted = (str(condition.status), condition.message)
+    return (existing.get("status"), existing.get("message")) == wanted
 
 
 def condition_entry(condition_type: str, status: str, reason: str, message: str) -> dict[str, str]:
@@ -240,9 +244,11 @@ def _with_timestamps(
     The transition time changes only if the condition's status or message has changed.
     """
     stamp = timestamp(now)
-    same = next((old for old in old_conditions if old.get("type") == entry["type"]), {})
-    unchanged = bool(same) and all(same.get(name) == entry[name] for name in ("status", "message"))
-    since = str(same.get("lastTransitionTime", stamp)) if unchanged else stamp
+    previous = next((old for old in old_conditions if old.get("type") == entry["type"]), {})
+    unchanged = bool(previous) and all(
+        previous.get(name) == entry[name] for name in ("status", "message")
+    )
+    since = str(previous.get("lastTransitionTime", stamp)) if unchanged else stamp
     return {**entry, "lastHeartbeatTime": stamp, "lastTransitionTime": since}
 
 

@@ -96,7 +96,10 @@ class State:
     - `conf`: the text of ceph.conf
     - `whose`: the fsid in ceph.conf
     - `shared`: whether another cluster has data on this host
-    - `tools`: our helper programs, if no unit needs them any more
+    - `folders`: the daemons' data directories, and the paths that their containers share
+    - `keyrings`: the keyrings and our state files; see `_keyrings`
+    - `crashes`: the crash reports
+    - `tools`: our helper programs and the links to them, if no unit needs them any more
     - `records`: the notes about unfinished OSD preparations
     """
 
@@ -136,11 +139,15 @@ class Changes:
 
 
 def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
+    """Find the cluster's files. `daemons` are those whose data directories are to be deleted.
+
+    Data directories that an earlier removal kept under the prefix `removed-` are included.
+    """
     text = managed_file.read(cluster.CONF)
-    aside = layout.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
-    folders = [Path(daemon.data_dir) for daemon in daemons] + sorted(aside)
+    set_aside_data_dirs = layout.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
+    folders = [Path(daemon.data_dir) for daemon in daemons] + sorted(set_aside_data_dirs)
     folders += container_setup.shared_paths(fsid, without={daemon.data_dir for daemon in daemons})
-    in_use = any(_SYSTEMD.glob(_DROP_INS))
+    are_tools_in_use = any(_SYSTEMD.glob(_DROP_INS))
     tools = (*map(str, container_setup.shortcuts()), *file_paths.TOOLS)
     return State(
         conf=text,
@@ -149,7 +156,7 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
         keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
-        tools=tuple(path for path in tools if Path(path).exists() and not in_use),
+        tools=tuple(path for path in tools if Path(path).exists() and not are_tools_in_use),
         records=tuple(record for record in prepare_records.all_records() if record.fsid == fsid),
     )
 
@@ -172,6 +179,7 @@ def _keyrings() -> list[str]:
 
 def _local_fsids() -> Iterator[str]:
     """Yield the fsid of each container, mon store and OSD on this host, or "" if it is unknown."""
+    # cephadm's layout is /var/lib/ceph/<fsid>/<daemon>/unit.run.
     yield from (path.parents[1].name for path in layout.DATA.glob("*-*/*.*/unit.run"))
     yield from (store.fsid for store in mon_store.observe())
     for path in layout.DATA.glob("osd/*/ceph_fsid"):
@@ -181,6 +189,8 @@ def _local_fsids() -> Iterator[str]:
 
 def difference(state: State, fsid: str, *, data: bool) -> Changes:
     """Decide which of the cluster's files to remove from this host.
+
+    Data, keyrings and crash reports are removed only if `data` is true.
 
     Keyrings and crash reports contain no fsid. They count as this cluster's files in two cases:
 
@@ -198,6 +208,7 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
         crashes=state.crashes if data and is_ours else (),
         records=state.records if data else (),
         tools=state.tools,
+        # `keep` preserves the file's mode and owner.
         conf=ManagedFile(cluster.CONF, reverted_conf, keep=True) if changed else None,
         note=conf_record.PATH if is_ours and not reverted_conf else "",
     )
@@ -222,15 +233,16 @@ def apply(changes: Changes) -> None:
 
 
 def _daemon(entry: DaemonName) -> daemon_description.Daemon:
+    """Describe a daemon whose data is to be deleted. Only its name and data directory matter."""
     path = str(found_daemons.data_dir(entry["type"], entry["id"]))
     return daemon_description.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     fsid, data = module.params["fsid"].lower(), module.params["data"]
-    given = [_daemon(entry) for entry in module.params["daemons"]] if data else []
-    removal.check(given, fsid)
-    state = observe(fsid, given)
+    daemons = [_daemon(entry) for entry in module.params["daemons"]] if data else []
+    removal.check(daemons, fsid)
+    state = observe(fsid, daemons)
     changes = difference(state, fsid, data=data)
     diff = managed_file.diff([changes.conf]) if changes.conf else []
     if not module.check_mode:

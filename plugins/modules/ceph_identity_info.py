@@ -160,6 +160,7 @@ def _admin_key(mons: tuple[mon_store.MonStore, ...]) -> str:
     and run `auth get`.
     """
     key = keyring.key_of(managed_file.read(cluster.ADMIN_KEYRING), "client.admin")
+    # A mon whose monmap has epoch 0 was never in quorum.
     paths = [f"{mon.path}/keyring" for mon in mons if mon.epoch > 0]
     if key or not paths or not Path(paths[0]).exists():
         return key
@@ -205,9 +206,12 @@ def result(identity: HostIdentity) -> dict[str, Any]:
         "mon_key": identity.mon_key,
         "admin_key": identity.admin_key,
         "mons": [asdict(mon) for mon in identity.mons],
-        "formed": any(mon.formed for mon in identity.mons),
+        "formed": any(
+            mon.formed for mon in identity.mons
+        ),  # a mon was, or may have been, in quorum
         "osd_fsids": list(identity.osd_fsids),
         "other_clusters": list(identity.other_clusters),
+        # A new fsid, and each key that is missing, in case the caller creates a new cluster.
         "offer": keyring.generate_identity(identity.mon_key, identity.admin_key),
     }
 

@@ -7,7 +7,9 @@ The option `state` is one of these:
 - `packages`: run them from the packages again
 - `pruned`: remove former images
 
-The host's state file (`host_image.record()`) names the image in use and the one pulled last.
+The host's state file names the image in use (field `image`) and the one pulled last (`pulled`).
+Its field `packages` says that the host has switched back to packages. `host_image.record()` reads
+this file, `images.store()` updates its fields, and `image_view.RECORD` is its path.
 """
 
 from __future__ import annotations
@@ -112,29 +114,31 @@ def _install(module: AnsibleModule) -> list[str]:
 
 
 def _pull_and_select(module: AnsibleModule) -> list[str]:
-    given, before = module.params, host_image.record()
-    name, uses = given["name"], given["state"] == "used"
-    if bool(given["username"]) != bool(given["password"]):
+    parameters, state_before = module.params, host_image.record()
+    name, should_use = parameters["name"], parameters["state"] == "used"
+    if bool(parameters["username"]) != bool(parameters["password"]):
         raise HostError("ceph_secrets.registry needs the keys username and password")
-    known = {}  # the digests of the images in the state file, by name
+    stored_digests = {}  # the digests of the images in the state file, by name
     for field in ("image", "pulled"):
-        if stored_image := before.get(field):
-            known[stored_image["name"]] = stored_image["digest"]
+        if stored_image := state_before.get(field):
+            stored_digests[stored_image["name"]] = stored_image["digest"]
     actions = _install(module)
     if module.check_mode:
-        return actions if name in known else [*actions, f"pull {name}"]
-    digest = given["digest"] or known.get(name, "")
-    image = images.pull(name, digest, given if given["username"] else {}, given["timeout"])
-    if uses:
+        return actions if name in stored_digests else [*actions, f"pull {name}"]
+    digest = parameters["digest"] or stored_digests.get(name, "")
+    image = images.pull(
+        name, digest, parameters if parameters["username"] else {}, parameters["timeout"]
+    )
+    if should_use:
         for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph"):
             managed_file.make_folder(folder, "root", 0o755)
-        container_setup.install_commands()
-        container_setup.mask_packaged_rule()
+        container_setup.install_commands()  # wrappers that run `ceph` and others from the image
+        container_setup.mask_packaged_rule()  # the packages' udev rule for OSD volumes
         images.use(image)
-    elif image != before.get("image"):
+    elif image != state_before.get("image"):
         images.store(pulled=image)
-    if host_image.record() != before:
-        actions.append(f"{'use' if uses else 'pull'} {image['digest']}")
+    if host_image.record() != state_before:
+        actions.append(f"{'use' if should_use else 'pull'} {image['digest']}")
     return actions
 
 
@@ -142,6 +146,7 @@ def _switch_to_packages(module: AnsibleModule) -> list[str]:
     if not container_setup.uses_containers():
         return []
     if not module.check_mode:
+        # Remove the links to the command wrappers, and unmask the packages' udev rule.
         for link in (*container_setup.shortcuts(), *container_setup.rule_masks()):
             link.unlink()
         images.store(packages=True)
@@ -152,6 +157,7 @@ def _prune(module: AnsibleModule) -> list[str]:
     actions = [f"remove {name}" for name in images.unused()]
     if actions and not module.check_mode:
         images.remove_unused()
+        # On a host that is back on packages and has no container left, remove the setup for them.
         if host_image.record().get("packages") and not layout.containers():
             for path in (*container_setup.unit_paths(layout.conf_fsid()), image_view.RECORD):
                 path.unlink(missing_ok=True)
@@ -183,6 +189,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
+    # Tell the helper modules which runtime the task asks for.
     layout.CALLER.runtime = module.params["runtime"] or ""
     managed_file.run_and_exit(module, _reconcile)
 

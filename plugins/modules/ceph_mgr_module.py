@@ -1,6 +1,9 @@
 """Turns mgr modules on and off, even before the first mgr runs.
 
 `patience` is the number of seconds to wait for a mgr that is starting.
+
+Each entry of `wanted` is one item of the option `modules`. Its `serves` has the port, scheme and
+path of the URL that the mgr module should serve.
 """
 
 from __future__ import annotations
@@ -116,16 +119,17 @@ if TYPE_CHECKING:
 
 
 _PAUSE = 1.0
-_MOVING_SECONDS = 8.0
-_ALWAYS_NAMED = ("dashboard", "prometheus")
-"""Every manifest decides about these modules, so they need no record."""
+_MOVING_SECONDS = 8.0  # how long a mgr may take to change a module's URL, or to stop serving it
+_ALWAYS_MANAGED_MODULES = ("dashboard", "prometheus")
+"""Every manifest turns these modules on or off, so their original state is not stored."""
 
 
 class Modules(NamedTuple):
     """The state of the mgr modules.
 
     - `available`: whether the cluster has an active mgr
-    - `active`: the id of the active mgr
+    - `active`: the gid of the active mgr, which changes when that mgr restarts
+    - `services`: the URL that each module serves
     """
 
     available: bool
@@ -155,10 +159,10 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
 
     Always-on modules are left out.
     """
-    on = {str(module["name"]): bool(module["enabled"]) for module in wanted}
+    wanted_states = {str(module["name"]): bool(module["enabled"]) for module in wanted}
     return {
         name: enabled
-        for name, enabled in on.items()
+        for name, enabled in wanted_states.items()
         if name not in current.always_on and enabled != (name in current.enabled)
     }
 
@@ -168,8 +172,10 @@ def modules_to_restart(current: Modules, wanted: Sequence[Mapping[str, Any]]) ->
 
     A module needs a restart if the task asks for it, or if the module serves the wrong URL.
     """
-    on = [module for module in wanted if module["enabled"] and module["name"] in current.enabled]
-    return [str(module["name"]) for module in on if _must_restart(current, module)]
+    enabled_modules = [
+        module for module in wanted if module["enabled"] and module["name"] in current.enabled
+    ]
+    return [str(module["name"]) for module in enabled_modules if _must_restart(current, module)]
 
 
 def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
@@ -250,8 +256,8 @@ def _is_disable_pending(now: Modules, names: Sequence[str], before: Modules) -> 
 
     A mgr needs a moment to notice that a module was disabled. It then restarts with a new id.
     """
-    same = now.available and now.active == before.active
-    return same and any(name in now.services for name in names)
+    is_same_mgr = now.available and now.active == before.active
+    return is_same_mgr and any(name in now.services for name in names)
 
 
 def apply(client: CephClient, changes: Mapping[str, bool], *, force: bool, patience: float) -> None:
@@ -302,22 +308,25 @@ def _recording(
 
     On success it deletes the stored state of `released` modules, which we no longer manage.
     """
-    after = {name: int(on) for name, on in changes.items() if name not in _ALWAYS_NAMED}
+    after = {name: int(on) for name, on in changes.items() if name not in _ALWAYS_MANAGED_MODULES}
     before = {name: 1 - state for name, state in after.items()}
     released = [entry["name"] for entry in wanted if entry["released"]]
     return earlier_values.recording(client, "mgr-modules", before, after, released)
 
 
 def _change_modules(
-    client: CephClient, current: Modules, changes: Mapping[str, bool], given: Mapping[str, Any]
+    client: CephClient, current: Modules, changes: Mapping[str, bool], parameters: Mapping[str, Any]
 ) -> list[Failure]:
-    """Turn each mgr module on or off, and save its original state. Return the failures."""
+    """Turn each mgr module on or off, and return the failures.
+
+    With the option `record`, a module's original state is saved first.
+    """
     failures: list[Failure] = []
-    for name, entry in {entry["name"]: entry for entry in given["modules"]}.items():
+    for name, entry in {entry["name"]: entry for entry in parameters["modules"]}.items():
         change = {name: changes[name]} if name in changes else {}
-        recorded = change if given["record"] else {}
+        recorded = change if parameters["record"] else {}
         with collect_failure(_subject(name), failures), _recording(client, recorded, [entry]):
-            apply(client, change, force=not current.available, patience=given["patience"])
+            apply(client, change, force=not current.available, patience=parameters["patience"])
     return failures
 
 

@@ -172,7 +172,7 @@ def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], ProbeResu
 
     def probe() -> ProbeResult:
         if parameters["first_quorum"]:
-            election_restarter.look()
+            election_restarter.look()  # restarts an election that has lasted too long
         return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
 
     return probe
@@ -205,7 +205,10 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
     """Wait up to `seconds` for the daemons. Return the last check's result and the time waited.
 
     First wait for the quorum through a local mon, then ask the cluster about all daemons. For
-    restarted OSDs, also wait until their placement groups have peered.
+    restarted OSDs, also wait until their placement groups have peered. An OSD counts as restarted
+    if the task gives `booted_after`, the OSD map epoch after which it must have come up.
+
+    In the result, `missing` names what is not ready, and `found` has the module's return values.
     """
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
@@ -216,12 +219,16 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
     with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
         seconds_left = max(0.0, seconds - waited)
-        read = partial(read_until, time.monotonic() + seconds_left, client)
+        read_with_retries = partial(read_until, time.monotonic() + seconds_left, client)
         probe, waited_for_daemons = readiness.wait_until_ready(
-            lambda: read(lambda: observe(client, parameters)), seconds_left
+            lambda: read_with_retries(lambda: observe(client, parameters)), seconds_left
         )
-        probe.found["fsid"] = read(lambda: cluster.fsid_of(client))
-        classes = read(lambda: readiness.device_classes(client)) if probe.found["osds"] else {}
+        probe.found["fsid"] = read_with_retries(lambda: cluster.fsid_of(client))
+        classes = (
+            read_with_retries(lambda: readiness.device_classes(client))
+            if probe.found["osds"]
+            else {}
+        )
         restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
         if restarted and not probe.missing and seconds_left > waited_for_daemons:
             waited_for_daemons += _wait_for_peering(
@@ -239,7 +246,8 @@ def _ready(client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult
     known = {osd["id"] for osd in probe.found["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
     mgrs = parameters["mgrs"]
-    # `joined` marks new OSDs. A new cluster has no separate wait for its mgrs, so list them here.
+    # The task sets `joined` for new OSDs, which must also be `in`. A new cluster has no separate
+    # task that waits for its mgrs, so the task for its OSDs reports all mgrs as well.
     if any(osd["joined"] for osd in parameters["osds"]):
         with contextlib.suppress(CephError):
             dump = client.command("mgr dump")

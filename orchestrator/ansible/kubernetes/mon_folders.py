@@ -15,11 +15,12 @@ from dataclasses import dataclass
 
 from orchestrator.model.formats.raw import Raw
 
-STEP = "look-for-mons"
-PLACE = "/rook-data"
+STEP = "look-for-mons"  # the name of the init container
+PLACE = "/rook-data"  # where that container mounts the node's data directory
 
 # The script copies each mon store, but only links its large .sst files. This is safe, because Ceph
-# never changes these files.
+# never changes these files. It prints `MON_ID FSID KEY_DIGEST` for each mon, with `-` for an
+# unknown fsid, and finally `done`.
 SCRIPT = """exec 2>/dev/null
 ls /rook-data >/dev/null || exit 0
 exec >/dev/termination-log
@@ -85,8 +86,9 @@ def from_other_clusters(
 ) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
-    A directory belongs to our own cluster if its fsid or its mon key matches `secret`. It is then
-    left out. An interrupted attempt to create our cluster can leave these directories behind.
+    `secret` is our cluster's mon Secret, and `data_dir` is the data directory on the node.
+    A mon directory belongs to our own cluster if its fsid or its mon key matches that Secret. It is
+    then left out. An interrupted attempt to create our cluster can leave these directories behind.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [

@@ -99,8 +99,16 @@ class ClusterRunner:
     - `cluster()`: returns the current CephCluster object
     - `alone()`: returns False if an operator manages the cluster. We then use the operator's cached
       disk scans instead of scanning.
+    - `on_detection()`: is called before a Job starts that detects the image's Ceph version
 
-    `visit` is set if a user's command, and not the operator, uses this runner. See `visits.py`.
+    `visit` is set if a user's command, and not the operator, uses this runner. While
+    `visit.lasts()` is true, that command works without the operator's Lease. See `visits.py`.
+
+    Two helpers do much of the work:
+
+    - `_looker.look(parameters)` queries Ceph and the API server in a subprocess.
+    - `_disks` starts the pods that give access to the nodes' disks, and caches the disk scans.
+      `notes()` returns the cached scans, `note()` stores one, and `forget()` discards some.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -133,6 +141,7 @@ class ClusterRunner:
         if operator_namespace:
             environment["POD_NAMESPACE"] = operator_namespace
         if value_at(cluster(), "spec", "external", "enable"):
+            # For an external cluster, our config-key entries go into a Secret in this namespace.
             environment["CEPH_ORCHESTRATOR_RECORDS_IN"] = text_at(
                 cluster(), "metadata", "namespace"
             )
@@ -185,11 +194,13 @@ class ClusterRunner:
         For a new cluster, the search for mon data runs at the same time as the check of the
         image. So the nodes also download the image at the same time.
         """
-        self._disks.sweep()
-        early = not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
+        self._disks.sweep()  # delete leftover Jobs and pods that give access to disks
+        search_early = (
+            not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
+        )
         with ThreadPoolExecutor(max_workers=1) as pool:
             wait_for_search: Callable[[], MonData] = dict  # without a search, no mon data
-            if early:
+            if search_early:
                 wait_for_search = pool.submit(self._search_mons_early).result
             image_error = self._image_error()
             if not image_error:
@@ -204,9 +215,11 @@ class ClusterRunner:
         early_scans = (
             self._nodes_to_scan_early if variables.playbook == MON_PLAYBOOK and not check else []
         )
+        # The host variable `osd_claimed` lists OSDs on PVCs. They need no access to a node's disks.
         on_pvcs = any("osd_claimed" in host for host in variables.hosts.values())
         disk_nodes = variables.targets if purpose and not on_pvcs else ()
         try:
+            # `pods` maps each node to its pod with disk access, if that pod could start.
             with self._disks.reached(disk_nodes, purpose or jobs.PREPARE) as pods:
                 nodes_without_pod = [name for name in disk_nodes if name not in pods]
                 if nodes_without_pod:
@@ -266,9 +279,10 @@ class ClusterRunner:
         return self._disks.keeping_pods()
 
     def start_obstacles(self, question: Mapping[str, Sequence[str]]) -> dict[str, StartObstacle]:
-        """Return for each of these daemons whose next pod could not start, why not.
+        """Return, by daemon, why a new pod of that daemon could not start.
 
-        `question` has the names of each daemon's edited settings. No answer is an obstacle too.
+        `question` maps each daemon to check to the names of its edited settings. If Kubernetes
+        cannot be asked, that error is the obstacle of every daemon.
         """
         parameters = {"module": NEXT_PODS, "cluster": self._cluster_object(), "daemons": question}
         try:
@@ -314,28 +328,33 @@ class ClusterRunner:
         A subprocess queries Ceph, so no Job is needed. This method reads the mon addresses and
         the Ceph key for the subprocess, because the subprocess would read them more slowly.
         """
-        return self._ask_mons(only_claims=())
+        return self._ask_mons(only_claims=())  # read the bucket of no ObjectBucketClaim
 
     def pulse(self) -> Raw | None:
         """Like `health`, but read only the small part that the PodDisruptionBudgets depend on."""
         return self._ask_mons(module=PULSE)
 
     def _ask_mons(self, **question: object) -> Raw | None:
+        """Query Ceph's state. `question` has further parameters for the subprocess."""
         secret = self._api.secret(MON_SECRET)
         endpoints = self._api.config_map(MON_ENDPOINTS)
         if secret is None or endpoints is None:
             return None
-        stored = {
+        connection_objects = {
             f"Secret/{MON_SECRET}": secret,
             f"ConfigMap/{MON_ENDPOINTS}": endpoints,
         }
         if "ceph-secret" not in (secret.get("data") or {}):
             credentials = self._api.secret(OPERATOR_CREDENTIALS) or {}
-            stored[f"Secret/{OPERATOR_CREDENTIALS}"] = credentials
-        parameters = {"stored": stored, "timeout": self._settings.command_seconds, **question}
-        state = self._looker.look(parameters)["cluster"]
-        if isinstance(state, Mapping):
-            return state
+            connection_objects[f"Secret/{OPERATOR_CREDENTIALS}"] = credentials
+        parameters = {
+            "stored": connection_objects,
+            "timeout": self._settings.command_seconds,
+            **question,
+        }
+        ceph_state = self._looker.look(parameters)["cluster"]
+        if isinstance(ceph_state, Mapping):
+            return ceph_state
         if mon_objects.had_quorum(endpoints):
             raise FactsError("no mon in quorum answered")
         return None
@@ -374,6 +393,8 @@ class ClusterRunner:
         *,
         check: bool = False,
     ) -> Outcome:
+        # A user's command without the Lease may send its Ceph commands from a client pod. That pod
+        # then takes the place of the inventory's host `OPERATOR`.
         is_request = self._is_without_lease and _only_sends_ceph_commands(variables)
         overlay = inventory.step_inventory(
             variables,
@@ -404,6 +425,7 @@ class ClusterRunner:
         Returns the run's outcome with the new state.
         """
         self._cache_disk_scans(outcome, states_before_scan)
+        # The step's `facts_*` variables say what else to query after it, such as `ok-to-stop`.
         query = FactsQuery(
             osds_to_stop=tuple(variables.extra.get("facts_restarting_osds") or ()),
             stops_at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
@@ -423,15 +445,16 @@ class ClusterRunner:
         `early_search` waits for a search for mon data that runs already, and returns its result.
         """
         all_nodes = self._nodes()
-        answer, began = self._query_cluster(all_nodes, query), time.monotonic()
+        cluster_answer, began = self._query_cluster(all_nodes, query), time.monotonic()
         mon_data = early_search()
-        outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
+        outcome = reports.build_outcome(all_nodes, cluster_answer, self._disks.notes())
         has_answered = answers.reported_cluster_state(outcome) is not None
         if not has_answered and self._alone():
             outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, mon_data)
         stale_nodes = (
             self._nodes_to_rescan(all_nodes, outcome, asked=has_answered) if self._alone() else []
         )
+        # A new cluster has no mons yet. Its disks are scanned later, while the first mons start.
         is_new_cluster = not has_answered and not stale_nodes and self._alone()
         self._nodes_to_scan_early = (
             self._nodes_to_rescan(all_nodes, outcome, asked=True) if is_new_cluster else []
@@ -441,8 +464,8 @@ class ClusterRunner:
         failures = self._scan_disks(stale_nodes)
         if failures or time.monotonic() - began > SLOW_SCAN_SECONDS:
             all_nodes = self._nodes()
-            answer = self._query_cluster(all_nodes, query)
-        outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
+            cluster_answer = self._query_cluster(all_nodes, query)
+        outcome = reports.build_outcome(all_nodes, cluster_answer, self._disks.notes())
         return reports.mark_failed_scans(outcome, failures)
 
     def _search_mons_early(self) -> MonData:
@@ -471,16 +494,18 @@ class ClusterRunner:
         """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
         secret_facts = Secrets(self._secrets()).facts()
+        # `presumed` falls back to the version in the image's tag if none has been detected.
         image = self._images.detected() if self._alone() else self._images.presumed()
         pod = self._pod_for_ceph()
-        place = {"pod": pod, "container": inventory.CONTAINER}
+        pod_location = {"pod": pod, "container": inventory.CONTAINER}
         answer = self._looker.look(
             {
-                "pod": {**place, "namespace": self._api.namespace} if pod else None,
+                "pod": {**pod_location, "namespace": self._api.namespace} if pod else None,
                 "cluster": read_affinity.remove_if_unsafe(self._cluster_object(), image.version),
                 "nodes": {
                     str(node.member.name): {
                         "memory_bytes": node.memory_bytes,
+                        # The first node's report also gets the facts that belong to no node.
                         "first": node is ready[0],
                     }
                     for node in ready
@@ -506,13 +531,14 @@ class ClusterRunner:
         ):
             return ""
         raw = self._cluster()  # the spec of a preview may name an image that does not exist
-        running = text_at(raw, "status", "version", "image")
-        image = running or text_at(raw, "spec", "cephVersion", "image")
+        running_image = text_at(raw, "status", "version", "image")
+        image = running_image or text_at(raw, "spec", "cephVersion", "image")
         try:
             return self._client_pod.name(self._cluster_object(), image)
         except StoreError:
             if not find_spec("rados"):
                 raise
+        # The pod is unavailable, but this machine has librados. Connect directly from now on.
         self._is_on_workstation = False
         return ""
 
@@ -528,15 +554,18 @@ class ClusterRunner:
     def _nodes_to_rescan(
         self, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
     ) -> list[HostName]:
-        """Return the nodes that may hold OSDs and need a new disk scan."""
+        """Return the nodes that may hold OSDs and need a new disk scan.
+
+        `asked` says whether Ceph has answered. Until then, no node is scanned for new OSDs.
+        """
         hosts = disk_notes.possible_osd_nodes(
             self._cluster_object(), all_nodes, outcome, asked=asked, scanned=self._disks.notes
         )
         if not hosts:
             return []
-        now = self._node_states(all_nodes)
-        self._disks.update_cached_states(now)
-        return disk_notes.hosts_to_rescan(hosts, now, self._disks.notes())
+        current_states = self._node_states(all_nodes)
+        self._disks.update_cached_states(current_states)
+        return disk_notes.hosts_to_rescan(hosts, current_states, self._disks.notes())
 
     def _scan_disks(
         self, names: list[HostName], callbacks: Callbacks | None = None
@@ -554,8 +583,10 @@ class ClusterRunner:
             )
             if reached:
                 hosts: dict[HostName, dict[str, Any]] = {name: {} for name in reached}
-                wanted = Variables(playbook=FACTS_PLAYBOOK, targets=(), hosts=hosts, extra={})
-                scan = self._run_playbook(wanted, pods, callbacks)
+                scan_variables = Variables(
+                    playbook=FACTS_PLAYBOOK, targets=(), hosts=hosts, extra={}
+                )
+                scan = self._run_playbook(scan_variables, pods, callbacks)
                 outcome = replace(scan, failures=(*outcome.failures, *scan.failures))
         self._cache_disk_scans(outcome, states_before_scan)
         return reports.missing_report_failures(names, outcome)
@@ -598,7 +629,7 @@ class ClusterRunner:
         The operator's settings are added to the result, in the field `operator`.
         """
         raw = self._settings.applied(self._cluster())
-        operator_fields = self._settings.told
+        operator_fields = self._settings.told  # non-default settings that affect Kubernetes objects
         metadata_fields = ("name", "namespace", "uid", "deletionTimestamp")
         metadata = {
             name: raw["metadata"][name] for name in metadata_fields if name in raw["metadata"]
@@ -617,7 +648,11 @@ def _needs_osd_sizes(cluster: Raw) -> bool:
 
 
 def _only_sends_ceph_commands(variables: Variables) -> bool:
-    """Return whether a run only sends commands to Ceph, and so needs no API server."""
+    """Return whether a run only sends commands to Ceph, and so needs no API server.
+
+    `request.yml` stores or removes requests in the mons. `retirement.yml` takes OSDs and hosts out
+    of service, and needs the API server only if it is given daemons to act on.
+    """
     daemon_variables = ("retirement_units", "retirement_deployments")
     touches_daemons = any(
         host.get(name) for host in variables.hosts.values() for name in daemon_variables

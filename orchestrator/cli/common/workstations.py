@@ -20,6 +20,9 @@ def build_workstation(
 
     With `preview=True`, the manifest file may differ from the CephCluster in Kubernetes. On hosts,
     `preview` is ignored.
+
+    Two options apply only to hosts. `warn` prints the manifest's warnings. `reads_secrets=False`
+    overrides the Ansible variable `ceph_secrets` with an empty mapping.
     """
     if kubernetes.is_targeted(target):
         kubernetes.refuse_options_for_hosts(target)
@@ -32,13 +35,13 @@ def build_workstation(
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     manifest = reading.manifest(target.manifest, target.name, warn=warn)
-    given = passwords.prompt_for_passwords(target.asked)
+    entered_passwords = passwords.prompt_for_passwords(target.asked)
     return on_hosts.build_workstation(
         manifest,
         target.inventories,
         reading.state_directory(),
         view,
-        given,
+        entered_passwords,
         reads_secrets=reads_secrets,
-        head_start=target.head_start,
+        head_start=target.head_start,  # an Ansible process that is already gathering facts
     )

@@ -28,7 +28,10 @@ _SHOWN_PODS = 5
 
 @dataclass(slots=True, kw_only=True)
 class PodChecks:
-    """Checks the pods of one CephCluster. `tell` writes an Event."""
+    """Checks the pods of one CephCluster. `tell` writes an Event.
+
+    `managed.source.latest` is the current CephCluster object.
+    """
 
     managed: ManagedCluster
     connection: Connection
@@ -47,18 +50,18 @@ class PodChecks:
                 _run_logged(self.correct_mgr_roles)
 
     def report_pending_pods(self) -> None:
-        """Keep the condition PodsPending up to date. A pod counts from its second sighting."""
+        """List in the condition PodsPending the pods that were Pending in two checks in a row."""
         pods = self._pods("", "status.phase=Pending")
         reasons = {
             str(pod["metadata"]["name"]): why
             for pod in pods
             if (why := pending_pods.why_pending(pod))
         }
-        lasting = [
+        still_pending = [
             f"{name}: {reasons[name]}" for name in sorted(reasons.keys() & self._pending_before)
         ]
         self._pending_before = frozenset(reasons)
-        text = wording.join_limited(lasting, _SHOWN_PODS, separator="; ")
+        text = wording.join_limited(still_pending, _SHOWN_PODS, separator="; ")
         if text == self._reported:
             return
         self.managed.statuses.change(self.managed.key, lambda before: self._with_text(before, text))
@@ -67,6 +70,7 @@ class PodChecks:
             self.tell(self.managed.source.latest, WARNING, PODS_PENDING, text)
 
     def _with_text(self, status: dict[str, Any], text: str) -> dict[str, Any]:
+        """Return the status with `text` as the message of PodsPending. "" removes the condition."""
         before = status.get("conditions") or []
         conditions = [entry for entry in before if entry.get("type") != PODS_PENDING]
         if text:
@@ -76,12 +80,14 @@ class PodChecks:
         return status if conditions == before else {**status, "conditions": conditions}
 
     def correct_mgr_roles(self) -> None:
-        """Ask Ceph for the active mgr whenever the labels have changed, and correct them.
+        """Correct the label `mgr_role` of the mgr pods. Ceph is asked only if labels have changed.
 
-        A mgr's sidecar writes its label only when the role changes, and a single mgr has none.
+        A mgr's sidecar writes the label only when the role changes, so a wrong label would stay.
+        And if the cluster has a single mgr, its pod has no sidecar.
         """
         pods = self._pods(",app=rook-ceph-mgr", "status.phase=Running")
         roles = {pod["metadata"]["uid"]: _label(pod, "mgr_role") for pod in pods}
+        # `skipped` means that the CephCluster has the label `do-not-reconcile`.
         if roles == self._confirmed_roles or cluster_view(self.managed.source.latest).skipped:
             return
         active = text_at(self.managed.health() or {}, "mgr", "active")

@@ -16,6 +16,7 @@ HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
 """Maps each health state to a number, as Ceph's own metric ceph_health_status does."""
 
 PASS_BUCKETS = (0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600)
+# The label names of a metric about a cluster, and about a replicated pool, directory or zone.
 CLUSTER = ("namespace", "name")
 REPLICATED = (*CLUSTER, "kind", "object", "subject")
 
@@ -119,9 +120,10 @@ class Metrics:
             self.findings.labels(key.namespace, key.name, code).set(severity)
 
     def set_operations(self, key: ClusterKey, operations: Iterable[Mapping[str, str]]) -> None:
-        """Replace the cluster's open operations.
+        """Replace the cluster's gauges of unfinished operations. Each operation is a set of labels.
 
-        Those that stay are not removed meanwhile: a scrape without one would begin its wait again.
+        The new series are set before the obsolete ones are removed. If a scrape missed a series
+        that still applies, the `for` period of its alert would start again.
         """
         cluster = {"namespace": key.namespace, "name": key.name}
         wanted = [{**cluster, **operation} for operation in operations]

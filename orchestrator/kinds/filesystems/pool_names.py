@@ -23,6 +23,8 @@ class PoolNameComparison:
     - `new`: data pools that are only in the manifest; empty unless `left` has entries
 
     If both lists have entries, the user may have renamed a pool in the manifest.
+
+    `wanted` lists the manifest's pools: first the metadata pool, then the data pools.
     """
 
     def __init__(
@@ -33,24 +35,26 @@ class PoolNameComparison:
         cluster: Cluster | None,
     ) -> None:
         self._name = name
-        names = [pool.name for pool in wanted]
+        wanted_names = [pool.name for pool in wanted]
         attached = filesystem.data_pools if filesystem else ()
-        tagged = (
+        managed_names = (
             {pool.name for pool in owners.managed_pools("CephFilesystem", name, cluster)}
             if cluster
             else ()
         )
-        our_pools = [pool for pool in attached if pool in tagged or pool.startswith(f"{name}-")]
-        self.left = [pool for pool in our_pools if pool not in names]
+        our_pools = [
+            pool for pool in attached if pool in managed_names or pool.startswith(f"{name}-")
+        ]
+        self.left = [pool for pool in our_pools if pool not in wanted_names]
         self.new: list[str] = []
         if filesystem and self.left:
-            self.new = [pool for pool in names[1:] if pool not in attached]
+            self.new = [pool for pool in wanted_names[1:] if pool not in attached]
         self._first_data_pool = attached[0] if attached else ""
         # Without a new name there was no rename: the user has dropped these from the manifest.
-        self._dropped = [] if self.new else [pool for pool in self.left if pool in tagged]
+        self._dropped = [] if self.new else [pool for pool in self.left if pool in managed_names]
         self._skipped = set(self.new)
-        if filesystem and names and filesystem.metadata_pool != names[0]:
-            self._skipped.add(names[0])  # Ceph cannot move the metadata to another pool
+        if filesystem and wanted_names and filesystem.metadata_pool != wanted_names[0]:
+            self._skipped.add(wanted_names[0])  # Ceph cannot move the metadata to another pool
 
     def pools_to_apply(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
         """Return the manifest's pools to create or update.
@@ -102,7 +106,7 @@ def refuse_if_reordered(
     `files-data1` instead, the entry has probably been moved.
 
     This check ignores pools that clearly belong to an entry: by name, or by both position
-    and settings.
+    and settings. `root` is the cluster's default CRUSH root.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     by_name = known.pools(cluster)
@@ -111,6 +115,7 @@ def refuse_if_reordered(
         for name in filter(numbered.fullmatch, filesystem.data_pools)
         if name in by_name
     ]
+    # For each entry, the existing numbered pools whose settings equal those of the entry.
     matching_pools = {
         entry.name: {
             pool.name
@@ -122,13 +127,14 @@ def refuse_if_reordered(
     named = {
         entry.name for entry in wanted if isinstance(entry.spec, NamedPool) and entry.spec.name
     }
-    settled = named | {name for name, pools in matching_pools.items() if name in pools}
+    # The pools that clearly belong to an entry: by name, or by both position and settings.
+    certain = named | {name for name, pools in matching_pools.items() if name in pools}
     for name, pools in matching_pools.items():
-        if name not in settled and pools - settled:
+        if name not in certain and pools - certain:
             text = (
                 f"filesystem {filesystem.name}: "
                 f"the entry of dataPools for {name} describes the pool "
-                f"{min(pools - settled)}. A pool without a name is known by its position. Restore "
+                f"{min(pools - certain)}. A pool without a name is known by its position. Restore "
                 "the order, or give each entry the name of the pool that it means"
             )
             return (Reason(code="FilesystemPoolsReordered", message=text),)

@@ -1,6 +1,10 @@
 """Plans what must be removed from Ceph after a CephObjectStore was deleted.
 
 The plan removes the store's gateways, its realm and zone, and its pools.
+
+- A "site" is the realm, zone group and zone of a store that uses a CephObjectZone.
+- `cluster.made` has our markers of the resources that we created, or None if they are unknown.
+- `UNKNOWN` is the reason to wait when such facts are missing.
 """
 
 from typing import Any
@@ -33,12 +37,13 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         return external.plan_removal(child)
     if child.spec.gateway.external_rgw_endpoints and not _has_gateways(child.key.name, facts):
         return ObjectPlan()
-    if not facts.platform.deletes_like_rook:
+    if not facts.platform.deletes_like_rook:  # the cluster runs on hosts
         return host_removal.plan(child, facts, cluster)
     return _plan_in_kubernetes(child, cluster)
 
 
 def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+    """Plan the removal in Kubernetes. If the store uses a CephObjectZone, its pools stay."""
     if site := host_removal.served_site(child, cluster):
         has_leftovers = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
             child.key.name, cluster
@@ -50,8 +55,8 @@ def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> Obje
         )
     if sites.kind_with_name(child.key.name, cluster):
         # The realm, zone and pools of this name belong to other resources.
-        serves = _has_leftovers(child.key.name, [], cluster)
-        return _leave_in_ceph(child, cluster) if serves else ObjectPlan()
+        has_gateway_user = _has_leftovers(child.key.name, [], cluster)
+        return _leave_in_ceph(child, cluster) if has_gateway_user else ObjectPlan()
     return _plan_standalone_store(child, cluster)
 
 
@@ -63,16 +68,19 @@ def _has_gateways(store: str, facts: Facts) -> bool:
 
 
 def _plan_standalone_store(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+    """Plan the removal of a store that uses no CephObjectZone known to us."""
     store, spec = child.key.name, child.spec
-    if shared := sites.shared_pool(store, cluster):
+    if shared := sites.shared_pool(store, cluster):  # pools that stores share are not deleted
         return _removal(child, {"pools": [], "shared_pool": shared}, cluster)
     if metadata_pool(spec.shared_pools) and _has_leftovers(store, [], cluster):
         return _leave_in_ceph(child, cluster)
-    described = planning.manifest_pool_names(store, spec)
-    has_pools = any(pool.name in described for pool in cluster.pools or ())
+    manifest_pools = planning.manifest_pool_names(store, spec)
+    has_pools = any(pool.name in manifest_pools for pool in cluster.pools or ())
     if has_pools and not owners.managed_pools(planning.KIND, store, cluster):
         return _leave_in_ceph(child, cluster)
-    pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
+    pools = (
+        [] if spec.preserve_pools_on_delete else _pools_to_delete(store, manifest_pools, cluster)
+    )
     if not _has_leftovers(store, pools, cluster):
         return ObjectPlan()
     if spec.zone.name:
@@ -100,10 +108,11 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
 def _removal(
     child: Child[ObjectStoreSpec], extra_options: dict[str, Any], cluster: Cluster
 ) -> ObjectPlan:
+    """Return the plan that runs the removal. `extra_options` is more input for the Ansible role."""
     store = child.key.name
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
-    user = RGW.about.entity(pod_gateway_id(store))
+    user = RGW.about.entity(pod_gateway_id(store))  # the Ceph user of the gateways' pods
     entry = {
         "name": store,
         **extra_options,

@@ -38,10 +38,10 @@ _DOUBTS = {
 
 def levels(cluster: Cluster) -> list[str]:
     """Return `osd`, `host`, and each wider CRUSH type with several buckets, the narrowest first."""
-    pairs = {pair for above in cluster.crush_hosts.values() for pair in above.items()}
-    buckets = grouped(sorted(pairs), lambda pair: pair[0])
-    wider = (kind for kind in buckets if kind != "root" and len(buckets[kind]) > 1)
-    return ["osd", "host", *sorted(wider, key=lambda kind: -len(buckets[kind]))]
+    typed_buckets = {pair for above in cluster.crush_hosts.values() for pair in above.items()}
+    buckets_by_type = grouped(sorted(typed_buckets), lambda pair: pair[0])
+    wider = (kind for kind in buckets_by_type if kind != "root" and len(buckets_by_type[kind]) > 1)
+    return ["osd", "host", *sorted(wider, key=lambda kind: -len(buckets_by_type[kind]))]
 
 
 def location(host: Host, cluster: Cluster) -> dict[str, str]:
@@ -50,61 +50,70 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
     A host without OSDs is not in the CRUSH map, so its labels or its mon's location are used.
     """
     ids = {osd.id for osd in host.daemons_of(DaemonType.OSD)}
-    names = (
+    bucket_candidates = (
         *(osd.host for osd in cluster.osds if str(osd.id) in ids),
         *(host.name, host.name.replace(".", "-"), host.name.partition(".")[0]),
     )
-    bucket = next((name for name in names if name in cluster.crush_hosts), host.name)
+    bucket = next((name for name in bucket_candidates if name in cluster.crush_hosts), host.name)
     labels = mon_zones.TOPOLOGY_LABELS.items()
-    labelled = {
+    from_labels = {
         kind: host.labels[label].replace(".", "-")
         for kind, label in labels
         if host.labels.get(label)
     }
     mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
-    of_mon: dict[str, str] = {}
+    from_mon: dict[str, str] = {}
     for mon in cluster.mons:
         if mon.name in mons:
             pairs = [text.split("=") for text in mon.location.split(",")]
-            of_mon |= {pair[0]: pair[1] for pair in pairs if len(pair) > 1}
-    return {**labelled, **of_mon, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
+            from_mon |= {pair[0]: pair[1] for pair in pairs if len(pair) > 1}
+    return {**from_labels, **from_mon, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
 
 
 @dataclass(frozen=True, slots=True)
 class PoolGroup:
-    """Pools with the same rule and sizes."""
+    """Pools with the same rule and sizes.
+
+    Each of `takes` is one block of the CRUSH rule, from `take` to `emit`. Its `levels` are its
+    `choose` steps as (count, bucket type), from the top down.
+    """
 
     pools: Sequence[Pool]
     takes: Sequence[rule_places.Take]
 
     @property
     def domain(self) -> str:
+        """The bucket type of the rule's first `choose` step, such as `host`."""
         return self.takes[0].levels[0][1] if self.takes else ""
 
     def copies_on(self, osds: Sequence[Leaf]) -> int:
+        """Return how many replicas of one PG the rule can place on these OSDs at most."""
         return sum(min(take.copies, take.places(osds)) for take in self.takes)
 
 
 class Rules:
     """Counts how many replicas of each pool can be on lost or down OSDs.
 
-    `alike` groups the pools that have the same rule and sizes.
+    `alike` groups the pools that have the same rule and sizes. `damage_today` describes damage that
+    the PGs already have, or is "". `_doubt` says why the estimate may be wrong, or is "".
     """
 
     def __init__(self, cluster: Cluster) -> None:
+        # `_osds` are those that CRUSH can choose: they are `in`, and their weight is not 0.
         self._cluster, self._osds = cluster, rule_places.weighted(cluster)
         self._down = {osd.id for osd in cluster.osds if not osd.up}
         rules = {rule.name: rule for rule in cluster.crush_rules}
-        kinds = grouped(
+        pools_by_layout = grouped(
             cluster.pools or (), lambda pool: (pool.rule, pool.size, pool.min_size, pool.profile)
         )
         self.alike = [
             PoolGroup(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
-            for (rule, size, *_), pools in kinds.items()
+            for (rule, size, *_), pools in pools_by_layout.items()
         ]
         states = _pg_states(cluster.status)
         is_degraded = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
-        # The replicas that each group has today. In a degraded cluster, assume that one is missing.
+        # `_copies` has the number of replicas that each group has today. If PGs are degraded and no
+        # down OSD explains that, assume that one replica is missing.
         missing_copies = 1 if is_degraded else 0
         self._copies = [
             min(group.copies_on(self._osds), group.pools[0].size - missing_copies)
@@ -122,7 +131,7 @@ class Rules:
         may_stop, may_lose = list[str](), list[str]()
         for group, copies in zip(self.alike, self._copies, strict=True):
             copies_left, pool = copies - group.copies_on(unavailable), group.pools[0]
-            needed = redundancy.of_pool(pool, self._cluster).needed
+            needed = redundancy.of_pool(pool, self._cluster).needed  # enough to read the data
             if copies_left < needed:
                 may_lose += (pool.name for pool in group.pools)
             min_size = 1 if self._has_one_site(group, unavailable) else pool.min_size
@@ -140,15 +149,18 @@ class Rules:
         erasure-coded shards.
         """
         pools = self._cluster.pools or ()
+        # Only erasure-coded pools have `data_chunks`.
         spare = (0 if pool.data_chunks else pool.size - pool.min_size for pool in pools)
         return len(lost) <= min((1, *spare))
 
     def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
         """Return the pools with too few failure domains left to recover.
 
-        Capacity is not checked.
+        `short_pgs` in the result maps each such pool to its number of PGs. Capacity is not checked.
+        `unknown` is the caller's reason why no exact forecast is possible. It is passed on only if
+        there is no such pool.
         """
-        # The rules treat the OSDs of one host and class alike, and a large cluster has many.
+        # The result is cached by host and device class, because the rules treat such OSDs alike.
         lost_up_osds = (osd for osd in self._osds if osd.id in lost and osd.id not in self._down)
         key = tuple(sorted((osd.location["host"], osd.device_class) for osd in lost_up_osds))
         if key not in self._short_pgs_by_loss:

@@ -64,9 +64,17 @@ RECONCILE_PHASES: Mapping[str, str] = {"Progressing": "Reconciling", "Failure": 
 class Kind:
     """A resource kind, such as CephBlockPool. An "object" below is one resource of this kind.
 
+    A `Child` is a parsed object that belongs to a CephCluster.
+
+    The CustomResourceDefinition:
+
+    - `about`: the description of the kind
+    - `status`: the model of the status; None allows any fields
+
     Parsing and validation:
 
     - `spec`: the model that parses the spec
+    - `refusals`, `warnings`: the rules that find errors and warnings in a spec
     - `needs_spec`: False if an object may omit its `spec`
     - `opened`, `opened_status`: paths in the spec and in the status where the API server keeps
       unknown fields
@@ -103,6 +111,7 @@ class Kind:
 
     Deletion:
 
+    - `blocks_deletion`: whether objects of this kind block the deletion of their CephCluster
     - `remove`: plans what to remove from Ceph when an object is deleted. If it is None, nothing
       is removed, and objects get no finalizer.
     - `made`: lists the objects that we created; on hosts, only these can be deleted

@@ -36,9 +36,11 @@ def step(  # noqa: PLR0913, PLR0917 - three of the arguments only identify the c
 def _change(host: Host, daemon: Daemon, why: str) -> Change:
     """Return the line of the plan for one removal.
 
-    It names no host if the daemon is on an unreachable node, for which `host` only reports it.
-    `ends` names a daemon that stops for good and may still have clients, so that the gate checks
-    it.
+    A daemon in `host.stranded` runs on another node, which is unreachable. `host` only reports it,
+    so the line names no host.
+
+    `ends` names a daemon that stops for good and may still have clients. The gate, which delays
+    steps that stop needed daemons, then checks this removal.
     """
     shown_host = None if daemon in host.stranded else host.name
     ends = "" if daemon.type in _NOT_SERVING_WHEN_REMOVED else daemon.name

@@ -2,6 +2,10 @@
 
 An upgrade, a maintenance or the label `do-not-reconcile` makes the planners skip a daemon. Without
 a reason in the plan, its resource would count as up to date.
+
+A daemon's `Directive` says why it is skipped: `rest` is the reason why it is suspended, and `held`
+means that it must keep its version for now. `daemon.record` is the config hash that we applied
+last, and `daemon.described` has the settings from which that hash was computed.
 """
 
 from collections.abc import Callable, Iterator
@@ -31,6 +35,8 @@ def of_suspended(
 ) -> Iterator[Reason]:
     """Yield the reasons for the suspended daemons of one type, such as mons.
 
+    `record_of` returns the config hash that the manifest asks for.
+
     Mons, mgrs and OSDs that wait for their turn in an upgrade are reported by that upgrade.
     """
     for host, daemon in view.daemons(kind):
@@ -51,16 +57,24 @@ def reason(subject: str, cause: str) -> Reason:
 
 
 def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
-    """Describe how the daemon differs from its manifest, or return "" if it does not."""
+    """Describe how the daemon differs from its manifest, or return "" if it does not.
+
+    `daemon.stale` says why its pod is outdated although the hash is unchanged. `pod_settings` is
+    set if settings of the CephCluster are the cause. `drifted` lists our configuration files that
+    are missing or were changed.
+    """
     if daemon.record and daemon.record.removesuffix(_STALE) not in _hashes(record, daemon):
         return config_hashes.compare(record, daemon.described)[0]
     if daemon.pod_settings:
         return daemon.stale
     if directive.rest:
-        return ""  # an admin may edit its files by hand meanwhile
+        return ""  # an admin may edit the files of a suspended daemon by hand
     return "; ".join(daemon.drifted) or daemon.stale
 
 
 def _hashes(record: str, daemon: Daemon) -> set[str]:
-    """Return the hashes that match `record`. A stale OSD reports only the first part of its own."""
+    """Return the stored hashes that count as equal to the wanted hash `record`.
+
+    An OSD's hash may have the form `HASH1.HASH2`. If its pod is stale, it reports only HASH1.
+    """
     return {record, record.partition(".")[0]} if daemon.stale else {record}

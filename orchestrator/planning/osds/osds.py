@@ -7,6 +7,9 @@ removed from the manifest.
 A `record` is the hash of an OSD's configuration. The host stores the one that we applied last. An
 OSD's `directive` says what an upgrade or a maintenance requires: `held` pins the OSD to its
 version, `rest` suspends it, and `upgrade_to` and `renewal` demand a restart.
+
+`context.known_osds` has the OSDs that Ceph lists, or is None if Ceph did not answer. In Kubernetes,
+"claim" means a PersistentVolumeClaim (PVC).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -80,6 +83,9 @@ class OsdPlan:
 class OsdChanges:
     """The OSD work that one step does on one host.
 
+    - `devices`: the empty devices on which to create OSDs
+    - `cleaning`: the cleanups after interrupted preparations
+    - `osds`: the existing OSDs to activate, repair or restart
     - `ignored`: the uuids of the OSDs that the step leaves alone
     - `restarts`: the only OSDs that the step may stop
     """
@@ -129,13 +135,15 @@ class _Hashes:
     def of(self, host: Host, daemon: Daemon) -> str:
         if self._keep_stored and daemon.record:
             return daemon.record
-        kind = self._context.classes_with_own_resources.get(
+        device_class = self._context.classes_with_own_resources.get(
             OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES
         )
-        if (host.name, kind) not in self._computed:
-            limits = osd_classes.limits(self._context, host, kind)
-            self._computed[host.name, kind] = osd_config_hash(self._context.spec, host, limits)
-        return self._computed[host.name, kind]
+        if (host.name, device_class) not in self._computed:
+            limits = osd_classes.limits(self._context, host, device_class)
+            self._computed[host.name, device_class] = osd_config_hash(
+                self._context.spec, host, limits
+            )
+        return self._computed[host.name, device_class]
 
 
 def plan_osds(context: Context) -> OsdPlan:
@@ -143,7 +151,7 @@ def plan_osds(context: Context) -> OsdPlan:
 
     New OSDs are created without waiting for restarts.
     """
-    known = context.known_osds
+    known_osds = context.known_osds
     hosts = osd_reasons.hosts_ready_for_osds(context.disk_inventory.hosts)
     hashes = _Hashes(context)
     works = [_work(context, host, hashes) for host in hosts]
@@ -160,13 +168,17 @@ def plan_osds(context: Context) -> OsdPlan:
         return hashes.of(host, daemon)
 
     def hash_if_selected(host: Host, daemon: Daemon) -> str:
-        """Return the expected hash. Edits do not reach hosts that the manifest omits."""
+        """Return the expected hash, or the stored one if the manifest omits the OSD's host.
+
+        Edits of the manifest are not applied to such a host, so they must not count as pending.
+        """
         is_selected = daemon.claim or context.disk_inventory.selector(host) is not None
         return expected_hash(host, daemon) if is_selected else daemon.record
 
+    # New startup options are tried on one canary OSD. More OSDs restart only if it comes up.
     canaries = osd_canaries.evaluate_canaries(context, expected_hash)
     restart_round = osd_restarts.plan_round(
-        context, waiting, None if known is None else len(known), canaries
+        context, waiting, None if known_osds is None else len(known_osds), canaries
     )
     return OsdPlan(
         claims=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
@@ -182,7 +194,7 @@ def plan_osds(context: Context) -> OsdPlan:
             *pvc_reasons.blocking_reasons(context, groups),
         ),
         notices=(
-            *osd_reasons.notices(context, known),
+            *osd_reasons.notices(context, known_osds),
             *osd_removal.notices(context),
             *osd_growth.notices(work.without_restart.host for work in works),
             *restart_round.notices,
@@ -197,7 +209,7 @@ def plan_osds(context: Context) -> OsdPlan:
 def _steps(
     context: Context,
     works: Sequence[HostWork],
-    on_claims: Sequence[pvc_osds.Need],
+    pvc_needs: Sequence[pvc_osds.Need],
     restart_round: osd_restarts.Round,
 ) -> Iterator[OsdStep]:
     """Yield the OSD steps: first all work without restarts, then one batch of restarts.
@@ -208,19 +220,19 @@ def _steps(
     without_restart = [work.without_restart for work in works if work.without_restart.changes]
     if without_restart:
         yield _step(context, without_restart)
-    if needs := [need for need in on_claims if not need.restarts]:
+    if needs := [need for need in pvc_needs if not need.restarts]:
         yield pvc_osds.step(context, needs)
     batch = frozenset(restart_round.batch.osds)
     restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
     steps = [_step(context, restarts)] if restarts else []
-    if needs := [need for need in on_claims if need.restarts and need.wanted.osd.id in batch]:
+    if needs := [need for need in pvc_needs if need.restarts and need.wanted.osd.id in batch]:
         steps.append(pvc_osds.step(context, needs))
     for step in steps:
         yield replace(
             step,
             phase=Phase.OSD_RESTARTS,
-            need_consent=restart_round.batch.consented,
-            next=restart_round.next,
+            need_consent=restart_round.batch.consented,  # the role must ask `ok-to-stop` again
+            next=restart_round.next,  # the OSDs to check with `ok-to-stop` after this step
         )
 
 
@@ -231,13 +243,13 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
     because a dead disk would make the step fail.
     """
     restarting = {osd: change for osd, change in work.restarts.items() if osd in batch}
-    waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
+    waiting_uuids = {work.present[osd] for osd in work.restarts if osd not in batch}
     osds_of_host = work.without_restart.host.daemons_of(DaemonType.OSD)
     stopped = {osd.osd_uuid for osd in osds_of_host if osd.osd_uuid and not osd.running}
     return OsdChanges(
         host=work.without_restart.host,
         osds=tuple((change, osd) for osd, change in restarting.items()),
-        ignored=tuple(sorted(work.forbidden_uuids | waiting | stopped)),
+        ignored=tuple(sorted(work.forbidden_uuids | waiting_uuids | stopped)),
         restarts=tuple(restarting),
     )
 
@@ -259,7 +271,7 @@ def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
 
 
 def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) -> Iterator[Change]:
-    """Yield the changes on one host, each with its edits of the CRUSH map."""
+    """Yield the changes on one host. `moves` of each lists its edits of the CRUSH map."""
     location = osd_edits.location(osd_host, work.host)
     for change, _ in work.osds:
         moves = tuple(osd_edits.of_activation(change, location))
@@ -279,7 +291,9 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         first_location = topology.location(spec, buckets, work.host)
     outdated_keys = osd_keys.find_outdated_keys(context, work.host)
     with_outdated_key = [osd for _, osd in work.osds if osd in outdated_keys]
-    if supervisor.restarts_osd_for_key(work.host):  # a pod fetches its key when it starts
+    # In Kubernetes, a pod fetches its key when it starts, so a restart is enough. On hosts, we
+    # write the new key, and force a restart of the OSDs whose device has grown.
+    if supervisor.restarts_osd_for_key(work.host):
         keys_to_write = {}
         forced_restarts = tuple(with_outdated_key)
     else:
@@ -352,24 +366,27 @@ def startup_network_options(spec: CephClusterSpec) -> str:
     )
 
 
-def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
+def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
     """Return which OSDs to create, repair, restart and leave alone on one host."""
     upgrade = context.view.upgrade
     is_ahead_of_mons = (
         upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
     )
     # Create no OSD whose Ceph version would be newer than that of the mons.
+    # Each decision is about one disk. Its `wanted` is set if OSDs are to be created on that disk.
     decisions = () if is_ahead_of_mons else context.disk_inventory.decisions[host.name]
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
-    needs = list(_needs(context, host, present, expected))
-    blocked = {present[need.osd] for need in needs if need.blocked}
+    needs = list(_needs(context, host, present, hashes))
+    skipped_uuids = {present[need.osd] for need in needs if need.blocked}
     restarts = {need.osd: need.change for need in needs if need.change and need.restarts}
     daemons = host.daemons_of(DaemonType.OSD)
-    blocked |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
-    blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
-    blocked |= context.disk_inventory.claimed  # a node also sees the volumes of its pods
+    skipped_uuids |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
+    skipped_uuids |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
+    # `claimed` has the uuids of OSDs on PVCs. A node sees them among its disks, but they are
+    # planned separately.
+    skipped_uuids |= context.disk_inventory.claimed
     on_disks = {label.uuid for label in _our_osd_labels(context, host)}
-    must_not_run = (on_disks - set(present.values())) | blocked
+    must_not_run = (on_disks - set(present.values())) | skipped_uuids
     return HostWork(
         without_restart=OsdChanges(
             host=host,
@@ -443,7 +460,7 @@ def _needs(
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
     location = crush_line.desired_location(context.spec, context.disk_inventory.buckets, host)
-    rekeyed = osd_keys.find_outdated_keys(context, host)
+    outdated_keys = osd_keys.find_outdated_keys(context, host)
     is_conf_repair_listed = False
     for osd, uuid in sorted(present.items()):
         daemon = daemons.get(str(osd))
@@ -471,7 +488,7 @@ def _needs(
         is_demanded = directive.upgrade_to or directive.renewal
         if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
             continue  # if the manifest omits the host, restart only for an upgrade or redeployment
-        if osd in rekeyed:
+        if osd in outdated_keys:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(
                 osd=osd, change=osd_keys.change(host, daemon, restarts=stops), restarts=stops
@@ -485,12 +502,18 @@ def _needs(
 
 
 def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:
-    """Return the change with a clearer reason if its only cause is that the host was renamed."""
+    """Return the change with a clearer reason if its only cause is that the host was renamed.
+
+    The host's CRUSH bucket still has the old name. The rename is the only cause if the OSD's stored
+    hash equals the hash computed with that old name.
+    """
     bucket = context.disk_inventory.buckets.of(host)
     if change.action is not Action.UPDATE or bucket == crush_name(str(host.name)):
         return change
-    kind = context.classes_with_own_resources.get(OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES)
-    limits = osd_classes.limits(context, host, kind)
+    device_class = context.classes_with_own_resources.get(
+        OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES
+    )
+    limits = osd_classes.limits(context, host, device_class)
     if daemon.record != osd_config_hash(context.spec, replace(host, name=HostName(bucket)), limits):
         return change
     reason = f"its host was renamed; the CRUSH bucket keeps the name {bucket}, so no data moves"

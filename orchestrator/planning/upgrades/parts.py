@@ -1,8 +1,14 @@
 """Computes the upgrade progress of each daemon type, and how long its last upgrade took.
 
 The progress is not stored. It is computed from the versions that the daemons and Ceph report.
-In a `Part`, `waiting` are our outdated daemons, `unseen` counts outdated daemons that only Ceph
-reports, and `absent` counts daemons that need no upgrade, but that Ceph does not list as running.
+
+A `Part` is the progress of one daemon type:
+
+- `waiting`: the names of our outdated daemons
+- `unseen`: the number of outdated daemons that only Ceph reports, and no host
+- `absent`: the number of daemons that need no upgrade, but that Ceph does not list as running
+
+`daemon.record` is the config hash that we applied, so only daemons that we have set up have one.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,6 +22,7 @@ from orchestrator.planning.upgrades.releases import Version
 
 
 def is_managed(host: Host, daemon: Daemon) -> bool:
+    """Return whether we manage the daemon. In Kubernetes, we manage every daemon in the facts."""
     return host.platform.owns_all_daemons or bool(daemon.record)
 
 
@@ -24,7 +31,7 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
-    """Return the names of our running daemons on bare hosts that did not report their version."""
+    """Return the names of our running daemons that use packages and reported no version."""
     ours = (
         daemon
         for host, daemon in facts.daemons(kind)
@@ -60,16 +67,18 @@ def upgrade_progress(
     ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
     daemons = [daemon for daemon in ours if daemon.name not in dead]
     waiting = [daemon.name for daemon in daemons if is_outdated(daemon, target_version)]
-    others = [daemon for daemon in daemons if not is_outdated(daemon, target_version)]
-    listed = releases.count_daemons_by_version(cluster, kind)
-    unseen = max(0, listed.total() - listed[target_version] - len(waiting))
-    # Ceph lists services late, and for a while after they have stopped. It never lists NFS servers.
+    not_outdated = [daemon for daemon in daemons if not is_outdated(daemon, target_version)]
+    count_by_version = releases.count_daemons_by_version(cluster, kind)
+    unseen = max(0, count_by_version.total() - count_by_version[target_version] - len(waiting))
+    # Ceph's count is unreliable for the types in its service map (`about.service`), such as RGW:
+    # they appear late, and stay for a while after they have stopped. NFS servers never appear.
+    # So for these types, trust the versions that the hosts report.
     if kind.about.service or kind is DaemonType.NFS:
         unseen = min(unseen, len(without_version(kind, facts)))
-        upgraded, absent = len(others) - unseen, 0
+        upgraded, absent = len(not_outdated) - unseen, 0
     else:
-        upgraded = listed[target_version]
-        absent = _count_absent_daemons(kind, others, cluster, upgraded)
+        upgraded = count_by_version[target_version]
+        absent = _count_absent_daemons(kind, not_outdated, cluster, upgraded)
     return Part(
         type=kind,
         upgraded=upgraded,
@@ -104,11 +113,11 @@ def _previous_duration(
 def _durations(cluster: Cluster, kind: DaemonType) -> Iterator[tuple[float, Duration]]:
     """Yield (end time, duration) for each recorded upgrade of this daemon type.
 
-    Damaged records are skipped.
+    The key of a stored record is `<version>/<daemon type>`. Damaged records are skipped.
     """
     for name, record in cluster.requests.upgrade_times.items():
-        version, _, part = name.partition("/")
-        if part == kind and (times := record.measured):
+        version, _, daemon_type = name.partition("/")
+        if daemon_type == kind and (times := record.measured):
             elapsed = times.ended - times.began
             duration = Duration(
                 version=version, daemons=times.daemons, seconds=times.seconds, elapsed=elapsed

@@ -34,6 +34,7 @@ from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 _PAUSE_SECONDS = 3.0
 _REQUEST_EXPIRY_DAYS, _LAST_REBOOT_EXPIRY_DAYS = 14, 400
+# How to continue. It is appended to the errors that interrupt a reboot.
 GO_ON = "no other host was touched since; the same command goes on, and --cancel gives up"
 
 
@@ -79,20 +80,22 @@ class Reboot:
         in_maintenance = (
             name for name in unfinished if decommissioning.host_request(self._facts, name)
         )
-        ended = [
+        # A "foreign" request is a drain or a maintenance that somebody else began. It stays.
+        ended_maintenances = [
             name for name in in_maintenance if not reboots.foreign_request_reason(self._facts, name)
         ]
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, unfinished)))
         self._update_requests({}, unfinished)
         self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
-        for name in ended:
+        for name in ended_maintenances:
             self._print(f"{name}: its maintenance has ended, and noout is unset")
 
     def propose(self) -> list[Group]:
         """Print the plan, and return the groups of hosts. Raises NotFoundError or RefusedError."""
         facts, arguments = self._facts, self._arguments
-        skips_unneeded = arguments.if_needed and not arguments.before
-        names = reboots.choose_hosts(facts, arguments.names, only_asking=skips_unneeded)
+        # The `before` playbook may install updates, so only afterwards is it known which hosts ask.
+        only_hosts_that_ask = arguments.if_needed and not arguments.before
+        names = reboots.choose_hosts(facts, arguments.names, only_asking=only_hosts_that_ask)
         for request in reboots.reboot_requests(facts).values():
             if missing_hooks := {*request.hooks} - {*arguments.request.hooks}:
                 raise RefusedError(
@@ -128,6 +131,7 @@ class Reboot:
         self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted))
         if arguments.after:
             self._run_hook(arguments.after, group)
+            # The playbook may have restarted daemons, so check the hosts again.
             self._wait(
                 f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted)
             )
@@ -156,12 +160,13 @@ class Reboot:
             self._wait(failure_text, lambda: reboots.unsettled_reasons(self._facts))
             self._run_hook(arguments.before, group)
         if active or arguments.before:
+            # The cluster may have changed during the failover or the playbook, so check again.
             self._wait(failure_text, lambda: self._try_maintenance(group))
         hosts = (self._facts.hosts[name] for name in group)
         to_reboot = {
             host.name: replace(
                 arguments.request,
-                boot=reboots.boot_marker(host),
+                boot=reboots.boot_marker(host),  # changes with each boot, and so proves the reboot
                 daemons=tuple(serving_daemons[host.name]),
             )
             for host in hosts
@@ -199,6 +204,7 @@ class Reboot:
         """Yield for each daemon of the group why it may not stop now, or "". --force skips this."""
         facts = self._facts
         if not self._arguments.force:
+            # The gate is the planner's check that the cluster can do without a daemon now.
             gate = Gate(spec=self._workstation.cluster.spec, view=View.of(facts), own_hosts=group)
             placed = (
                 (facts.hosts[name], daemon)
@@ -227,7 +233,7 @@ class Reboot:
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
         step = next(work.steps(plan.layout, changes), None)
-        return self._workstation.request(step) if step else None
+        return self._workstation.request(step) if step else None  # runs the step's playbook
 
     def _update_requests(
         self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()
@@ -240,6 +246,7 @@ class Reboot:
     def _write_to_mon_store(
         self, stored: Mapping[str, object], days: int, removed: Collection[str] = ()
     ) -> None:
+        """Write the config-key entries `stored`, which expire after `days`. Delete `removed`."""
         extra = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
         why = f"the mons have no quorum; {GO_ON}"
         mon_playbooks.gather_and_run(self._workstation, "request.yml", extra, without_quorum=why)

@@ -1,7 +1,7 @@
 """Stores the cluster lock in a file on each host and, once mons exist, in the config-key store.
 
-A "claim" is a run's request for the lock. It expires by itself. `claim.held` says that it was
-granted.
+A "claim" is a run's attempt to take the lock, stored as a `LockAttempt`. It expires by itself.
+`claim.held` says that the attempt has succeeded.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _FILE_MODE = 0o600
 
 
 class HostStore:
-    """Stores one request for the cluster lock in a file on this host.
+    """Stores one claim in a file on this host.
 
     Read and write the file only inside a `with store.alone():` block.
     """
@@ -61,7 +61,7 @@ class HostStore:
 
 
 class CephStore:
-    """Stores requests for the cluster lock in Ceph's config-key store, with one key per owner.
+    """Stores claims in Ceph's config-key store, with one key per owner.
 
     Reads are consistent: every mon returns the latest data.
     """
@@ -80,7 +80,7 @@ class CephStore:
 
 
 def parse_claims(config_key_dump: Any) -> dict[str, LockAttempt]:  # noqa: ANN401 - JSON
-    """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
+    """Parse the claims in the output of `ceph config-key dump`. Return them by id."""
     texts = config_key_dump if isinstance(config_key_dump, dict) else {}
     parsed = [lock_attempts.parse_attempt(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in parsed if claim}

@@ -22,7 +22,10 @@ class Endpoint(NamedTuple):
 
 
 def build(port: int | None, tls_port: int | None, certificate: str, key: str, tls: str) -> str:
-    """Return the value for beast. `key` is empty if the certificate's file has the key too.
+    """Return the value of `rgw_frontends` for the frontend beast.
+
+    `certificate` and `key` are paths. `key` is empty if the certificate's file has the key too.
+    `tls` has further TLS settings, which are appended as they are.
 
     Any change of this text restarts the gateways of existing clusters.
     """
@@ -50,11 +53,12 @@ def parse(frontends: str) -> list[Endpoint]:
 
 
 def settings(frontends: str) -> list[tuple[str, str]]:
+    """Split the value into (name, value) pairs. A word without `=`, such as `beast`, gets ""."""
     return [word.partition("=")[::2] for word in frontends.replace(",", " ").split()]
 
 
 def plain_address(address: str) -> str:
-    """Return an IP in its shortest form, or "" for one that stands for all addresses."""
+    """Return an IP in its shortest form, or "" for `0.0.0.0` and `::`, which mean all addresses."""
     bare = address.strip("[]").lower()
     with contextlib.suppress(ValueError):  # civetweb takes host names too
         bare = str(ipaddress.ip_address(bare))

@@ -7,6 +7,7 @@
   when: ceph_mons is not defined
   tags: always
 
+# `osd_claimed` lists OSDs on PersistentVolumeClaims. A run for those does not touch the node's disks.
 - name: Check the devices before anything is changed
   ansible.builtin.import_tasks: preflight.yml
   when: osd_claimed | length == 0
@@ -17,6 +18,7 @@
   when: osd_claimed | length == 0
   tags: osd_prepare
 
+# `osd_rekeyed` lists the OSDs of this host whose key was changed in Ceph.
 - name: Update the keyrings of OSDs
   ansible.builtin.import_tasks: keyrings.yml
   when: osd_rekeyed | length > 0

@@ -1,9 +1,15 @@
 """Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
 
-Each check returns a blocker: a text that says why the action is not safe. The text is
-empty only if Ceph clearly confirms that the action is safe.
+Each check returns an objection, also called a blocker: a text that says why the action is not safe.
+The text is empty only if Ceph clearly confirms that the action is safe.
 
-In this file, a "request" is a config-key entry that asks for such an action.
+In this file, a "request" is a config-key entry that asks for such an action:
+
+- A key that starts with `osd/` is about one OSD. The value has its `id` and `uuid`, and `force` if
+  the removal may reduce redundancy.
+- A key that starts with `host/` is about one host. If its `goal` is `maintenance`, the value has
+  the ids of the host's daemons (`osds`, `mons`, `mds`), its CRUSH `bucket`, and the `epoch` of the
+  OSD map when the maintenance began.
 """
 
 from __future__ import annotations
@@ -197,7 +203,8 @@ def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dic
     """Return the state of each stored request, by the request's name.
 
     A request is a config-key entry. It asks, for example, to remove an OSD or to put a host into
-    maintenance. `stored` is the dump of these entries, and `dump` is the OSD map.
+    maintenance. `stored` is the dump of these entries, `dump` is the OSD map, and `mgrs` is the mgr
+    map.
 
     Ceph is queried only if there are requests. Return {} if the data cannot be parsed.
     """
@@ -205,7 +212,7 @@ def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dic
         checks = Checks(client, intents.parse(stored), dump)
         return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
-        return {}  # a request without a state waits
+        return {}  # this is safe: the planner does not act on a request whose state is unknown
 
 
 def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, RequestFacts]]:

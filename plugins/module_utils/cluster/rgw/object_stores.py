@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 SECONDS = 120.0
 RESTORE_GROUP = ("zonegroup", "set")
-"""This command needs `ExistingSites.committed` as its document."""
+"""The command that recreates a deleted zone group. Its JSON input is `ExistingSites.committed`."""
 COMMIT = ("period", "update", "--commit")
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
@@ -31,8 +31,9 @@ _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 class ExistingSites:
     """The names of the RGW realms, zone groups and zones that exist in Ceph.
 
-    `committed` is the store's zone group in the realm's current period, if it has the store's zone.
-    `orphans` has `zonegroup` or `zone` if that part of the store belongs to a deleted realm.
+    `committed` is the JSON of the zone group that contains the store's zone in the realm's current
+    period, or None. `orphans` has the word `zonegroup` or `zone` if the store's zone group or zone
+    belongs to a deleted realm.
     """
 
     realms: frozenset[str] = frozenset()
@@ -48,6 +49,8 @@ def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) ->
 
 def commands(wanted: Mapping[str, Any], existing: ExistingSites) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
+
+    `wanted` describes the store: its `name`, and whether its realm is Ceph's `default` realm.
 
     A zone or zone group that somebody deleted is recreated with its former id, taken from the
     period. The id matters: buckets refer to their zone group by id, and only the period's master
@@ -104,6 +107,7 @@ def _is_orphan(name: str, noun: str, realms: Collection[str]) -> bool:
 
 
 def _names(store: str, noun: str) -> frozenset[str]:
+    """List the names of all objects of one type. `noun` is `realm`, `zonegroup` or `zone`."""
     try:
         return frozenset(
             str(name) for name in query_admin(store, (noun, "list")).get(f"{noun}s") or ()
