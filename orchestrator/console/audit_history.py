@@ -43,11 +43,12 @@ class DatedAuditReport(findings.AuditReport):
 
 
 def text(shown: DatedAuditReport, *, whole: bool) -> str:
-    today = findings.text(shown, whole=whole)
+    """Format the audit `shown` and its history. With `whole`, show all findings in full."""
+    todays_audit = findings.text(shown, whole=whole)
     if not shown.history:
-        return today
+        return todays_audit
     rows = (f"  {label:<7}{cell}" for label, cell in shown.history.rows)
-    return today + "\n\n" + escaping.lines([f"{shown.history.heading}:", *rows])
+    return todays_audit + "\n\n" + escaping.lines([f"{shown.history.heading}:", *rows])
 
 
 def document(shown: DatedAuditReport) -> dict[str, Any]:
@@ -59,15 +60,17 @@ def document(shown: DatedAuditReport) -> dict[str, Any]:
 
 
 def _change_rows(changes: Changes) -> Iterator[tuple[str, str]]:
+    """Yield a row for each finding that is new, has another severity ("regraded"), or is gone."""
     yield from (("new", _describe(change)) for change in changes.new)
     for change in changes.regraded:
-        was = change.earlier_severity or change.severity
-        label = "worse" if change.severity > was else "better"
-        yield label, f"{change.code}: {change.severity!s}, was {was!s}"
+        earlier_severity = change.earlier_severity or change.severity
+        label = "worse" if change.severity > earlier_severity else "better"
+        yield label, f"{change.code}: {change.severity!s}, was {earlier_severity!s}"
     yield from (("gone", _describe(change)) for change in changes.gone)
 
 
 def _describe(change: Change) -> str:
+    """Describe a new or gone finding by its code and the first line of its evidence."""
     names = f" for {join_limited(change.affected, _MAX_NAMES)}" if change.affected else ""
     more = f" (and {len(change.evidence) - 1} more)" if change.evidence[1:] else ""
     return f"{change.severity!s} {change.code}{names}: {change.evidence[0]}{more}"
@@ -85,6 +88,10 @@ def _growth_rows(growth: Growth) -> Iterator[tuple[str, str]]:
 
 
 def _prediction(outlook: Outlook, growth: Growth) -> str:
+    """Say how full the cluster or an OSD is, and when it will reach the full ratio.
+
+    `outlook.fill` is the fraction of its capacity that is used. The caller adds the subject.
+    """
     fill, limit = f"is at {outlook.fill:.0%}", f"full ({growth.full_ratio:.0%})"
     rate = f"{format_bytes(abs(outlook.bytes_per_day))} a day"
     if outlook.days_left == 0:
@@ -132,11 +139,11 @@ def _history_document(history: History) -> dict[str, Any]:
 
 
 def _change_document(change: Change) -> dict[str, Any]:
-    was = change.earlier_severity
+    earlier_severity = change.earlier_severity
     return {
         "code": change.code,
         "severity": str(change.severity),
-        **({"earlier_severity": str(was)} if was else {}),
+        **({"earlier_severity": str(earlier_severity)} if earlier_severity else {}),
         "evidence": list(change.evidence),
         "affected": list(change.affected),
     }

@@ -1,6 +1,8 @@
 """Chooses an item of a CRUSH bucket, with each of Ceph's five bucket algorithms.
 
 An "attempt" is a pair (x, r): x stands for the PG, and r counts its replicas and retries.
+A "draw" is a 16-bit hash of an attempt and an item. The arithmetic follows Ceph's `crush/mapper.c`
+and `crush/builder.c`, including their rounding, so that the same items are chosen.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
     Attempts = Sequence[tuple[int, int]]
 
-_ONE = 0x10000
+_ONE = 0x10000  # the weight 1.0 in Ceph's 16.16 fixed-point format
 _DRAWS_AT_ONCE = 4096  # more would not fit the processor's cache
 
 
@@ -32,7 +34,8 @@ class Bucket:
         self.algorithm: str = dump["alg"]
         self.items: list[int] = [item["id"] for item in dump["items"]]
         self._weights: list[int] = [item["weight"] for item in dump["items"]]
-        self._hashed_ids = overrides.get("ids") or self.items
+        self._hashed_ids = overrides.get("ids") or self.items  # the ids that straw2 hashes
+        # A weight set can have other weights for each position in a PG's list of OSDs.
         self._weights_by_position = [
             [round(weight * _ONE) for weight in row] for row in overrides.get("weight_set", ())
         ] or [self._weights]
@@ -41,7 +44,7 @@ class Bucket:
         self._known_choices: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)
 
     def choose_again(self, attempts: Attempts, position: int) -> list[int]:
-        """Do the same as `choose`, but cache the choices: simulated failures repeat most."""
+        """Like `choose`, but with a cache, because simulated failures repeat most attempts."""
         known = self._known_choices[position]
         if new := [attempt for attempt in attempts if attempt not in known]:
             known.update(zip(new, self.choose(new, position)))
@@ -50,8 +53,11 @@ class Bucket:
     def choose(self, attempts: Attempts, position: int) -> list[int]:
         """Return the chosen item for each attempt. `position` selects a row of the weight set."""
         if self.algorithm in ("straw2", "straw"):
-            count = 1 + _DRAWS_AT_ONCE // len(self.items)
-            batches = (attempts[first : first + count] for first in range(0, len(attempts), count))
+            batch_size = 1 + _DRAWS_AT_ONCE // len(self.items)
+            batches = (
+                attempts[first : first + batch_size]
+                for first in range(0, len(attempts), batch_size)
+            )
             if self.algorithm == "straw":
                 return [item for batch in batches for item in self._by_straw(batch)]
             return [item for batch in batches for item in self._by_straw2(batch, position)]
@@ -67,10 +73,10 @@ class Bucket:
         if len(weighted) <= 1:
             return [weighted[0][0] if weighted else self.items[0]] * len(attempts)
         items, hashed_ids, weights = zip(*weighted)
-        numbers = draws(attempts, hashed_ids)
+        all_draws = draws(attempts, hashed_ids)
         if len(set(weights)) == 1:
-            return [items[_highest_draw(row, weights[0])] for row in _rows(numbers, len(items))]
-        logs = map(negative_logs().__getitem__, numbers)
+            return [items[_highest_draw(row, weights[0])] for row in _rows(all_draws, len(items))]
+        logs = map(negative_logs().__getitem__, all_draws)
         return _winners(items, map(floordiv, logs, cycle(weights)), min)
 
     def _by_straw(self, attempts: Attempts) -> list[int]:
@@ -79,7 +85,11 @@ class Bucket:
 
     @cached_property
     def _straws(self) -> list[int]:
-        """The factor for each item's draw. Ceph derives it from the weights, the lightest first."""
+        """The factor for each item's draw. Ceph derives it from the weights, the lightest first.
+
+        This is Ceph's `crush_calc_straw`. `straw_calc_version` 0 selects its legacy variant,
+        which treats equal weights and weights of 0 differently.
+        """
         is_legacy = not self._straw_calc_version
         ascending = sorted(weight for weight in self._weights if weight)
         remaining = len(self._weights if is_legacy else ascending)
@@ -104,6 +114,10 @@ class Bucket:
         return shuffled[wanted]
 
     def _by_list(self, x: int, r: int) -> int:
+        """Try the items from the last to the first.
+
+        An item's chance is its weight, divided by the weight of it and all items before it.
+        """
         rows = list(zip(self.items, self._weights, accumulate(self._weights)))
         for item, weight, weight_so_far in reversed(rows):
             if (hash_of(x, item, r, self.id) & 0xFFFF) * weight_so_far >> 16 < weight:
@@ -111,7 +125,11 @@ class Bucket:
         return self.items[0]
 
     def _by_tree(self, x: int, r: int) -> int:
-        """Descend a binary tree whose nodes are numbered from left to right."""
+        """Descend a binary tree whose nodes are numbered from left to right.
+
+        The current subtree has `width` leaves, starting with the item at index `first`. At each
+        node, a hash picks the left or the right half in proportion to their weights.
+        """
         first, width = 0, 1 << (len(self.items) - 1).bit_length()
         while width > 1:
             node, weight = 2 * first + width, sum(self._weights[first : first + width])

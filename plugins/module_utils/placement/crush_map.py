@@ -24,10 +24,10 @@ if TYPE_CHECKING:
 ONE = 0x10000
 """Ceph stores weights as multiples of 1/ONE."""
 
-_SECONDS = 100.0
+_TIMEOUT_SECONDS = 100.0
 _DEVICE = re.compile(r"^device \d+ .*\n", re.MULTILINE)
 _ITEM = re.compile(r"^\titem (\S+) weight [\d.]+", re.MULTILINE)
-_PLACES = re.compile(r"\[[\d,]*\]")
+_OSD_LIST = re.compile(r"\[[\d,]*\]")
 
 
 class CrushMap:
@@ -39,7 +39,7 @@ class CrushMap:
     max_threads = 4  # leave CPU time for the mon on this host
 
     seeds_at_once = 16384
-    """How many PGs one call of `places` should map. Several calls run side by side."""
+    """How many PG numbers ("seeds") one call of `places` should map. Calls run in parallel."""
 
     def __init__(self, compiled: bytes) -> None:
         self.compiled = compiled
@@ -61,20 +61,25 @@ class CrushMap:
 
     @cached_property
     def classes(self) -> dict[int, str]:
-        real = (
+        """The device class of each OSD, or "". The dump's placeholders for free ids are skipped."""
+        existing_osds = (
             device for device in self.dump["devices"] if device["name"] == f"osd.{device['id']}"
         )
-        return {device["id"]: device.get("class", "") for device in real}
+        return {device["id"]: device.get("class", "") for device in existing_osds}
 
     @cached_property
     def parents(self) -> dict[int, Json]:
-        real = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
-        return {item["id"]: bucket for bucket in real for item in bucket["items"]}
+        """The parent of each OSD and bucket. Shadow buckets, with `~` in the name, are skipped."""
+        non_shadow = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
+        return {item["id"]: bucket for bucket in non_shadow for item in bucket["items"]}
 
     @cached_property
     def weights(self) -> dict[int, int]:
-        real = {bucket["id"]: bucket for bucket in self.parents.values()}
-        return {item["id"]: item["weight"] for bucket in real.values() for item in bucket["items"]}
+        """The CRUSH weight of each OSD and bucket that has a parent, in units of 1/ONE."""
+        non_shadow = {bucket["id"]: bucket for bucket in self.parents.values()}
+        return {
+            item["id"]: item["weight"] for bucket in non_shadow.values() for item in bucket["items"]
+        }
 
     @cached_property
     def ids(self) -> dict[str, int]:
@@ -94,15 +99,15 @@ class CrushMap:
         for child in self.buckets[item]["items"]:
             yield from self.osds_in(child["id"])
 
-    def domains(self, kind: str | int) -> dict[int, int]:
+    def domains(self, bucket_type: str | int) -> dict[int, int]:
         """Map each OSD to its bucket of the type with this name or id."""
         of_type = (
             bucket
             for bucket in self.buckets.values()
-            if kind in (bucket["type_name"], bucket["type_id"])
+            if bucket_type in (bucket["type_name"], bucket["type_id"])
         )
-        real = (bucket["id"] for bucket in of_type if "~" not in bucket["name"])
-        return {osd: bucket for bucket in real for osd in self.osds_in(bucket)}
+        non_shadow = (bucket["id"] for bucket in of_type if "~" not in bucket["name"])
+        return {osd: bucket for bucket in non_shadow for osd in self.osds_in(bucket)}
 
     def domains_below(self, item: int, kind: str) -> dict[int, int]:
         """Map each OSD below `item` to its bucket of this type.
@@ -120,9 +125,9 @@ class CrushMap:
         return self._edited("--reweight-item", f"osd.{osd}", str(weight))
 
     def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
-        verb = "--update-item" if osd in self.parents else "--add-item"
+        option = "--update-item" if osd in self.parents else "--add-item"
         return self._edited(
-            verb, str(osd), str(weight), f"osd.{osd}", *_location_arguments(location)
+            option, str(osd), str(weight), f"osd.{osd}", *_location_arguments(location)
         )
 
     def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
@@ -146,9 +151,13 @@ class CrushMap:
         return from_text(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
-        """Return the OSDs that CRUSH chooses for each PG number in `seeds`, ignoring upmaps."""
-        if self.dump.get("choose_args", {}).keys() - {"-1"}:
+        """Return the OSDs that CRUSH chooses for each PG number in `seeds`, ignoring upmaps.
+
+        `pool` is the pool's entry in `ceph osd dump`, where the key "pool" has its id.
+        """
+        if self.dump.get("choose_args", {}).keys() - {"-1"}:  # -1 is the set for all pools
             raise HostError("crushtool cannot test a pool that has a weight set of its own")
+        # CRUSH's input is a hash of PG number and pool id, or without this flag their sum.
         hashed = "hashpspool" in pool["flags_names"]
         first = seeds.start + (0 if hashed else pool["pool"])
         text = _run_crushtool(
@@ -158,7 +167,7 @@ class CrushMap:
             *([f"--pool-id={pool['pool']}"] if hashed else []),
             *(str(word) for pair in reweights.items() for word in ("--weight", *pair)),
         )
-        return list(json.loads(f"[{','.join(_PLACES.findall(text))}]"))
+        return list(json.loads(f"[{','.join(_OSD_LIST.findall(text))}]"))
 
     def _edited(self, *words: str) -> CrushMap:
         return CrushMap(_convert(self.compiled, "-i", *words))
@@ -173,7 +182,10 @@ class CrushMap:
 
 
 def weight_text(weight: int) -> str:
-    """Format a weight so that crushtool parses it back to exactly the same value."""
+    """Format a weight so that crushtool parses it back to exactly the same value.
+
+    crushtool rounds down, so a quarter of the smallest unit is added.
+    """
     return f"{(weight + 0.25) / ONE:.9f}"
 
 
@@ -186,7 +198,10 @@ def from_text(text: str) -> CrushMap:
 
 
 def _convert(content: bytes, verb: str, *words: str) -> bytes:
-    """Run crushtool on `content`, and return the file that it writes."""
+    """Run crushtool on `content`, and return the file that it writes.
+
+    `verb` is the option for the input file: `-i` reads a map, `-c` compiles, `-d` decompiles.
+    """
     with tempfile.NamedTemporaryFile() as result:
         _run_crushtool(content, *words, "-o", result.name, verb=verb)
         return Path(result.name).read_bytes() or content  # it writes no map that is unchanged
@@ -195,4 +210,4 @@ def _convert(content: bytes, verb: str, *words: str) -> bytes:
 def _run_crushtool(content: bytes, *words: str, verb: str = "-i") -> str:
     with tempfile.NamedTemporaryFile() as given:
         Path(given.name).write_bytes(content)
-        return program.run([crush_text.PROGRAM, verb, given.name, *words], _SECONDS)
+        return program.run([crush_text.PROGRAM, verb, given.name, *words], _TIMEOUT_SECONDS)

@@ -1,6 +1,9 @@
 """A CRUSH map from its JSON dump, as found in `ceph report`. It needs no program of Ceph.
 
-For crushtool, the dump is converted to text. MSR rules need it, and huge pools are faster with it.
+It can also be converted to text for crushtool. That is needed for rule steps that our Python
+`Mapper` does not know, such as those of MSR (multi-step retry) rules, and is faster for huge pools.
+
+A "seed" is a PG's number within its pool, and `places` lists the OSDs of each PG.
 """
 
 from __future__ import annotations
@@ -24,11 +27,14 @@ _TUNABLES = (
     *("chooseleaf_descend_once", "chooseleaf_vary_r", "chooseleaf_stable"),
     *("straw_calc_version", "allowed_bucket_algs"),
 )
+# `Mapper` caches its choices for at most this many PG replicas during the first, full mapping.
 _REMEMBERED_REPLICAS = 150_000  # each needs about 500 bytes
 _RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
 
 
 class _Mapping(NamedTuple):
+    """A pool's mapping with today's reweights: CRUSH's input and the chosen OSDs of each PG."""
+
     mapper: Mapper
     inputs: Sequence[int]
     places: list[list[int]]
@@ -40,6 +46,7 @@ class DumpedCrush(CrushMap):
     `reweights` has the OSDs whose reweight is below 1 today. The PGs are mapped once with these.
     """
 
+    # These tune how callers split the work. No program is started, and one call maps a whole pool.
     start_cost = 0
     max_threads = 1
     seeds_at_once = 2**32
@@ -66,7 +73,8 @@ class DumpedCrush(CrushMap):
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
         edited = DumpedCrush(crush_edits.with_rule(self.dump, name, steps), self._reweights)
-        edited._mapped = self._mapped  # the buckets are the same, and the keys name the steps
+        # Share the cache: the buckets are unchanged, and each cache key includes the rule's steps.
+        edited._mapped = self._mapped
         return edited
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
@@ -97,6 +105,7 @@ class DumpedCrush(CrushMap):
         return places
 
     def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
+        """Map the PGs with today's reweights, and cache the result."""
         steps = str(self.rules[pool["crush_rule"]]["steps"])
         key = (pool["pool"], steps, pool["size"], seeds)
         if key not in self._mapped:
@@ -105,7 +114,8 @@ class DumpedCrush(CrushMap):
             inputs = _inputs(pool, seeds)
             places = self._by_crushtool(pool, seeds) or mapper.places(inputs, self._reweights)
             self._mapped[key] = _Mapping(mapper, inputs, places)
-            mapper.remembers = True  # from now on it only maps the PGs of lost OSDs
+            # Later calls mostly map only the few PGs of lost OSDs, so the cache can be afforded.
+            mapper.remembers = True
         return self._mapped[key]
 
     def _by_crushtool(self, pool: Json, seeds: range) -> list[list[int]] | None:
@@ -120,23 +130,25 @@ class DumpedCrush(CrushMap):
         return crush_map.from_text(self.source()).compiled
 
     def source(self) -> str:
+        """Return the map in the text format that crushtool compiles."""
         return "\n".join(self._lines())
 
     def _lines(self) -> Iterator[str]:
         yield from (f"tunable {name} {self.dump['tunables'][name]}" for name in _TUNABLES)
-        for osd, kind in self.classes.items():
-            class_suffix = f" class {kind}" if kind else ""
+        for osd, device_class in self.classes.items():
+            class_suffix = f" class {device_class}" if device_class else ""
             yield f"device {osd} osd.{osd}{class_suffix}"
         yield from (
             f"type {crush_type['type_id']} {crush_type['name']}"
             for crush_type in self.dump["types"]
         )
-        real = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
-        for bucket in sorted(real, key=lambda bucket: self._height(bucket["id"])):
-            yield from self._bucket(bucket)
+        non_shadow = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
+        for bucket in sorted(non_shadow, key=lambda bucket: self._height(bucket["id"])):
+            yield from self._bucket_lines(bucket)
         for rule in self.rules.values():
-            yield from _rule(rule)
-        for name, buckets in self.dump.get("choose_args", {}).items():  # the text has no -1
+            yield from _rule_lines(rule)
+        # The text format has no negative ids, so the weight set -1 is written as unsigned.
+        for name, buckets in self.dump.get("choose_args", {}).items():
             yield from (f"choose_args {int(name) % 2**64} {{", *map(_weight_set, buckets), "}")
         yield ""
 
@@ -148,11 +160,13 @@ class DumpedCrush(CrushMap):
         children = self.buckets[item]["items"] if item < 0 else ()
         return max((1 + self._height(child["id"]) for child in children), default=0)
 
-    def _bucket(self, bucket: Json) -> Iterator[str]:
+    def _bucket_lines(self, bucket: Json) -> Iterator[str]:
         yield from (f"{bucket['type_name']} {bucket['name']} {{", f"id {bucket['id']}")
-        for kind in self._shadow_classes:  # the ids of shadow buckets affect PG placement too
-            if shadow := self.ids.get(f"{bucket['name']}~{kind}"):
-                yield f"id {shadow} class {kind}"
+        for (
+            device_class
+        ) in self._shadow_classes:  # the ids of shadow buckets affect PG placement too
+            if shadow := self.ids.get(f"{bucket['name']}~{device_class}"):
+                yield f"id {shadow} class {device_class}"
         yield from (f"alg {bucket['alg']}", "hash 0")
         for item in bucket["items"]:
             name = self.buckets[item["id"]]["name"] if item["id"] < 0 else f"osd.{item['id']}"
@@ -161,6 +175,7 @@ class DumpedCrush(CrushMap):
 
     @cached_property
     def _shadow_classes(self) -> list[str]:
+        """The device classes that have shadow buckets, such as `ssd` for `default~ssd`."""
         return sorted({name.partition("~")[2] for name in self.ids} - {""})
 
 
@@ -171,7 +186,7 @@ def _inputs(pool: Json, seeds: range) -> Sequence[int]:
     return [seed + pool["pool"] for seed in seeds]
 
 
-def _rule(rule: Json) -> Iterator[str]:
+def _rule_lines(rule: Json) -> Iterator[str]:
     yield from (f"rule {rule['rule_name']} {{", f"id {rule['rule_id']}")
     yield from (f"type {_RULE_TYPES[rule['type']]}", "min_size 1", "max_size 99")  # for Ceph 16
     yield from (f"step {_step(step)}" for step in rule["steps"])
@@ -179,7 +194,7 @@ def _rule(rule: Json) -> Iterator[str]:
 
 
 def _step(step: Json) -> str:
-    if "op" not in step:
+    if "op" not in step:  # Ceph dumps some steps with a number in place of their name
         return f"{UNNAMED_STEPS[step['opcode']]} {step['arg1']}"
     if step["op"] == "take":
         return f"take {step['item_name'].replace('~', ' class ')}"

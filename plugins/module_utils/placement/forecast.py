@@ -1,7 +1,8 @@
 """Predicts how much data would move after edits of the CRUSH or OSD map, and finds harmful edits.
 
 An edit is harmful if PGs would lose replicas, or an OSD would become too full. `places` lists the
-OSDs of each PG, by pool. A "seed" is a PG's number within its pool.
+OSDs of each PG, by pool. A "seed" is a PG's number within its pool. An edit is a dict such as
+`{"osd": 3, "reweight": 0}`; the option `question` of the module ceph_host_info lists the fields.
 """
 
 from __future__ import annotations
@@ -25,7 +26,10 @@ if TYPE_CHECKING:
 
 
 class Fill:
-    """How full each OSD will be once the PGs have moved to the OSDs in `places`."""
+    """How full each OSD will be once the PGs have moved to the OSDs in `places`.
+
+    `sizes` has each OSD's capacity in bytes. The result, `shares`, has the used fraction of it.
+    """
 
     def __init__(self, maps: Maps, sizes: Mapping[int, int], places: Places) -> None:
         self._maps, self._sizes, self._places = maps, sizes, places
@@ -33,6 +37,8 @@ class Fill:
         for number, pool in maps.pools.items():
             for pg, osds in zip(pool.pgs, places[number]):
                 if osds != pg.acting:
+                    # Move the PG's bytes from its present OSDs to its future ones. `on_disk` is the
+                    # space that one stored byte takes on each of them.
                     self._add(osds, pg.bytes * pool.on_disk)
                     self._add(filter(maps.used.__contains__, pg.acting), -pg.bytes * pool.on_disk)
         self.shares = {osd: max(0.0, used / sizes[osd]) for osd, used in self._used.items()}
@@ -45,13 +51,13 @@ class Fill:
     def free_capacity(self, pool: int) -> int:
         """Return how many bytes clients can add to the pool until its first OSD is full."""
         places, limit = self._places[pool], self._maps.dump["full_ratio"]
-        for_each_pg = (
-            (limit - self.shares[osd]) * self._sizes[osd] / pgs
-            for osd, pgs in Counter(chain.from_iterable(places)).items()
+        free_bytes_per_pg = (
+            (limit - self.shares[osd]) * self._sizes[osd] / pg_count
+            for osd, pg_count in Counter(chain.from_iterable(places)).items()
             if osd in self.shares
         )
-        chunks = self._maps.pools[pool].needed
-        return max(0, int(min(for_each_pg, default=0) * len(places) * chunks))
+        data_chunks = self._maps.pools[pool].needed  # k if the pool is erasure-coded, else 1
+        return max(0, int(min(free_bytes_per_pg, default=0) * len(places) * data_chunks))
 
 
 class Forecast:
@@ -79,10 +85,13 @@ class Forecast:
         """Return one pool's figures. `short_pgs` counts the PGs that find too few OSDs.
 
         `lost_places` is the number of replicas that the edits lose, or negative if they gain some.
+        `moved_bytes` must be written, and `recovered_bytes` read for that. `room_before` and
+        `room_after` are the pool's free capacity.
         """
         size = self._future.pools[number]["size"]
-        moved = copied = read = undersized_pgs = lost_replicas = 0
+        moved_pgs = copied_bytes = read_bytes = undersized_pgs = lost_replicas = 0
         for pg, osds in zip(pool.pgs, self.places[number]):
+            # HOLE is Ceph's placeholder for a shard that has no OSD.
             if osds == pg.up and size == len(osds) and HOLE not in osds:
                 continue
             missing = size - len(osds) + osds.count(HOLE)
@@ -91,17 +100,18 @@ class Forecast:
             missing_before = pool.entry["size"] - copies_before
             missing_after = size - len(self._future.up_osds(osds))
             lost_replicas += missing_after - missing_before
+            # The arrivals are the OSDs that receive a replica or shard of this PG.
             if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
-                moved, read = moved + 1, read + pg.bytes
-                copied += pg.bytes * len(arrivals) // pool.needed
+                moved_pgs, read_bytes = moved_pgs + 1, read_bytes + pg.bytes
+                copied_bytes += pg.bytes * len(arrivals) // pool.needed
                 self._receivers.update(arrivals)
         before, after = self._before.free_capacity(number), self._after.free_capacity(number)
         return {
             "name": pool.name,
             "pgs": len(pool.pgs),
-            "moved_pgs": moved,
-            "moved_bytes": copied,
-            "recovered_bytes": read,
+            "moved_pgs": moved_pgs,
+            "moved_bytes": copied_bytes,
+            "recovered_bytes": read_bytes,
             "short_pgs": undersized_pgs,
             "lost_places": lost_replicas,
             "room_before": before,
@@ -144,6 +154,7 @@ class Forecast:
         return {"pools": self._pools, "osds": list(self._osds())}
 
     def _osds(self) -> Iterator[dict[str, Any]]:
+        """Yield each OSD's CRUSH location (`place`), and its utilization `now` and `after`."""
         crush, maps = self._future.crush, self._maps
         for osd in sorted(self._future.reweights.keys() & crush.parents.keys()):
             is_in = self._future.reweights[osd] and osd in self._after.shares
@@ -175,8 +186,11 @@ def answer(
     """Return the forecast's figures, and a message for each group of harmful edits.
 
     Edits are grouped by their `key`. If all edits together are harmful, the groups are tested one
-    after another. So a drain without enough capacity does not block adding a disk. `begun` has the
-    edits that throttled rebalancing has not applied yet.
+    after another, each on top of those accepted so far. So a drain without enough capacity does not
+    block adding a disk. A harmful group is accepted only if it is `forced`.
+
+    `begun` has the edits that a running throttled rebalancing has yet to apply. They are left out
+    when the groups are tested one after another. For `sent`, see `Forecast`.
     """
     forecast = Forecast(maps, [*begun, *edits], sent)
     if not any(forecast.harms()):
@@ -186,10 +200,10 @@ def answer(
     accepted: list[Json] = []
     for key in keys:
         key_edits = [edit for edit in edits if edit["key"] == key]
-        tried = (
+        trial = (
             Forecast(maps, [*accepted, *key_edits], sent) if len(keys) > 1 or begun else forecast
         )
-        harms[key] = next(tried.harms(), "")
+        harms[key] = next(trial.harms(), "")
         if not harms[key] or key_edits[0].get("forced"):
-            accepted, forecast = [*accepted, *key_edits], tried
+            accepted, forecast = [*accepted, *key_edits], trial
     return {**forecast.figures(), "harms": {key: harm for key, harm in harms.items() if harm}}

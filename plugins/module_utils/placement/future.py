@@ -1,6 +1,7 @@
 """Computes the OSDs of every PG (its "places") after simulated edits of the CRUSH and OSD maps.
 
-The option `question` of the module ceph_host_info describes the fields of an edit.
+An edit is a dict such as `{"osd": 3, "reweight": 0}`. The option `question` of the module
+ceph_host_info describes its fields. A "seed" is a PG's number within its pool.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ class Future:
     """A simulation of the cluster's maps after the edits. The cluster itself is not changed."""
 
     def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:
+        # `sizes` has the OSDs' capacities in bytes, and `pools` the entries of `ceph osd dump`.
         self.maps, self.crush, self.sizes = maps, maps.crush, dict(maps.sizes)
         self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
@@ -50,6 +52,7 @@ class Future:
     def _edit_osd(self, osd: int, edit: Json) -> None:
         if "size" in edit:
             self.sizes[osd], self.reweights[osd] = edit["size"], 1.0
+        # An OSD that is created or given a CRUSH location is assumed to be up afterwards.
         if "size" in edit or "location" in edit:
             self.down.discard(osd)
         if "location" in edit:
@@ -59,23 +62,25 @@ class Future:
             self.crush = self.crush.with_weight(osd, edit["weight"])
         if "reweight" in edit:
             self.reweights[osd] = edit["reweight"]
-        if osd not in self.sizes:  # estimate it: a CRUSH weight of ONE stands for 1 TiB
+        # Estimate an unknown size from the CRUSH weight: ONE, the fixed-point 1.0, is 1 TiB.
+        if osd not in self.sizes:
             self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // ONE
 
     def _edit_pool(self, edit: Json) -> None:
-        entry = {pool["pool_name"]: pool for pool in self.pools.values()}[edit["pool"]]
-        entry["size"] = edit.get("copies", entry["size"])
-        entry["pg_placement_num"] = edit.get("pg_num", entry["pg_placement_num"])
+        pool_entry = {pool["pool_name"]: pool for pool in self.pools.values()}[edit["pool"]]
+        pool_entry["size"] = edit.get("copies", pool_entry["size"])
+        pool_entry["pg_placement_num"] = edit.get("pg_num", pool_entry["pg_placement_num"])
         if name := edit.get("rule"):
             if name not in self._rule_ids() and edit.get("steps"):
                 self.crush = self.crush.with_rule(name, edit["steps"])
-            entry["crush_rule"] = self._rule_ids()[name]
+            pool_entry["crush_rule"] = self._rule_ids()[name]
 
     def _rule_ids(self) -> dict[str, int]:
         return {rule["rule_name"]: number for number, rule in self.crush.rules.items()}
 
     @cached_property
     def _crush_mappings(self) -> dict[int, list[list[int]]]:
+        """By pool, the OSDs that CRUSH chooses for each PG up to pgp_num, before any upmaps."""
         from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few facts need it
 
         at_once = self.crush.seeds_at_once
@@ -88,22 +93,23 @@ class Future:
             for entry in self.pools.values()
             for first in range(0, entry["pg_placement_num"], at_once)
         ]
-        raw: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
+        mappings: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
         with ThreadPoolExecutor(min(os.cpu_count() or 1, self.crush.max_threads)) as threads:
             answers = threads.map(lambda job: self.crush.places(job[0], job[1], lowered), jobs)
             for (entry, __), places in zip(jobs, answers):
-                raw[entry["pool"]] += places
-        return raw
+                mappings[entry["pool"]] += places
+        return mappings
 
     def places(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:
         """List the OSDs of each PG in the pool, including OSDs that are down.
 
         Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
-        entry, raw = self.pools[pool], self._crush_mappings[pool]
+        entry, crush_choices = self.pools[pool], self._crush_mappings[pool]
         # While pgp_num is below pg_num, the additional PGs have the OSDs of their parents.
-        places = raw + [
-            raw[parent_seed(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])
+        places = crush_choices + [
+            crush_choices[parent_seed(seed, len(crush_choices))]
+            for seed in range(len(crush_choices), entry["pg_num"])
         ]
         full_upmaps = upmaps.pg_upmaps(self.maps.dump, pool)
         swaps = upmaps.pg_upmap_items(self.maps.dump, pool)
@@ -118,4 +124,5 @@ class Future:
         return places
 
     def up_osds(self, osds: Sequence[int]) -> list[int]:
+        """Return those of the OSDs that exist and are up after the edits."""
         return [osd for osd in osds if osd in self.reweights and osd not in self.down]

@@ -1,4 +1,8 @@
-"""Predicts which PGs become inactive or lose data if OSDs fail, and whether Ceph would recover."""
+"""Predicts which PGs become inactive or lose data if OSDs fail, and whether Ceph would recover.
+
+A "loss" is the failure of a set of OSDs, and "healing" is the recovery from it. A "level" is `osd`
+or a CRUSH bucket type. A PG is identified by its pool's id and its number ("seed") in the pool.
+"""
 
 from __future__ import annotations
 
@@ -47,36 +51,40 @@ class Losses:
 
     def __init__(self, maps: Maps, options: Mapping[str, str]) -> None:
         self._maps, self._options = maps, options
+        # HOLE, Ceph's placeholder for a shard that has no OSD, counts as an OSD that is down.
         self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
         self._pgs_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
-        self._undersized: list[tuple[int, int]] = []
-        self._incomplete: set[tuple[int, int]] = set()
-        # How many more replicas each PG can lose before `_damage` has anything to say about it.
+        self._below_safe_count: list[tuple[int, int]] = []
+        self._degraded: set[tuple[int, int]] = set()
+        # How many more replicas each PG can lose before `_damage` has to examine it.
         self._spare_replicas: dict[tuple[int, int], int] = {}
         self._codes = {
             pool: erasure_codes.of_pool(maps.pools[pool].entry, maps.dump) for pool in maps.pools
         }
+        # For each stretch pool, the site (such as the datacenter bucket) of each OSD.
         self._sites = {
             number: maps.crush.domains(pool.entry["peering_crush_bucket_barrier"])
             for number, pool in maps.pools.items()
             if pool.entry.get("peering_crush_bucket_count")
         }
         for number, pool in maps.pools.items():
-            least = max(pool.entry["min_size"], self._codes[number].enough)
+            # With this many replicas or shards, whichever they are, a PG has enough to be active.
+            safe_count = max(pool.entry["min_size"], self._codes[number].enough)
             for seed, pg in enumerate(pool.pgs):
-                name = (number, seed)
+                pg_id = (number, seed)
                 for osd in pg.acting:
-                    self._pgs_on[osd].append(name)
+                    self._pgs_on[osd].append(pg_id)
                 replicas = len(set(pg.acting) - self._down)
                 if replicas < pool.entry["size"]:
-                    self._incomplete.add(name)
-                if replicas < least:
-                    self._undersized.append(name)
+                    self._degraded.add(pg_id)
+                if replicas < safe_count:
+                    self._below_safe_count.append(pg_id)
                 is_settled = pg.state != UNKNOWN.state and "recover" not in pg.state
                 depends_on_count_alone = is_settled and number not in self._sites
-                self._spare_replicas[name] = replicas - least if depends_on_count_alone else 0
+                self._spare_replicas[pg_id] = replicas - safe_count if depends_on_count_alone else 0
 
     def answer(self, question: Json) -> dict[str, Any]:
+        """Answer the option `question` of the module ceph_host_info, with `lose` or `each`."""
         if "lose" in question:
             return self.together(question["lose"])
         return self.each(
@@ -117,7 +125,7 @@ class Losses:
             items_by_name = {
                 name: [item]
                 for name, item in crush.ids.items()
-                if "~" not in name
+                if "~" not in name  # skip the shadow buckets of device classes
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
             }
             for name, members in groups.get(level, {}).items():
@@ -127,8 +135,10 @@ class Losses:
                 for name, items in items_by_name.items()
             }
             if limit != 0:
-                share = budget // (len(levels) - done_levels)
-                healings = self._healings(items_by_name, share, only_overfull=only_overfull)
+                level_budget = budget // (len(levels) - done_levels)
+                healings = self._forecast_recoveries(
+                    items_by_name, level_budget, only_overfull=only_overfull
+                )
                 for name, healing, cost in islice(healings, limit):
                     loss_by_name[name]["healing"] = healing
                     budget -= cost
@@ -142,10 +152,15 @@ class Losses:
     def _osds_in(self, items: Collection[int]) -> set[int]:
         return {osd for item in items for osd in self._maps.crush.osds_in(item)}
 
-    def _healings(
+    def _forecast_recoveries(
         self, items_by_name: Mapping[str, Collection[int]], budget: int, *, only_overfull: bool
     ) -> Iterator[tuple[str, dict[str, Any], int]]:
-        """Yield name, recovery and cost of each loss that matters, the most dangerous first."""
+        """Yield name, recovery and cost of each loss that matters, the most dangerous first.
+
+        A cheap estimate of the highest OSD utilization after each loss (`peaks`) gives the order.
+        A loss matters if its peak reaches `backfillfull`, or, without `only_overfull`, the highest
+        utilization forecast so far (`fullest`). While the work is negligible, all are forecast.
+        """
         if isinstance(self._estimate, HostError):
             yield from ((name, {"unknown": str(self._estimate)}, 0) for name in items_by_name)
             return
@@ -172,13 +187,14 @@ class Losses:
     def _cost(self, osds: Collection[int]) -> int:
         """Return the work for the forecast of one recovery, as a number of PGs to map."""
         pools, start_cost = self._maps.pools.values(), self._maps.crush.start_cost
-        hit_pgs = self._incomplete.union(*(self._pgs_on[osd] for osd in osds))
+        hit_pgs = self._degraded.union(*(self._pgs_on[osd] for osd in osds))
         remapped_replicas = sum(self._maps.pools[pool].entry["size"] for pool, __ in hit_pgs)
         every_pg = sum(len(pool.pgs) + start_cost for pool in pools)
         return 1 + every_pg + _COST_OF_REMAPPED_REPLICA * remapped_replicas
 
     @cached_property
     def _estimate(self) -> RecoveryEstimate | HostError:
+        """The estimator that ranks the losses, or the error if CRUSH cannot be simulated."""
         try:
             forecast = self._forecast_without(())
         except HostError as error:
@@ -197,6 +213,7 @@ class Losses:
         """Count, by pool, the PGs that become inactive or lose data if these OSDs fail.
 
         `may_stop` and `may_lose` name the pools for which that cannot be determined.
+        `recovering_pgs` counts the examined PGs that are in recovery already.
         """
         unavailable = osds | self._down
         inactive: Counter[str] = Counter()
@@ -209,7 +226,7 @@ class Losses:
         }
         lost_replicas = Counter(chain.from_iterable(self._pgs_on[osd] for osd in osds))
         endangered = (pg for pg, count in lost_replicas.items() if count > self._spare_replicas[pg])
-        for number, seed in {*self._undersized, *endangered}:
+        for number, seed in {*self._below_safe_count, *endangered}:
             pool, code = self._maps.pools[number], self._codes[number]
             pg = pool.pgs[seed]
             if pg.state == UNKNOWN.state:  # as after a split, or a change of the mgr
@@ -244,6 +261,10 @@ class Losses:
     def _is_active(
         self, pool: Pool, surviving_osds: Sequence[int], sites: Collection[int] | None
     ) -> bool:
+        """Return whether a PG keeps `min_size` OSDs and, in a stretch pool, spans enough sites.
+
+        `sites` are those that still have an OSD up, or None if this is not a stretch pool.
+        """
         enough = bool(len(surviving_osds) >= pool.entry["min_size"])
         if sites is None:
             return enough
@@ -255,14 +276,16 @@ class Losses:
     def _forecast_recovery(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
         """Forecast the backfill after these OSDs are marked out. Only this step runs CRUSH.
 
-        Return its summary, and the figures of all pools and OSDs.
+        Return its summary, and the figures of all pools and OSDs. In the summary, `held_by` says
+        why Ceph would not start to recover, and `short_pgs` counts the PGs that find too few OSDs.
+        `after` is an OSD's utilization afterwards, or None if it is out or its size is unknown.
         """
         try:
             forecast = self._forecast_without(osds)
         except HostError as error:
             return {"unknown": str(error)}, {}
         figures = forecast.figures()
-        staying = (osd for osd in figures["osds"] if osd["after"] is not None)
+        remaining_osds = (osd for osd in figures["osds"] if osd["after"] is not None)
         return {
             "held_by": next(self._recovery_blockers(osds), ""),
             "short_pgs": {
@@ -271,7 +294,7 @@ class Losses:
             "overfull": forecast.overfull(),
             "moved_bytes": sum(pool["moved_bytes"] for pool in figures["pools"]),
             "recovered_bytes": sum(pool["recovered_bytes"] for pool in figures["pools"]),
-            "fullest": max(staying, key=lambda osd: osd["after"], default=None),
+            "fullest": max(remaining_osds, key=lambda osd: osd["after"], default=None),
         }, figures
 
     def _recovery_blockers(self, lost: set[int]) -> Iterator[str]:

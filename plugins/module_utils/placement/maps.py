@@ -44,7 +44,11 @@ UNKNOWN = Pg(0, 0, "unknown", (), ())
 
 @dataclass(frozen=True)
 class Pool:
-    """A pool with its entry in the OSD map. `data_chunks` is 0 if it is replicated."""
+    """A pool with its entry in the OSD map. `data_chunks` is k, or 0 if it is replicated.
+
+    `pgs` is indexed by PG number ("seed"). `raw_bytes` is the space that the pool uses on all OSDs
+    together, or 0 if that is not known.
+    """
 
     entry: Json
     data_chunks: int
@@ -69,9 +73,10 @@ class Pool:
     def split(self, pg_num: int) -> Pool:
         """Return the pool with at least `pg_num` PGs. New PGs are still on their parents' OSDs."""
         parents = [parent_seed(seed, len(self.pgs)) for seed in range(max(pg_num, len(self.pgs)))]
-        pieces = Counter(parents)
+        piece_counts = Counter(parents)
         pgs = [
-            self.pgs[seed]._replace(bytes=self.pgs[seed].bytes // pieces[seed]) for seed in parents
+            self.pgs[seed]._replace(bytes=self.pgs[seed].bytes // piece_counts[seed])
+            for seed in parents
         ]
         return replace(self, entry={**self.entry, "pg_num": len(pgs)}, pgs=pgs)
 
@@ -90,6 +95,7 @@ class Pool:
 class Maps:
     """The OSD map, the CRUSH map, the PGs, and the capacity of the OSDs.
 
+    `dump` is the output of `ceph osd dump`, and `class_order` that of `ceph osd crush class ls`.
     `sizes` and `used` are in bytes. They lack the OSDs that are out or have not reported.
     """
 
@@ -113,16 +119,17 @@ def read(client: CephClient) -> Maps:
     crush = CrushMap(client.read_bytes("osd getcrushmap"))
     pgs = parse_pgs(client.read_bytes("pg ls", target="mgr").decode())
     nodes = [node for node in client.command("osd df", target="mgr")["nodes"] if node["kb"]]
-    all_osds_count_by_pool = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
-    raw = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
+    # A pool's `bytes_used` is only used if every OSD reports its usage for each pool.
+    all_osds_report_per_pool = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
+    raw_bytes_by_pool = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
     pools = {}
     for entry in dump["pools"]:
         number = entry["pool"]
         pool_pgs = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
-        if raw.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
+        if raw_bytes_by_pool.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
         data_chunks = erasure_codes.of_pool(entry, dump).data
-        raw_bytes = raw.get(number, 0) if all_osds_count_by_pool else 0
+        raw_bytes = raw_bytes_by_pool.get(number, 0) if all_osds_report_per_pool else 0
         pools[number] = Pool(entry, data_chunks, pool_pgs, raw_bytes)
     return Maps(
         dump=dump,
@@ -134,13 +141,14 @@ def read(client: CephClient) -> Maps:
     )
 
 
-def parent_seed(seed: int, placed: int) -> int:
+def parent_seed(seed: int, pgp_num: int) -> int:
     """Return the PG number (seed) that CRUSH uses to place a PG.
 
     While pgp_num is below pg_num, a PG has the same OSDs as the PG that it was split from.
+    This is Ceph's `ceph_stable_mod`.
     """
-    mask = (1 << (placed - 1).bit_length()) - 1
-    return seed & mask if seed & mask < placed else seed & (mask >> 1)
+    mask = (1 << (pgp_num - 1).bit_length()) - 1
+    return seed & mask if seed & mask < pgp_num else seed & (mask >> 1)
 
 
 def pg_name(pool: int, seed: int) -> str:
@@ -157,7 +165,9 @@ def parse_pgs(table: str) -> dict[str, Pg]:
     pick, last = itemgetter(*columns), max(columns) + 1
     rows = (pick(line.split(None, last)) for line in lines)
     names, objects, data, omap, states, up, acting = zip(*rows)
-    sizes = (max(0, int(first) + int(second)) for first, second in zip(data, omap))
+    sizes = (
+        max(0, int(data_bytes) + int(omap_bytes)) for data_bytes, omap_bytes in zip(data, omap)
+    )
     pgs = map(Pg, map(int, objects), sizes, states, _parse_osd_lists(up), _parse_osd_lists(acting))
     return dict(zip(names, pgs))
 

@@ -22,15 +22,17 @@ class MoveState:
 
     - `share`: the largest fraction of objects that may be misplaced
     - `hours`: the daily time window in which data may move
-    - `known`: the OSDs that are not new, or whose target weights are stored
-    - `weights`: the CRUSH weights that new OSDs will get
+    - `known`: a bitmap of the OSDs that are not new, or whose target weights are stored
+    - `weights`: by OSD id, the CRUSH weights that new OSDs will get
     - `replaced`: the ids of replaced OSDs, which will be marked in again
-    - `entering`, `entered`: the OSDs that are getting, or have got, their `weight` or `reweight`
+    - `entering`: the OSDs that are being given their weight, each with the kind of weight:
+      `{"7": "weight"}` for the CRUSH weight of a new OSD, `{"3": "reweight"}` for a replaced one
+    - `entered`: the same for the OSDs that have been given it
     - `has_flag`: whether the move has set `norebalance`
-    - `sent`: by pool, the PGs that have our upmap
-    - `refused`: by pool, the PGs whose upmap the mons rejected
-    - `options`: the former value of each option that the move has set, or None
-    - `most_bytes`: the highest number of bytes that remained to be moved
+    - `sent`: by pool id, a bitmap of the PGs for which the move has sent a `pg-upmap` entry
+    - `refused`: by pool id, a bitmap of the PGs whose entry the mons rejected
+    - `options`: the former value of each Ceph option that the move has set, or None if it was unset
+    - `most_bytes`: the highest number of bytes that remained to be moved at any time of the move
     """
 
     share: float = 1.0

@@ -20,7 +20,12 @@ if TYPE_CHECKING:
 
 
 def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> dict[str, Any]:
-    """Return the facts `move` (rebalancing progress) and `forecast` (answer to `question`)."""
+    """Return the facts `move` (rebalancing progress) and `forecast` (answer to `question`).
+
+    `is_moving` says that throttled rebalancing, a "move", is under way. Nothing is changed: with
+    `check=True`, a `Move` sends no command that writes. `question` is a what-if query, either about
+    `edits` of the CRUSH and OSD maps, or about the loss of OSDs.
+    """
     facts = {}
     if is_moving:
         facts["move"] = answer_or_error(lambda: throttled_move.Move(client, check=True).advance())
@@ -42,11 +47,16 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
+    """Predict the effect of the question's edits, on top of a rebalancing that is under way.
+
+    The question's `ratios` override `full_ratio` and `backfillfull_ratio` of the OSD map.
+    `no_upmaps` in the result says why the cluster cannot use upmaps, and is empty if it can.
+    """
     move = throttled_move.Move(client, check=True) if is_moving else None
     cluster_maps = move.maps if move else maps.read(client)
     cluster_maps = replace(cluster_maps, dump={**cluster_maps.dump, **question.get("ratios", {})})
-    begun, sent = (move.edits, move.sent) if move else ([], {})
-    answer = forecast.answer(cluster_maps, question["edits"], begun, sent)
+    pending_edits, remapped_pgs = (move.edits, move.sent) if move else ([], {})
+    answer = forecast.answer(cluster_maps, question["edits"], pending_edits, remapped_pgs)
     return {**answer, "no_upmaps": throttled_move.upmap_blocker(cluster_maps.dump)}
 
 

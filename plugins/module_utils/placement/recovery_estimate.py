@@ -1,6 +1,7 @@
 """Estimates, without CRUSH, how full the fullest OSD can get in the recovery from a loss.
 
-A large cluster has too many losses to simulate each. This estimate says which ones are worth it.
+A loss is the failure of OSDs or CRUSH buckets. A large cluster has too many possible losses to
+simulate each. This estimate says which ones are worth it.
 """
 
 from __future__ import annotations
@@ -20,14 +21,18 @@ if TYPE_CHECKING:
     from .maps import Maps
 
 _WATCHED_OSDS = 24
-"""How many of the fullest OSDs are considered, in the lost part's bucket and in the cluster."""
+"""Only this many of the fullest OSDs are considered, both near the lost item and in the cluster."""
 
 _DEVIATIONS = 3
+"""The safety margin on the data that an OSD is expected to receive, in standard deviations."""
 
 
 @dataclass
 class _PoolGroup:
-    """Pools whose rules use the same OSDs. Each Counter has a sum over the PGs of each OSD."""
+    """Pools whose rules use the same OSDs.
+
+    The counters have, for each OSD, the sum of its PGs' sizes and the sum of their squares.
+    """
 
     bytes: Counter[int] = field(default_factory=Counter)
     squared_bytes: Counter[int] = field(default_factory=Counter)
@@ -35,7 +40,11 @@ class _PoolGroup:
 
 
 class RecoveryEstimate:
-    """`fills` has the utilization of each OSD that is in, once the PGs are on their `places`."""
+    """Estimates the highest OSD utilization after a loss.
+
+    `places` lists the OSDs of each PG, by pool. `fills` has the utilization of each OSD that is in,
+    once the PGs are on those OSDs.
+    """
 
     def __init__(self, maps: Maps, places: Places, fills: Mapping[int, float]) -> None:
         self._maps, self._fills = maps, fills
@@ -47,7 +56,7 @@ class RecoveryEstimate:
             usable = frozenset(osd for root in roots for osd in maps.crush.osds_in(root))
             group = self._groups[usable]
             for pg, osds in zip(pool.pgs, places[number]):
-                size = int(pg.bytes * pool.on_disk)
+                size = int(pg.bytes * pool.on_disk)  # the space that the PG takes on each OSD
                 group.largest_pg = max(group.largest_pg, size)
                 for osd in osds:
                     group.bytes[osd] += size
@@ -56,7 +65,8 @@ class RecoveryEstimate:
     def peak(self, items: Collection[int]) -> float:
         """Return a generous estimate of the highest utilization after the loss of CRUSH items.
 
-        Some rules keep the data in the surrounding bucket, and others spread it. Both are assumed.
+        Each lost PG is assumed to go to a random OSD, in proportion to the CRUSH weights. An OSD
+        gains its expected share, plus a margin of at least the size of the largest PG.
         """
         crush = self._maps.crush
         lost = {osd for item in items for osd in crush.osds_in(item)}
@@ -83,17 +93,23 @@ class RecoveryEstimate:
     def _shares(
         self, usable: frozenset[int], ancestors: Sequence[int], lost: Collection[int]
     ) -> dict[int, float]:
-        """Map each watched OSD to the share of the lost data that it can expect."""
+        """Map each watched OSD to the share of the lost data that it can expect.
+
+        Some rules keep the data in the surrounding bucket, and others spread it. To cover both, the
+        OSDs in the nearest ancestor with survivors get the share that they would have if all data
+        stayed there. The others get their share of all `usable` OSDs, those that the rule can use.
+        """
         nearby = (self._shares_in(usable, bucket, lost) for bucket in ancestors)
         return {**self._shares_in(usable, None, lost), **next(filter(None, nearby), {})}
 
     def _shares_in(
         self, usable: frozenset[int], bucket: int | None, lost: Collection[int]
     ) -> dict[int, float]:
-        weights, weight = self._members_of(usable, bucket)
-        weight -= sum(weights.get(osd, 0) for osd in lost)
+        """Map the fullest surviving OSDs of a bucket to their share of its remaining weight."""
+        weights, total_weight = self._members_of(usable, bucket)
+        total_weight -= sum(weights.get(osd, 0) for osd in lost)
         survivors = islice((osd for osd in weights if osd not in lost), _WATCHED_OSDS)
-        return {osd: weights[osd] / weight for osd in survivors if weight > 0}
+        return {osd: weights[osd] / total_weight for osd in survivors if total_weight > 0}
 
     def _members_of(self, usable: frozenset[int], bucket: int | None) -> tuple[dict[int, int], int]:
         """Return the weights of the usable OSDs in a bucket or in all, and the sum of these.

@@ -33,9 +33,13 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_MIN_REWEIGHT = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
+# Ceph stores weights as multiples of 1/ONE.
+# The mons round this down to 1/ONE, the smallest reweight above 0. It keeps a replaced OSD empty.
+# A reweight of 0 would not: the new OSD would then come in with a reweight of 1.
+_MIN_REWEIGHT = 1.5 / ONE
 _INITIAL_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
 _NOREBALANCE = "norebalance"
+# The values that we give these options (keys are "section/name") while we need them.
 _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
@@ -46,9 +50,15 @@ class Move:
 
     `record` is the move's state in the config-key store. Its main fields are:
 
+    - `known`: the OSDs that are not new, or whose target weight is stored
     - `weights`, `replaced`: the target weights of new OSDs, and the ids of replaced OSDs
-    - `entering`, `entered`: the OSDs that are getting, or have got, their weight
+    - `entering`, `entered`: the OSDs that are getting, or have got, their weight, each with the
+      kind of weight, as in `{"7": "weight", "3": "reweight"}`
     - `sent`, `refused`: by pool, the PGs that have our upmap, or whose upmap the mons rejected
+    - `has_flag`: whether we have set `norebalance`
+    - `share`, `hours`: the largest fraction of misplaced objects, and the daily time window
+
+    Sets of OSD ids and of PG numbers ("seeds") are stored as bitmaps; `packed` encodes them.
 
     `requested_state` is what the user has asked for, such as `pause` or `undo`. An "edit" is a
     change of one OSD's `weight` or `reweight`. `Future` simulates the PGs' OSDs after edits.
@@ -56,6 +66,8 @@ class Move:
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check, self.maps = client, check, maps.read(client)
+        # The "intents" are our entries in the config-key store. MOVE_INTENT has the move's state,
+        # MOVE_REQUEST the user's request for the move, and other keys those for OSDs and hosts.
         stored = intents.read_all(client)
         self._saved = stored.get(MOVE_INTENT)
         self.record = (
@@ -65,7 +77,9 @@ class Move:
         )
         self.requested_state = stored.get(MOVE_REQUEST, {}).get("wish", "") if self._saved else ""
         self._has_requested_state = MOVE_REQUEST in stored
-        self._requests = {
+        # The requests to drain, remove or replace an OSD. The goal `keep` cancels a request. The
+        # uuid is compared because Ceph reuses the ids of OSDs.
+        self._osd_requests = {
             request["id"]: request
             for key, request in stored.items()
             if key.startswith("osd/") and request["goal"] != "keep"
@@ -87,33 +101,38 @@ class Move:
     def _record_new_osds(self) -> set[int]:
         """Store the target weights of new OSDs. Return the OSDs that cannot receive data yet."""
         record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
-        removed = {osd for osd, request in self._requests.items() if request["goal"] == "remove"}
+        removed = {
+            osd for osd, request in self._osd_requests.items() if request["goal"] == "remove"
+        }
         known = unpacked(record.known) & osds.keys()
         known -= {osd for osd in removed if not osds[osd]["in"]}  # their ids will be reused
-        new = osds.keys() - known - self._requests.keys()
+        new = osds.keys() - known - self._osd_requests.keys()
         for osd in new & self.maps.sizes.keys() & weights.keys():
             known.add(osd)
             # Use the size in TiB, as an OSD does for its own initial weight.
             record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
         record.known = packed(known)
+        # Forget what is no longer pending. A target weight is kept only while the OSD is in the
+        # CRUSH map with next to no weight; `weights` counts in units of 1/ONE.
         record.weights = {
             osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
         record.replaced = [
             osd for osd in record.replaced if osd in osds and self._is_kept_empty(osds[osd])
         ]
-        marked_out = {str(osd) for osd in self._requests if not osds[osd]["in"]}
-        for fields in (record.entering, record.entered):
-            for osd_id in list(fields):
+        marked_out = {str(osd) for osd in self._osd_requests if not osds[osd]["in"]}
+        for weight_kinds in (record.entering, record.entered):
+            for osd_id in list(weight_kinds):
                 if int(osd_id) not in weights or osd_id in marked_out:
-                    del fields[osd_id]
-        coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
-        out = {osd for osd in coming if not osds[osd]["in"]}
+                    del weight_kinds[osd_id]
+        awaiting_weight = {*map(int, record.weights), *record.replaced} - self._osd_requests.keys()
+        out = {osd for osd in awaiting_weight if not osds[osd]["in"]}
         return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
 
     def _is_kept_empty(self, osd: Json) -> bool:
+        """Return whether a replaced OSD still awaits its new disk, or its full reweight."""
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
-            osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._requests
+            osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._osd_requests
         )
 
     @property
@@ -123,30 +142,37 @@ class Move:
 
     @property
     def _addition_edits(self) -> list[Json]:
-        new = {int(osd): weight for osd, weight in self.record.weights.items()}
-        ready = {*new, *self.record.replaced} - self._requests.keys() - self._pending_osds
+        target_weights = {int(osd): weight for osd, weight in self.record.weights.items()}
+        ready = (
+            {*target_weights, *self.record.replaced}
+            - self._osd_requests.keys()
+            - self._pending_osds
+        )
         return [
-            {"osd": osd, "weight": new[osd]} if osd in new else {"osd": osd, "reweight": 1}
+            {"osd": osd, "weight": target_weights[osd]}
+            if osd in target_weights
+            else {"osd": osd, "reweight": 1}
             for osd in sorted(ready)
         ]
 
     @property
     def _removal_edits(self) -> list[Json]:
+        """The edits that take out the OSDs to be drained gradually: up, in, and not forced."""
         osds = self.maps.osds
         return [
             {"osd": osd, "reweight": 0, **({"weight": 0} if request["goal"] == "remove" else {})}
-            for osd, request in self._requests.items()
+            for osd, request in self._osd_requests.items()
             if osds[osd]["up"] and osds[osd]["in"] and not request["force"]
         ]
 
     @property
     def _allowed_removal_edits(self) -> list[Json]:
         """The edits that take OSDs out now. After `undo`, only newly added OSDs are taken out."""
-        new = {*self.record.weights, *self.record.entered}
+        added_osds = {*self.record.weights, *self.record.entered}
         return [
             edit
             for edit in self._removal_edits
-            if self.requested_state != "undo" or str(edit["osd"]) in new
+            if self.requested_state != "undo" or str(edit["osd"]) in added_osds
         ]
 
     @property
@@ -171,16 +197,27 @@ class Move:
         self._save()
 
     def advance(self) -> dict[str, Any]:
-        """Take the next step of the rebalancing, and return the progress."""
+        """Take the next step of the rebalancing, and return the progress.
+
+        The step is the first of these that applies: give new OSDs their weights; remap the next
+        PGs; or, if no PG waits or moves, mark the drained OSDs out and clean up.
+
+        In the result, `unborn` lists the OSDs that cannot receive data yet, `stuck_pgs` counts the
+        PGs whose target OSD is down, and `due` says whether the step has anything to write.
+        """
         self._require_upmaps()
         additions, removals = self._addition_edits, self._allowed_removal_edits
+        # `entering` and `has_flag` are still set if an earlier `_add_osds` was interrupted.
         is_entering = bool(additions or self.record.entering or self.record.has_flag)
         target_edits = (
             _zero_weight_edits(self.record.entered) if self.requested_state == "undo" else additions
         )
         present = Future(self.maps)
-        end = Future(self.maps, [*target_edits, *removals]) if target_edits or removals else present
-        pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
+        final = (
+            Future(self.maps, [*target_edits, *removals]) if target_edits or removals else present
+        )
+        # `Pacing` lists the remaps that lead from the present mapping of PGs to the final one.
+        pacing = Pacing(present, final, self.sent, _seeds(self.record.refused))
         is_in_time_window = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
         # A remapped PG may have fewer replicas for a while. So pause if a host is about to stop for
@@ -210,7 +247,7 @@ class Move:
         elif remaps:
             self._dispatch(remaps)
         elif not (pacing.waiting or pacing.moving):
-            self._apply(removals, Future(self.maps, removals) if target_edits else end)
+            self._apply(removals, Future(self.maps, removals) if target_edits else final)
             self._finish()
         elif not self._check:
             self._save()
@@ -226,9 +263,11 @@ class Move:
         The mons drop an upmap that changes nothing, so the weights must be set first. In between,
         `norebalance` keeps data from moving. That flag does not block the recovery of degraded PGs.
         """
-        record, coming_ids = self.record, {str(edit["osd"]) for edit in additions}
+        record, addition_ids = self.record, {str(edit["osd"]) for edit in additions}
+        # An interrupted run may have set weights without pinning the PGs. To find the OSDs on which
+        # the data still is, simulate the map with those weights reset to 0.
         already_weighted = {
-            osd: field for osd, field in record.entering.items() if osd not in coming_ids
+            osd: field for osd, field in record.entering.items() if osd not in addition_ids
         }
         after = Future(self.maps, additions)
         pins = list(pinning_upmaps(Future(self.maps, _zero_weight_edits(already_weighted)), after))
@@ -258,6 +297,7 @@ class Move:
         self._note_refused_upmaps(remaps)
 
     def _send_upmaps(self, remaps: Sequence[PgRemap]) -> None:
+        """Set or remove each PG's `pg-upmap`. Replace its `pg-upmap-items` if `swaps` is given."""
         self._send_all([_upmap("pg-upmap", remap.name, remap.osds) for remap in remaps])
         swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
         self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
@@ -271,14 +311,15 @@ class Move:
             )
             self._save()
 
-    def _apply(self, edits: Sequence[Json], end: Future) -> None:
-        if end.crush.compiled != self.maps.crush.compiled:  # all weights in one epoch
+    def _apply(self, edits: Sequence[Json], after: Future) -> None:
+        """Make the edits in the cluster. `after` is their simulation, with the new CRUSH map."""
+        if after.crush.compiled != self.maps.crush.compiled:  # all weights in one epoch
             version = self.maps.dump["crush_version"]
-            self._send("osd setcrushmap", end.crush.compiled, prior_version=version)
+            self._send("osd setcrushmap", after.crush.compiled, prior_version=version)
         if out := [str(edit["osd"]) for edit in edits if edit.get("reweight") == 0]:
             self._send("osd out", ids=out)
-        new = (edit["osd"] for edit in edits if edit.get("reweight"))
-        self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in new])
+        reweighted_osds = (edit["osd"] for edit in edits if edit.get("reweight"))
+        self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in reweighted_osds])
 
     def _finish(self) -> None:
         """Remove our upmaps, restore the options, and delete the stored state.
@@ -384,6 +425,7 @@ def _zero_weight_edits(osds: Mapping[str, str]) -> list[Json]:
 
 
 def _upmap(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]:
+    """Return the command that sets a PG's upmap of this kind, or without `osds` removes it."""
     if osds:
         return f"osd {kind}", {"pgid": name, "id": list(osds)}
     return f"osd rm-{kind}", {"pgid": name}

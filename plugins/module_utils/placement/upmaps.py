@@ -1,4 +1,8 @@
-"""Simulates upmaps, the exceptions to CRUSH in the OSD map, and how the mons validate them."""
+"""Simulates upmaps, the exceptions to CRUSH in the OSD map, and how the mons validate them.
+
+`dump` is the output of `ceph osd dump`. A "seed" is a PG's number within its pool, and `places`
+are the OSDs of a PG.
+"""
 
 from __future__ import annotations
 
@@ -53,10 +57,11 @@ class Validator:
     """
 
     def __init__(self, crush: CrushMap, pool: Json, out: Collection[int]) -> None:
+        # `named_steps` skips the steps that only set a tunable and are dumped without a name.
         steps = named_steps(crush.rules[pool["crush_rule"]])
         roots = sorted({step["item"] for step in steps if step["op"] == "take"}, reverse=True)
-        taken = {osd for root in roots for osd in crush.osds_in(root)}
-        self._usable = {osd for osd in taken if crush.weights[osd] and osd not in out}
+        osds_below_roots = {osd for root in roots for osd in crush.osds_in(root)}
+        self._usable = {osd for osd in osds_below_roots if crush.weights[osd] and osd not in out}
         # Each `choose` step of the rule, with a map from each OSD to its failure domain.
         self._choices: list[tuple[Json, dict[int, int]]] = []
         for step in steps:
@@ -68,19 +73,25 @@ class Validator:
             self._choices.append((step, domain_of))
         self._size, self._out = pool["size"], frozenset(out)
 
-    def places(self, raw: list[int], named: Sequence[int] | None, swaps: Pairs) -> list[int]:
+    def places(self, raw: list[int], full_upmap: Sequence[int] | None, swaps: Pairs) -> list[int]:
         """Return a PG's OSDs after its upmaps are applied. Invalid upmaps are ignored.
 
-        `raw` is CRUSH's choice, `named` the `pg-upmap` entry, and `swaps` the `pg-upmap-items`
-        entry.
+        `raw` is CRUSH's choice, `full_upmap` the `pg-upmap` entry, and `swaps` the `pg-upmap-items`
+        entry. HOLE is Ceph's placeholder for a shard that has no OSD.
         """
-        if named and (len(named) != self._size or self._out.intersection(named)):
+        if full_upmap and (len(full_upmap) != self._size or self._out.intersection(full_upmap)):
             return raw
         valid_swaps = [(old, new) for old, new in swaps if old in raw and new not in self._out]
-        places = swapped(named or raw, valid_swaps)
+        places = swapped(full_upmap or raw, valid_swaps)
         return places if self._allows([osd for osd in places if osd != HOLE]) else raw
 
     def _allows(self, osds: Sequence[int]) -> bool:
+        """Return whether the pool's rule allows a PG to be on these OSDs.
+
+        `chooseleaf` allows one OSD in each failure domain. `choose` allows at most `num` domains,
+        where a `num` of 0 or less is added to the pool's size. All OSDs must be below a root of
+        the rule, be in, and have a CRUSH weight.
+        """
         for step, domain_of in self._choices:
             domains = [domain_of[osd] for osd in osds if osd in domain_of]
             if step["op"].startswith("chooseleaf"):
