@@ -9,7 +9,10 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 
 
 def secret(days: int, *names: str, subject: str = "CN=ceph", bits: int = 2048) -> dict[str, str]:
-    """It is valid for 90 days, of which these are left."""
+    """Return a certificate and its key. It is valid for 90 days, of which `days` are left.
+
+    `names` are its alternative names: DNS names, or addresses such as `IP:192.0.2.1`.
+    """
     key, name = rsa.generate_private_key(65537, bits), x509.Name.from_rfc4514_string(subject)
     end, pem = datetime.now(UTC) + timedelta(days, hours=12), serialization.Encoding.PEM
     draft = x509.CertificateBuilder(name, name, key.public_key(), 1, end - timedelta(90), end)

@@ -1,4 +1,8 @@
-"""Manifests in the shapes that Rook's users have."""
+"""Manifests in the shapes that Rook's users have.
+
+`guides.manifests` returns the manifests in a page of docs/. The `STORED_` objects come from
+fakes/rook_stored.yaml.
+"""
 
 from pathlib import Path
 from typing import Any

@@ -20,6 +20,7 @@ _SAMPLES = ("a", "1", "daily", "/var/lib/rook", "192.0.2.0/24", "", "aes")
 
 @cache
 def kinds() -> dict[str, Any]:
+    """Return the recorded `outline`, `spec` and `status` of each kind."""
     return dict(yaml.load(TABLE.read_text(), Loader=yaml.CSafeLoader))
 
 
@@ -36,9 +37,11 @@ def outline(crd: Any) -> dict[str, Any]:
 
 
 def _field(schema: Any, sections: dict[str, Any]) -> Any:
-    """Reduce a schema to facts: a pattern to a text that it `takes`, and `rules` to their number.
+    """Reduce the schema of a field to the facts that are recorded.
 
-    Equal sections become one object, which YAML writes only once.
+    A pattern becomes `takes`, a sample text that matches it. The validation rules become `rules`,
+    their number. `sections` has the sections seen so far: equal ones become one object, which YAML
+    writes only once.
     """
     facts = {key: schema[key] for key in _FACTS if key in schema}
     if pattern := schema.get("pattern"):
@@ -55,6 +58,7 @@ def _field(schema: Any, sections: dict[str, Any]) -> Any:
 
 
 def _record(crds: Path) -> None:
+    """Write `TABLE` from a file with Rook's CRDs."""
     table, sections = {}, dict[str, Any]()
     for crd in filter(None, yaml.load_all(crds.read_text(), Loader=yaml.CSafeLoader)):
         schemas = crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]

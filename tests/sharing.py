@@ -26,6 +26,7 @@ def forget_all() -> None:
 
 
 def check_all(file: str) -> None:
+    """Check each shared cluster, and blame a failure on the test file that has just ended."""
     for name, check in _CHECKS.items():
         try:
             check()

@@ -1,4 +1,9 @@
-"""An OSD that Ceph doesn't need any more: what is reported about it, and what is removed."""
+"""An OSD that Ceph doesn't need any more: what is reported about it, and what is removed.
+
+The modules talk to a real API server, but no pod runs. `facts` builds made-up facts, and
+`facts.OURS` is the cluster's fsid. The reports never include `node-gone`, so an OSD there has lost
+its node.
+"""
 
 import time
 import uuid
@@ -36,6 +41,7 @@ HOUR = 3600.0
 
 @pytest.fixture
 def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
+    """Yield the manifest of a CephCluster, in a new namespace."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     namespace = f"spare-{uuid.uuid4().hex[:8]}"
     client = kubernetes_api.Api(namespace)
@@ -46,13 +52,20 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
 
 
 def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
-    told = {"type": "osd", "id": 0, "before_start": [], "about": {"uuid": facts.uuid(0)}, **more}
+    """Run the daemon module for osd.0 on `node`. `more` adds to the OSD's description."""
+    osd_description = {
+        "type": "osd",
+        "id": 0,
+        "before_start": [],
+        "about": {"uuid": facts.uuid(0)},
+        **more,
+    }
     parameters = {
         "cluster": raw,
         "node": node,
         "fsid": str(facts.OURS),
         "conf": {},
-        "daemons": [told],
+        "daemons": [osd_description],
         "files": [],
         "wait": 0.0,
     }
@@ -63,7 +76,7 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     """Return the fact reports of all ready nodes, as if collected `later` seconds from now."""
     cluster = kubernetes_cluster.parse(raw)
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
-    known = kubernetes_daemons.Snapshot(
+    snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=kubernetes_identity.Identity(fsid=str(facts.OURS)),
         mons=kubernetes_identity.MonMap(),
@@ -73,24 +86,27 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     return {
         name: {
             "host": {
-                **kubernetes_view.node_facts(known, name, {"first": not place}, {}),
-                **kubernetes_view.cluster_wide_facts(known, nodes, first=not place),
+                **kubernetes_view.node_facts(snapshot, name, {"first": not index}, {}),
+                **kubernetes_view.cluster_wide_facts(snapshot, nodes, first=not index),
             },
             "cluster": None,
         }
-        for place, name in enumerate(nodes)
+        for index, name in enumerate(nodes)
     }
 
 
 def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[str, str]]:
-    """Return what the plan removes when osd.0 is down, out and safe to destroy."""
-    told = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
-    hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], told).hosts
+    """Return the id and host of each OSD that the plan removes, `later` seconds from now.
+
+    Ceph reports osd.0 as down, out and safe to destroy.
+    """
+    outcome = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
+    hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], outcome).hosts
     osd = Osd(id=OsdId(0), uuid=facts.uuid(0), up=False)
-    found = Facts(hosts=hosts, cluster=facts.view(osds=(osd,), safe_to_destroy=(osd.id,)))
-    context = facts.context(found, removeOSDsIfOutAndSafeToRemove=True)
+    cluster_facts = Facts(hosts=hosts, cluster=facts.view(osds=(osd,), safe_to_destroy=(osd.id,)))
+    context = facts.context(cluster_facts, removeOSDsIfOutAndSafeToRemove=True)
     steps = osd_removal.steps(context)
-    return [(one.id, str(one.host)) for step in steps for one in step.daemons]
+    return [(osd_daemon.id, str(osd_daemon.host)) for step in steps for osd_daemon in step.daemons]
 
 
 @pytest.mark.parametrize("node", ["node-a", "node-gone"])
@@ -99,13 +115,13 @@ def test_only_its_deployment_is_removed_and_only_after_an_hour(
 ) -> None:
     api = kubernetes_api.Api(raw["metadata"]["namespace"])
     daemon(raw, node)
-    assert [one["metadata"]["name"] for one in api.list("Deployment")] == ["rook-ceph-osd-0"]
-    before = {one["metadata"]["name"] for one in (*api.list("Secret"), *api.list("ConfigMap"))}
+    assert [body["metadata"]["name"] for body in api.list("Deployment")] == ["rook-ceph-osd-0"]
+    before = {body["metadata"]["name"] for body in (*api.list("Secret"), *api.list("ConfigMap"))}
 
     assert removed(raw, "node-a", "node-b") == []
     assert removed(raw, "node-a", "node-b", later=HOUR) == [("0", "node-a")]
 
     assert daemon(raw, "node-a", state="absent", data="keep")["changed"]
     assert api.list("Deployment") == []
-    left = {one["metadata"]["name"] for one in (*api.list("Secret"), *api.list("ConfigMap"))}
-    assert left == before
+    after = {body["metadata"]["name"] for body in (*api.list("Secret"), *api.list("ConfigMap"))}
+    assert after == before

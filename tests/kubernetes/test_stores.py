@@ -1,4 +1,8 @@
-"""Shared pools, own keys, Vault, Keystone and TLS options under the operator."""
+"""Shared pools, own keys, Vault, Keystone and TLS options under the operator.
+
+Most tests are inherited from `StoreCases`, whose object store is called `laws`. `built` is the
+example's running cluster, and `lab` its nodes. `platform` applies manifests and runs clients.
+"""
 
 import json
 from dataclasses import replace
@@ -16,7 +20,10 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
 def gateway_pod(platform):
-    """Given the Deployment, kubectl may choose the old pod, which takes a while to end."""
+    """Return the name of the gateway's pod that is not being deleted.
+
+    Given the Deployment, kubectl may choose the old pod, which takes a while to end.
+    """
     listed = platform.kubectl("get", "pods", "--selector=rook_object_store=laws", "--output=json")
     pods = (pod["metadata"] for pod in json.loads(listed)["items"])
     (name,) = (pod["name"] for pod in pods if "deletionTimestamp" not in pod)
@@ -33,11 +40,12 @@ class TestStores(StoreCases):
     @pytest.fixture(scope="class")
     @classmethod
     def own_address(cls, lab):
+        """Return the address of this machine in the lab's network, for Vault and Keystone."""
         return str(lab.subnet()[1])
 
     @pytest.fixture
     def consumer(self, built, platform):
-        """An external CephCluster, with a key that may only read."""
+        """Yield the namespace of an external CephCluster, whose key may only read."""
         other = replace(built, namespace="consumer")
         built.kubectl("create", "namespace", other.namespace)
         built.kubectl("apply", "--filename", RIGHTS)
@@ -63,6 +71,7 @@ class TestStores(StoreCases):
         built.kubectl("delete", "--filename", RIGHTS)
 
     def test_the_bad_key_of_one_user_does_not_fail_another(self, built, platform):
+        # The two pools and the store, without the user.
         store = manifests()[:-1]
         platform.apply(store)
         platform.secret("own-keys", {"access": "bad", "secret": "line\n"}, "default")
@@ -85,9 +94,11 @@ class TestStores(StoreCases):
         return platform.kubectl("exec", gateway_pod(platform), "--container=rgw", "--", "cat", path)
 
     def operations(self, platform):
+        """Return the gateway's log of S3 operations."""
         return platform.kubectl("logs", gateway_pod(platform), "--container=ops-log")
 
     def traces(self, platform):
+        """Return the objects and the operator's log, in which no secret may appear."""
         kinds = "deployments,events,configmaps,cephobjectstores,cephobjectstoreusers,cephclusters"
         objects = platform.kubectl("get", kinds, "--all-namespaces", "--output=json")
         return objects + platform.kubectl("logs", demo.OPERATOR)

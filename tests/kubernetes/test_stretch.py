@@ -1,6 +1,10 @@
 """A stretch cluster, in its own Kubernetes with five nodes.
 
 The tests follow each other.
+
+`mons` returns the node of each mon, and `node_of` the node of the first pod that matches a
+selector. `witness.writing` runs a client, and fails if an acknowledged write is lost.
+`footprint.folders` returns a digest of each file in the nodes' dataDirHostPath, by `NODE:PATH`.
 """
 
 from collections.abc import Iterator
@@ -24,53 +28,55 @@ from tests.kubernetes.site import MANIFESTS, OPERATORS, TOOLBOX, Site, until
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 ZONE = "topology.kubernetes.io/zone"
+# One letter for each node. The arbiter is in zone a; b and c are the two sites with data.
 ZONES = "abbcc"
 CONTROL_PLANE = "node-role.kubernetes.io/control-plane:NoSchedule"
 
 
 @pytest.fixture(scope="module")
 def five() -> Iterator[Site]:
+    """Yield a new Kubernetes with five nodes and the operator."""
     if demo.given():
         pytest.skip("it turns nodes off")
-    made = cluster.Cluster(ROOT / ".lab-stretch")
-    cluster.down(made)
+    lab_cluster = cluster.Cluster(ROOT / ".lab-stretch")
+    cluster.down(lab_cluster)
     try:
-        cluster.up(made, len(ZONES), Options(disks=1), *operator_image.ensure())
-        yield Site(demo.prepare(made), made)
+        cluster.up(lab_cluster, len(ZONES), Options(disks=1), *operator_image.ensure())
+        yield Site(demo.prepare(lab_cluster), lab_cluster)
     finally:
-        cluster.down(made)
+        cluster.down(lab_cluster)
 
 
 @pytest.fixture(scope="module")
 def zones(five: Site) -> dict[str, str]:
-    """Assign a zone to each node, and return the zones.
+    """Assign a zone to each node, create the stretch cluster, and return each node's zone.
 
     The arbiter is on the operator's node, so that both stay up.
     """
     assert five.cluster is not None
     arbiter = node_of(five, OPERATORS)
     nodes = sorted(five.cluster.nodes, key=lambda node: node != arbiter)
-    found = dict(zip(nodes, ZONES, strict=True))
-    for node, zone in found.items():
+    zone_of_node = dict(zip(nodes, ZONES, strict=True))
+    for node, zone in zone_of_node.items():
         five.kubectl("label", "node", node, f"{ZONE}={zone}")
 
-    wanted, *pools = rook_examples.stretched(demo.EXAMPLE)
+    ceph_cluster, *pools = rook_examples.stretched(demo.EXAMPLE)
     five.kubectl("taint", "node", arbiter, CONTROL_PLANE)
-    wanted["metadata"]["name"] = demo.NAMESPACE
-    apply(five, wanted, *pools)
-    until_ready(five, demo.NAME, *(f"cephblockpool/{one['metadata']['name']}" for one in pools))
+    ceph_cluster["metadata"]["name"] = demo.NAMESPACE
+    apply(five, ceph_cluster, *pools)
+    until_ready(five, demo.NAME, *(f"cephblockpool/{pool['metadata']['name']}" for pool in pools))
     five.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     five.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
-    return found
+    return zone_of_node
 
 
 def test_mons_mgrs_and_copies_are_in_their_zones(five: Site, zones: dict[str, str]) -> None:
     five.healthy()
-    monmap, placed = five.ceph("mon", "dump"), mons(five)
-    located = {one["name"]: one["crush_location"][0]["val"] for one in monmap["mons"]}
-    assert located == {mon: zones[node] for mon, node in placed.items()}
-    assert sorted(located.values()) == list(ZONES)
-    assert located[monmap["tiebreaker_mon"]] == "a"
+    monmap, node_of_mon = five.ceph("mon", "dump"), mons(five)
+    zone_of_mon = {mon["name"]: mon["crush_location"][0]["val"] for mon in monmap["mons"]}
+    assert zone_of_mon == {mon: zones[node] for mon, node in node_of_mon.items()}
+    assert sorted(zone_of_mon.values()) == list(ZONES)
+    assert zone_of_mon[monmap["tiebreaker_mon"]] == "a"
     assert sorted(zones[node_of(five, f"mgr={mgr}")] for mgr in "ab") == ["b", "c"]
     five.kubectl("wait", "deployments", "--all", "--for=condition=Available", "--timeout=100s")
     for pool in (".mgr", "images"):
@@ -87,14 +93,15 @@ def test_no_write_is_lost_while_a_site_is_off(
 
     assert five.cluster is not None
     before = mons(five)
-    off = "c" if zones[node_of(five, "app=rook-ceph-tools")] == "b" else "b"
-    lost = [node for node, zone in zones.items() if zone == off]
+    # The site with the toolbox stays up, because the client runs there.
+    lost_zone = "c" if zones[node_of(five, "app=rook-ceph-tools")] == "b" else "b"
+    lost_nodes = [node for node, zone in zones.items() if zone == lost_zone]
     with witness.writing(partial(five.toolbox, "bash", "-c"), "images") as client:
-        for node in lost:
+        for node in lost_nodes:
             hosts.vanish(five.cluster.lab, node)
         until(is_degraded, 120, "Ceph goes on with one site")
         client.wait_for_a_write()
-        for node in lost:
+        for node in lost_nodes:
             cluster.start(five.cluster, node)
         until(lambda: not is_degraded(), 300, "both sites have all data")
     record_property("longest_pause", client.longest_pause)
@@ -106,8 +113,8 @@ def test_no_write_is_lost_while_a_site_is_off(
 
 def test_a_confirmed_deletion_reaches_the_tainted_node(five: Site, zones: dict[str, str]) -> None:
     assert five.cluster is not None
-    stores = partial(footprint.folders, five.cluster, "mon-*")
-    assert {place.partition(":")[0] for place in stores()} == set(zones)
+    mon_store_files = partial(footprint.folders, five.cluster, "mon-*")
+    assert {place.partition(":")[0] for place in mon_store_files()} == set(zones)
     five.toolbox("rados", "purge", "images", "--yes-i-really-really-mean-it")
     five.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
     five.kubectl("annotate", "cephblockpools", "--all", "rook.io/force-deletion=true")
@@ -115,4 +122,4 @@ def test_a_confirmed_deletion_reaches_the_tainted_node(five: Site, zones: dict[s
 
     destroy_cluster(five)
 
-    assert stores() == {}
+    assert mon_store_files() == {}

@@ -1,6 +1,13 @@
 """The deletion of a cluster: blocked by other objects, with its data kept, and with it destroyed.
 
 The tests follow each other on one cluster, and the last one leaves none behind.
+
+`built` is the example's running cluster, and `lab` its nodes. `ALL` selects everything with the
+cluster's label. `delete`, `gone` and `owned` are about the CephCluster. `pods` returns the uid of
+each pod, by default of the mons, mgrs and OSDs. `built.works` lists the Jobs and their pods.
+
+`footprint.all_disks` returns a digest of each disk, and `footprint.images` the file behind it.
+`footprint.folders` returns a digest of each file in the nodes' dataDirHostPath, by `NODE:PATH`.
 """
 
 from pathlib import Path
@@ -36,6 +43,7 @@ POOL = {
 }
 IDENTITY = ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints")
 STALE = "nodes hold mons of another Ceph cluster"
+# The first bytes of a disk that holds an OSD.
 LABEL = b"bluestore block device"
 LETTER = "a note that has to outlive the cluster"
 
@@ -47,11 +55,13 @@ def kept() -> dict[str, Any]:
 
 
 def condition(site: Site, kind: str) -> dict[str, Any]:
+    """Return the CephCluster's condition of this type, or {} if it has none."""
     listed = site.status().get("conditions") or []
-    return next((one for one in listed if one["type"] == kind), {})
+    return next((entry for entry in listed if entry["type"] == kind), {})
 
 
 def scale(site: Site, count: int, *words: str) -> None:
+    """Set the replicas of the Deployments that `words` name or select."""
     site.kubectl("scale", "deployment", *words, f"--replicas={count}")
 
 
@@ -71,9 +81,9 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     before = pods(built)
     delete(built)
     until(lambda: condition(built, "DeletionIsBlocked") != {}, 60, "the deletion is blocked")
-    said = condition(built, "DeletionIsBlocked")
-    assert (said["status"], said["reason"]) == ("True", "ObjectHasDependents")
-    assert said["message"] == (
+    blocked = condition(built, "DeletionIsBlocked")
+    assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
+    assert blocked["message"] == (
         'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: '
         "CephBlockPools: [replicapool]"
     )
@@ -92,8 +102,10 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     scale(built, 0, "--selector", ALL)
     until(lambda: pods(built, ALL) == {}, 180, "no daemon runs: nobody writes to the disks")
     kept["disks"], kept["folders"] = footprint.all_disks(lab), footprint.folders(lab)
-    let_go = ("--type", "merge", "--patch", '{"metadata": {"finalizers": null}}')
-    built.kubectl("patch", "cephblockpool", "replicapool", *let_go)  # nobody else could do it now
+    without_finalizers = ("--type", "merge", "--patch", '{"metadata": {"finalizers": null}}')
+    built.kubectl(
+        "patch", "cephblockpool", "replicapool", *without_finalizers
+    )  # nobody else could do it now
     built.kubectl("delete", "cephblockpool", "replicapool")
     scale(built, 1, "rook-ceph-operator")
     until(lambda: gone(built), 600, "the CephCluster is gone")
@@ -118,11 +130,17 @@ def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     assert "`orchestrator recover`" in message
     assert built.names("deployments", ALL) == []
     assert "rook-ceph-mon" not in built.names("secrets")
+    # The "look" is the gathering of facts, which starts Jobs on the nodes.
     until(lambda: built.works() == [], 60, "no pod of the look is left")
     assert built.status()["state"] == "Error"
-    held = footprint.folders(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
-    assert held == {name: text for name, text in kept["folders"].items() if name in held}
-    assert {name.partition("/")[0].partition(":")[2] for name in held} >= {"mon-a", "rook-ceph"}
+    old_cluster_files = footprint.folders(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
+    assert old_cluster_files == {
+        name: text for name, text in kept["folders"].items() if name in old_cluster_files
+    }
+    assert {name.partition("/")[0].partition(":")[2] for name in old_cluster_files} >= {
+        "mon-a",
+        "rook-ceph",
+    }
     assert footprint.all_disks(lab) == kept["disks"]
 
 
@@ -144,6 +162,7 @@ def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
 def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
     built: Site, kept: dict[str, Any]
 ) -> None:
+    """The mons' Secret and ConfigMap from a backup revive the cluster whose data was kept."""
     apply(built, *map(restored, kept["identity"]))
     apply(built, manifest(kept["spec"]))
     built.healthy()
@@ -170,17 +189,17 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
     ours = {name for name, image in footprint.images(lab) if holds_osd(image)}
     assert len(ours) == built.ceph("osd", "stat")["num_osds"]
     foreign_disk(lab, "node-1")
-    strange = {
+    foreign_folders = {
         "node-1": "mon-z/data",
         "node-2": f"rook-ceph/{OTHER_FSID}_u-9",
         "node-3": "other/log",
     }
-    for node, folder in strange.items():
+    for node, folder in foreign_folders.items():
         keyring = "[mon.]\\n\\tkey = AQBsdHJhbmdlAAAQAHN0cmFuZ2U=\\n"
         path = f"{footprint.DATA}/{folder}"
         footprint.on(lab, node, f"mkdir -p {path} && printf '{keyring}' > {path}/keyring")
     before = footprint.all_disks(lab)
-    folders = footprint.folders(lab, *strange.values())
+    folders = footprint.folders(lab, *foreign_folders.values())
     confirmed = {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
     built.patch({"cleanupPolicy": confirmed})
     delete(built)
@@ -195,7 +214,7 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
         if name in ours:
             with image.open("rb") as file:
                 assert file.read(4096) == bytes(4096), name
-    assert footprint.folders(lab, *strange.values()) == folders
+    assert footprint.folders(lab, *foreign_folders.values()) == folders
     left = {name.partition(":")[2] for name in footprint.folders(lab)}
     assert not [name for name in left if fsid in name or name.startswith("mon-a/")]
 
@@ -213,9 +232,10 @@ def foreign_disk(lab: Cluster, node: str) -> None:
 
 
 def privileged(site: Site) -> list[str]:
+    """Return the names of the pods that have a privileged container."""
     return [
-        one["metadata"]["name"]
-        for one in site.get("pods")["items"]
-        for container in one["spec"]["containers"]
+        pod["metadata"]["name"]
+        for pod in site.get("pods")["items"]
+        for container in pod["spec"]["containers"]
         if (container.get("securityContext") or {}).get("privileged")
     ]

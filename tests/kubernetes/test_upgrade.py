@@ -1,6 +1,10 @@
 """A cluster of Ceph 18 is upgraded to 20 while clients write, with pauses and a killed operator.
 
 The tests follow each other. They replace the example's cluster, and end with one like it.
+
+`site` is the Kubernetes under test. `SERVED` names the filesystem and the object store. `pods`
+returns the uid of each pod by name. `witness.writing` runs a RADOS client, and fails if an
+acknowledged write is lost.
 """
 
 import json
@@ -38,6 +42,7 @@ ORDER = ("mon", "mgr", "osd", "mds", "rgw")
 
 
 def small_cluster(image: str) -> dict[str, Any]:
+    """Return the example's CephCluster with this image, one disk on each node and few PGs."""
     spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
     del spec["storage"]["devices"][1:]
     spec["cephConfig"]["global"] |= {
@@ -59,6 +64,7 @@ def destroy_cluster(site: Site) -> None:
 
 @pytest.fixture(scope="module")
 def old(site: Site) -> Site:
+    """Return the site with a cluster of Ceph 18, which has a filesystem and an object store."""
     if site.cluster is None:
         pytest.skip("it destroys the cluster, and needs the lab's image of Ceph 18")
     image = operator_image.ensure_older_ceph()
@@ -76,6 +82,7 @@ def old(site: Site) -> Site:
 
 
 def shell_of(site: Site) -> use.Shell:
+    """Return a function that runs a script in the toolbox."""
     return partial(site.toolbox, "bash", "-c", timeout=2 * PATIENCE_SECONDS)
 
 
@@ -94,12 +101,17 @@ def upgraded(site: Site) -> list[str]:
 
 
 def started(site: Site, kind: str) -> list[str]:
-    found = site.get("pods", "--selector", f"app=rook-ceph-{kind}")["items"]
-    return sorted(one["metadata"]["creationTimestamp"] for one in found)
+    """Return the creation times of the pods of one daemon type, oldest first."""
+    daemon_pods = site.get("pods", "--selector", f"app=rook-ceph-{kind}")["items"]
+    return sorted(pod["metadata"]["creationTimestamp"] for pod in daemon_pods)
 
 
 @contextmanager
 def writing_files(shell: use.Shell) -> Iterator[None]:
+    """Write files to CephFS during the block, and read them back afterwards.
+
+    The writer creates the file `use.MARK` after its first write, and ends when that is removed.
+    """
     with ThreadPoolExecutor() as pool:
         writer = pool.submit(use.files, shell, "write", use.MARK)
         try:
@@ -111,12 +123,14 @@ def writing_files(shell: use.Shell) -> Iterator[None]:
 
 
 def upgrade(site: Site, *words: str) -> None:
+    """Run `orchestrator upgrade` with these arguments in this process."""
     result = CliRunner().invoke(cli, ["upgrade", *words, "--kubeconfig", str(site.kubeconfig)])
     assert result.exit_code == 0, result.output
 
 
 def test_the_plan_shows_the_path_before_the_manifest_is_applied(old: Site) -> None:
     newer = json.dumps(small_cluster(operator_image.CEPH))
+    # Exit code 10 means that the plan has changes.
     text = old.orchestrator("plan", "-f", "-", stdin=newer, code=10)
     tag = operator_image.CEPH.rpartition(":v")[2]  # a preview does not look into the image
     assert f"upgrade from Ceph {OLD} to {tag}" in text
@@ -133,7 +147,7 @@ def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> 
         old.patch({"cephVersion": {"image": operator_image.CEPH}})
         until_status_says(old, "Processing OSD")
         assert old.names("jobs", "app=rook-ceph-try-image") == []
-        finished = pods(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
+        upgraded_pods = pods(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
         old.kill(*old.operators())
 
         until_status_says(old, "paused before the next mds")
@@ -146,7 +160,8 @@ def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> 
             until_ready(old, demo.NAME, *SERVED)
     record_property("acknowledged", client.acknowledged)
     record_property("longest_pause", client.longest_pause)
-    assert finished.items() <= pods(old).items()
+    # The operator that took over did not restart the mons and mgrs again.
+    assert upgraded_pods.items() <= pods(old).items()
 
 
 def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
@@ -173,7 +188,8 @@ def test_osds_stopped_one_by_one_and_the_mons_knew_at_once(old: Site) -> None:
 
 def test_standby_replay_was_off_while_the_mds_were_upgraded(old: Site) -> None:
     now = old.ceph("fs", "get", "files")["mdsmap"]
-    (active,) = (one for one in now["info"].values() if one["state"] == "up:active")
+    (active,) = (mds for mds in now["info"].values() if mds["state"] == "up:active")
+    # `incarnation` is the epoch of the FSMap in which this MDS took its rank.
     (at_failover,) = old.ceph("fs", "dump", str(active["incarnation"]))["filesystems"]
     assert not at_failover["mdsmap"]["flags_state"]["allow_standby_replay"]
     assert now["flags_state"]["allow_standby_replay"]
@@ -183,10 +199,11 @@ def test_the_time_of_each_part_is_recorded(old: Site) -> None:
     stored = old.ceph("config-key", "dump", f"ceph-orchestrator/intents/upgrade/times/{NEW}/")
     times = {key.rpartition("/")[2]: json.loads(text) for key, text in stored.items()}
     assert times.keys() == set(ORDER)
-    assert all(float(one["seconds"]) > 0 for one in times.values())
+    assert all(float(timing["seconds"]) > 0 for timing in times.values())
 
 
 def test_the_upgraded_cluster_makes_room_for_the_example(old: Site) -> None:
+    """Destroy the upgraded cluster and build the example's again, for the files that follow."""
     destroy_cluster(old)
     demo.build(old.kubeconfig)
     old.renew_toolbox()

@@ -2,6 +2,9 @@
 
 The names of the CSI users change permanently. So this file runs after the tests that
 use the original names.
+
+`built` is the example's running cluster. `pods` returns the pods of the mons, mgrs and OSDs by
+name. `witness.writing` runs a client, and fails if an acknowledged write is lost.
 """
 
 import hashlib
@@ -28,15 +31,18 @@ def digest(key: bytes) -> str:
 
 
 def keys(site: Site) -> dict[str, str]:
+    """Return the digest of each Ceph user's key."""
     users = site.ceph("auth", "ls")["auth_dump"]
-    return {one["entity"]: digest(one["key"].encode()) for one in users}
+    return {user["entity"]: digest(user["key"].encode()) for user in users}
 
 
 def secret(site: Site, name: str, field: str) -> bytes:
+    """Return one decoded value of a Secret."""
     return b64decode(site.get(f"secret/{name}")["data"][field])
 
 
 def is_rotated(status: dict) -> bool:
+    """Return whether the CephCluster is ready, with key generation 2 for all `KINDS`."""
     generations = {status.get("cephx", {}).get(kind, {}).get("keyGeneration") for kind in KINDS}
     return generations == {2} and status["phase"] == "Ready"
 
@@ -65,9 +71,12 @@ def test_all_keys_change_and_no_write_is_lost(built: Site, record_property) -> N
 
 
 def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(built: Site) -> None:
-    found = keys(built)
+    key_digests = keys(built)
     assert secret(built, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
-    assert digest(secret(built, "rook-csi-rbd-node", "userKey")) == found["client.csi-rbd-node.2"]
-    assert "client.csi-rbd-node" in found
+    assert (
+        digest(secret(built, "rook-csi-rbd-node", "userKey"))
+        == key_digests["client.csi-rbd-node.2"]
+    )
+    assert "client.csi-rbd-node" in key_digests
     built.patch({"security": {"cephx": {"csi": {"keepPriorKeyCountMax": 0}}}})
     until(lambda: "client.csi-rbd-node" not in keys(built), 120, "the old user is gone", pause=5)

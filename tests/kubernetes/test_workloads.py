@@ -2,6 +2,8 @@
 
 The lab does not have their images. So the pods first fit no node, and then run the image `pause`.
 The container that prepares a gateway is the real one. The tests follow each other.
+
+`built` is the example's running cluster.
 """
 
 import configparser
@@ -21,6 +23,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures(
 
 DRIVER, GATEWAYS = "cephcosidriver/ceph-cosi-driver", "cephnvmeofgateway/blocks"
 A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
+# The pool and the gateway group, as `ceph nvme-gw` takes them.
 GROUP = ("nvmeof", "group-a")
 NOWHERE = {
     "nodeAffinity": {
@@ -33,10 +36,11 @@ NOWHERE = {
 
 @pytest.fixture(scope="module")
 def applied(built: Site) -> Iterator[None]:
+    """Apply the guide's manifests with a placement that fits no node. Remove them at the end."""
     documents = guides.manifests("cosi-and-nvmeof.md")
-    for one in documents:
-        if one["kind"] != "CephBlockPool":
-            one["spec"]["placement"] = NOWHERE
+    for document in documents:
+        if document["kind"] != "CephBlockPool":
+            document["spec"]["placement"] = NOWHERE
     text = yaml.safe_dump_all(documents)
     built.kubectl("apply", "--filename", "-", stdin=text)
     yield
@@ -48,8 +52,9 @@ def applied(built: Site) -> Iterator[None]:
 
 
 def registered(site: Site) -> list[str]:
+    """Return the ids of the gateways that Ceph knows in the group."""
     shown = site.ceph("nvme-gw", "show", *GROUP)
-    return sorted(one["gw-id"] for one in shown.get("Created Gateways:", ()))
+    return sorted(gateway["gw-id"] for gateway in shown.get("Created Gateways:", ()))
 
 
 def patch(site: Site, name: str, **spec: Any) -> None:
@@ -57,23 +62,30 @@ def patch(site: Site, name: str, **spec: Any) -> None:
 
 
 def until_status(site: Site, name: str, phase: str, words: str = "") -> None:
+    """Wait until the object has this phase, and `words` in its conditions.
+
+    The phase Ready counts only for the object's current generation.
+    """
+
     def reached(found: dict[str, Any]) -> bool:
         status = found.get("status") or {}
         current = status.get("observedGeneration") == found["metadata"]["generation"]
-        told = words in json.dumps(status.get("conditions"))
-        return status.get("phase") == phase and told and (current or phase != "Ready")
+        has_words = words in json.dumps(status.get("conditions"))
+        return status.get("phase") == phase and has_words and (current or phase != "Ready")
 
     eventually(lambda: site.get(name), good=reached, tell=lambda one: one.get("status"), pause=1)
 
 
 def pod_of(site: Site, deployment: str) -> dict[str, Any]:
+    """Return the pod spec in a Deployment's template."""
     return dict(site.get(f"deployment/{deployment}")["spec"]["template"]["spec"])
 
 
 def objects(site: Site) -> list[str]:
+    """Return `KIND NAME` for each Deployment, Service and ConfigMap of driver and gateways."""
     selector = "app in (rook-ceph-nvmeof,ceph-cosi-driver)"
-    found = site.get("deployments,services,configmaps", "--selector", selector)["items"]
-    return sorted(f"{one['kind']} {one['metadata']['name']}" for one in found)
+    items = site.get("deployments,services,configmaps", "--selector", selector)["items"]
+    return sorted(f"{item['kind']} {item['metadata']['name']}" for item in items)
 
 
 def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(built: Site) -> None:
@@ -86,14 +98,14 @@ def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(built: Sit
         *(f"Deployment {name}" for name in ("ceph-cosi-driver", A, B)),
         *(f"Service {name}" for name in (A, B)),
     ]
-    assert [(one["name"], one["args"]) for one in driver["containers"]] == [
+    assert [(container["name"], container["args"]) for container in driver["containers"]] == [
         ("ceph-cosi-driver", ["--driver-prefix=rook-ceph"]),
         ("objectstorage-provisioner-sidecar", ["--v=5"]),
     ]
     assert driver["containers"][0]["image"] == "quay.io/ceph/cosi:v0.1.4"
     assert gateway["containers"][0]["image"] == "quay.io/ceph/nvmeof:1.5"
     assert driver["affinity"] == gateway["affinity"] == NOWHERE
-    ports = {one["name"]: one["port"] for one in built.get(f"service/{A}")["spec"]["ports"]}
+    ports = {port["name"]: port["port"] for port in built.get(f"service/{A}")["spec"]["ports"]}
     assert ports == {"io": 4420, "gateway": 5500, "monitor": 5499, "discovery": 8009}
     account = f"--as=system:serviceaccount:rook-ceph:{driver['serviceAccountName']}"
     assert built.kubectl("auth", "can-i", "create", "secrets", "-A", account).strip() == "yes"

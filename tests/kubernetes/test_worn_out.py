@@ -1,6 +1,9 @@
 """An OSD is replaced in Rook's way, and a node is deleted, while a client writes.
 
 The lab has one node less afterwards, so this file runs last.
+
+`built` is the example's running cluster. `lose_a_node` switches a node off and returns its name.
+`sharing.forget_all` turns off the health check that follows each test file.
 """
 
 from collections.abc import Iterator
@@ -32,19 +35,24 @@ def two_copies(built: Site) -> None:
 
 @pytest.fixture
 def client(built: Site, two_copies: None) -> Iterator[None]:
+    """Write during the test, and fail afterwards if an acknowledged write is lost."""
     with witness.writing(partial(built.toolbox, "bash", "-c")):
         yield
 
 
 def osds(site: Site) -> dict[int, dict[str, Any]]:
-    return {one["osd"]: one for one in site.ceph("osd", "dump")["osds"]}
+    """Return the entries of `ceph osd dump` by OSD id."""
+    return {osd["osd"]: osd for osd in site.ceph("osd", "dump")["osds"]}
 
 
 def annotations(site: Site) -> list[str]:
+    """Return the names of the annotations about a replacement on the Deployment of osd.0."""
     return [name for name in site.get(DEPLOYMENT)["metadata"]["annotations"] if REPLACE in name]
 
 
 def until_replaced(site: Site, before: dict[int, dict[str, Any]], number: int) -> None:
+    """Wait until the OSD is up and in with a new uuid. The set of OSD ids must not change."""
+
     def is_replaced() -> bool:
         now = osds(site)[number]
         return bool(now["up"] and now["in"] and now["uuid"] != before[number]["uuid"])
@@ -70,6 +78,7 @@ def test_rooks_annotation_replaces_an_osd_and_keeps_its_id(built: Site, lab: Clu
 
 
 def test_the_command_replaces_an_osd_gently_while_the_operator_runs(built: Site) -> None:
+    """With the annotation `move-share`, `osd replace` drains and fills the OSD in steps."""
     before = osds(built)
     built.kubectl("annotate", "cephcluster", "--all", "ceph-orchestrator/move-share=30%")
     until(lambda: built.ceph("df")["pools"][-1]["stats"]["stored"], 60, "the pool has data")

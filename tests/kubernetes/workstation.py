@@ -14,12 +14,23 @@ from tests.kubernetes.site import LONGEST, Site, until
 def orchestrator(
     site: Site, line: str, codes: tuple[int, ...] = (0,), *, kubectl: bool = False
 ) -> str:
-    ours, mark, theirs = line.partition(" -- ")
+    """Run `orchestrator` with the arguments in `line`, and return its output.
+
+    The exit code must be in `codes`, and the Jobs and pods that gathered facts must go away.
+    `kubectl` puts that program on the PATH.
+    """
+    own_arguments, separator, passed_arguments = line.partition(" -- ")
     path = f"{binaries.path('kubectl').parent}:{os.defpath}" if kubectl else os.defpath
     program = Path(sys.executable).with_name("orchestrator")
     with tempfile.TemporaryDirectory() as state:
         done = subprocess.run(
-            [program, *ours.split(), "--kubeconfig", site.kubeconfig, *f"{mark}{theirs}".split()],
+            [
+                program,
+                *own_arguments.split(),
+                "--kubeconfig",
+                site.kubeconfig,
+                *f"{separator}{passed_arguments}".split(),
+            ],
             env={**os.environ, "XDG_STATE_HOME": state, "PATH": path},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,

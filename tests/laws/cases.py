@@ -1,4 +1,10 @@
-"""What a kind gives to the test of the laws: data, and no steps."""
+"""What a kind gives to the test of the laws: data, and no steps.
+
+Each kind of resource has a `Row` of cases in rows/, and trial.py runs them. The laws are: (1) what
+somebody changes in Ceph by hand is noticed and repaired; (2) a refused edit does not affect
+clients; (3) undoing it works; (4) what is served is still served after a restart; (5) each
+published address is served, also while an edit waits.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -130,11 +136,13 @@ class Row:
 
 
 def document(kind: str, name: str, /, **spec: Any) -> Document:
+    """Return the manifest of a Rook resource with this spec."""
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
 def kubectl(*words: str) -> Action:
+    """Return an action that calls `client.kubectl`, which only the Kubernetes platform has."""
     return methodcaller("kubectl", *words)
 
 

@@ -1,4 +1,8 @@
-"""The laws' admin and client for a cluster on hosts."""
+"""The laws' admin and client for a cluster on hosts.
+
+`checked` returns the stdout of a finished command, which must have succeeded. `variables` parses
+the output of `credentials --output env`. In a finished command, `text` is stdout and stderr.
+"""
 
 import json
 import shlex
@@ -11,13 +15,14 @@ from tests.e2e.site import Done, call, checked
 from tests.e2e.small_clusters import SmallCluster
 from tests.laws.cases import Document, Mistake, name_of
 
+# Exit codes of `orchestrator`.
 INVALID, BLOCKED, CHANGES_PENDING = 2, 3, 10
 WITH_ADDRESS = {"CephObjectStoreUser", "CephObjectStoreAccount", "ObjectBucketClaim", "CephNFS"}
 UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
 
 
 class Hosts:
-    """See `Platform` and `Client`."""
+    """Implements `Platform` of trial.py and `Client` of cases.py, which describe the methods."""
 
     repair_seconds = 0.0
 
@@ -79,6 +84,7 @@ class Hosts:
         return conditions["UpToDate"] == "True", json.dumps(status)
 
     def hold_back(self, manifests: Sequence[Document], _daemon: str, /) -> None:
+        """Put the only host into maintenance, so that the run must not restart any daemon."""
         checked(self._command("host maintenance", self._cluster.host, "--force"))
         self._manifests = manifests
         done = self._command("run", "--timeout", "0")
@@ -113,6 +119,7 @@ class Hosts:
                 checked(self._command("delete", "--yes", name_of(manifest)))
 
     def _command(self, *words: str) -> Done:
+        """Run `orchestrator` with the manifests that were given last."""
         return self._cluster.orchestrator(*words, documents=self._manifests)
 
 

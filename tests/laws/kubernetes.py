@@ -26,7 +26,7 @@ WITHOUT_STATUS = {"StorageClass", "Secret", "ConfigMap"}
 
 
 class Kubernetes:
-    """See `Platform` and `Client`."""
+    """Implements `Platform` of trial.py and `Client` of cases.py, which describe the methods."""
 
     repair_seconds = 150.0
 
@@ -45,6 +45,7 @@ class Kubernetes:
         return str(self._site.get("service", service)["spec"]["clusterIP"])
 
     def python(self, program: str) -> str:
+        """Run the program on this machine, in the network namespace of the first node."""
         node = self._lab.lab.container(self._lab.nodes[0])
         pid = podman.run("inspect", "--format", "{{.State.Pid}}", node).strip()
         command = ["nsenter", "--target", pid, "--net", sys.executable, "-c", program]
@@ -70,7 +71,8 @@ class Kubernetes:
 
     def apply(self, manifests: Sequence[Document]) -> None:
         self._write(manifests)
-        eventually(self.status, PASS_SECONDS, good=lambda said: said[0], pause=2)
+        # `status[0]` says whether all objects are ready.
+        eventually(self.status, PASS_SECONDS, good=lambda status: status[0], pause=2)
 
     def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
         def is_told(said: tuple[bool, str]) -> bool:
@@ -85,24 +87,29 @@ class Kubernetes:
             eventually(self.status, PASS_SECONDS, good=is_told, pause=2)
 
     def plan(self, *, thorough: bool = False) -> None:
-        """The operator may be faster than any plan."""
+        """Return no plan, because the operator may have made the changes already."""
 
     def repair(self, *, thorough: bool) -> None:
-        """Start the passes of cluster and object. The operator's own come within ten minutes."""
+        """Make the operator reconcile the cluster and the last object now, and wait for it.
+
+        Without the new annotation, the operator would do that within ten minutes.
+        """
         flag = f"ceph-orchestrator/thorough={str(thorough).lower()}"
         annotation = f"test/changed={time.time()}"
         self._site.kubectl("annotate", "--overwrite", demo.NAME, flag, annotation)
         self._kubectl(self._manifests[-1:], "annotate", "--overwrite", annotation)
         # The status may still be the old one, and a daemon may serve from its memory.
+        # So wait until the plan has no step, and exits with 0 (no changes) or 3 (blocked).
         plan = ("exec", demo.OPERATOR, "--", "sh", "-c", "orchestrator plan; echo $?")
         eventually(
             lambda: self._site.kubectl(*plan),
             PASS_SECONDS,
-            good=lambda said: said.split()[-1] in {"0", "3"} and "\nstep 1:" not in said,
+            good=lambda output: output.split()[-1] in {"0", "3"} and "\nstep 1:" not in output,
             pause=5,
         )
 
     def status(self) -> tuple[bool, str]:
+        """Return whether all objects that were written last are ready, and their statuses."""
         ours = [manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS]
         answer = json.loads(self._kubectl(ours, "get", "--output", "json"))
         resources = answer.get("items", [answer])
@@ -145,6 +152,10 @@ class Kubernetes:
                 self._kubectl([manifest], "delete", "--ignore-not-found")
 
     def _write(self, manifests: Sequence[Document]) -> None:
+        """Apply the manifests without waiting, and remember them.
+
+        A CephCluster is a merge patch of the example's. Pools get a single copy.
+        """
         example = yaml.safe_load(demo.EXAMPLE.read_text())
         self._manifests = [
             patched(example, {"spec": manifest["spec"]})
@@ -161,7 +172,10 @@ class Kubernetes:
 
 
 def names_mistake(error: str, mistake: Mistake) -> bool:
-    """The API server has words of its own, but they must be about a field that was edited."""
+    """Return whether the API server's error names fields, and only those that were edited.
+
+    The API server has words of its own, so `mistake.says` cannot be expected.
+    """
     fields = re.findall(r"(?:is invalid:|^\*) spec\.(\w+)", error, re.MULTILINE)
     return bool(fields) and set(fields) <= mistake.spec.keys()
 

@@ -2,6 +2,10 @@
 
 A subclass gives the fixtures `platform` (see tests/laws), `own_address` and `consumer`, and the
 methods `file_of_gateway`, `operations` and `traces`.
+
+`platform` applies manifests and runs clients. `own_address` is where the gateways reach this
+machine, and `consumer` is the namespace of an external CephCluster. `operations` returns the
+gateway's ops log, and `traces` the texts in which no secret may appear.
 """
 
 import base64
@@ -40,6 +44,7 @@ READ = "print(s3.get_object(Bucket='photos', Key='kept')['Body'].read().decode()
 
 
 def user(name):
+    """Return a CephObjectStoreUser in the namespace `default`, with the keys in `own-keys`."""
     pair = {f"{part}KeyRef": {"name": "own-keys", "key": part} for part in ("access", "secret")}
     own = document(
         "CephObjectStoreUser", name, store="laws", clusterNamespace="rook-ceph", keys=[pair]
@@ -48,6 +53,7 @@ def user(name):
 
 
 def manifests(*edits):
+    """Return the two pools, the store with these merge patches of its spec, and its user."""
     store = STORE
     for edit in edits:
         store = patched(store, {"spec": edit})
@@ -55,7 +61,7 @@ def manifests(*edits):
 
 
 def s3(platform, program, keys=NEW_KEYS):
-    """Return what the program prints, or the end of its error."""
+    """Run a Python program that can use `s3` and `put`. Return its output, or its error."""
     url = f"http://{platform.address('rook-ceph-rgw-laws')}:{PORT}"
     try:
         return platform.python(PRELUDE.format(url=url, keys=keys) + program).strip()
@@ -64,11 +70,13 @@ def s3(platform, program, keys=NEW_KEYS):
 
 
 def sees(platform, program, expected, keys=NEW_KEYS):
+    """Wait until the S3 program prints `expected`."""
     ask, seconds = partial(s3, platform, program, keys), 20 + platform.repair_seconds
-    eventually(ask, seconds, good=lambda said: said == expected, pause=3)
+    eventually(ask, seconds, good=lambda output: output == expected, pause=3)
 
 
 def keystone_keys(url, authority):
+    """Log in to Keystone as admin, and return a new EC2 access key and secret key."""
     context = ssl.create_default_context(cafile=authority.certificate)
     direct = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)
 
@@ -87,7 +95,10 @@ def keystone_keys(url, authority):
 
 
 def refused(platform, documents, words):
-    """The API server accepts these manifests, so the words must be ours."""
+    """Assert that the orchestrator refuses the manifests with these words.
+
+    The API server accepts these manifests, so the words must be ours.
+    """
     platform.refusal(documents, Mistake(spec={}, says=words))
 
 
@@ -95,11 +106,13 @@ class StoreCases:
     @pytest.fixture(scope="class")
     @classmethod
     def authority(cls, tmp_path_factory):
+        """Return the certificate authority of Keystone's and the gateway's certificates."""
         return certificates.ensure_authority(tmp_path_factory.mktemp("authority"))
 
     @pytest.fixture(scope="class")
     @classmethod
     def with_vault(cls, platform, own_address, tmp_path_factory):
+        """Run Vault, and yield the store's `spec.security` for it."""
         with key_stores.vault(tmp_path_factory.mktemp("vault"), own_address, own_address) as vault:
             platform.secret("vault-token", {"token": key_stores.ROOT_TOKEN})
             platform.secret("vault-authority", {"cert": vault.authority})
@@ -122,6 +135,7 @@ class StoreCases:
     @pytest.fixture(scope="class")
     @classmethod
     def with_keystone(cls, platform, own_address, authority, tmp_path_factory):
+        """Run Keystone, and yield the store's `spec.auth.keystone` for it."""
         login = {
             "OS_USERNAME": "admin",
             "OS_PROJECT_NAME": "admin",
@@ -134,6 +148,7 @@ class StoreCases:
     @pytest.fixture(scope="class")
     @classmethod
     def everything(cls, platform, authority, with_vault, with_keystone):
+        """Give the store Vault, Keystone, TLS and options from Secrets. Return that patch."""
         address = platform.address("rook-ceph-rgw-laws")
         pair = certificates.ensure(authority, "gateway", "gateway", (), (address,))
         platform.secret(
@@ -192,6 +207,7 @@ class StoreCases:
         sees(platform, READ, "kept")
 
     def test_data_is_never_hidden_by_other_pools(self, platform):
+        """A change of `sharedPools` is refused, because the objects would stay in the old pool."""
         for shared in ({"dataPoolName": "cold"}, None):
             refused(platform, manifests({"sharedPools": shared}), "Undo the change of spec.shared")
         sees(platform, READ, "kept")
@@ -211,21 +227,23 @@ class StoreCases:
         sees(platform, READ, "kept")
 
     def test_a_store_with_external_gateways_serves_users_and_claims(self, platform, consumer):
-        made = "user create --uid=ops --display-name=ops --caps='users=*;buckets=*'"
-        key = admin(platform, made)["keys"][0]
+        create_user = "user create --uid=ops --display-name=ops --caps='users=*;buckets=*'"
+        key = admin(platform, create_user)["keys"][0]
         login = {"accessKey": key["access_key"], "secretKey": key["secret_key"]}
         platform.secret("rgw-admin-ops-user", login, consumer)
-        there = [{"ip": platform.address("rook-ceph-rgw-laws")}]
+        endpoints = [{"ip": platform.address("rook-ceph-rgw-laws")}]
         store, guest = (
             patched(manifest, {"metadata": {"namespace": consumer}})
             for manifest in (
                 document(
-                    "CephObjectStore", "far", gateway={"port": PORT, "externalRgwEndpoints": there}
+                    "CephObjectStore",
+                    "far",
+                    gateway={"port": PORT, "externalRgwEndpoints": endpoints},
                 ),
                 document("CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7}),
             )
         )
-        of_store = {
+        storage_class = {
             "apiVersion": "storage.k8s.io/v1",
             "kind": "StorageClass",
             "metadata": {"name": "far"},
@@ -233,7 +251,7 @@ class StoreCases:
             "parameters": {"objectStoreName": "far", "objectStoreNamespace": consumer},
         }
         bucket = claim("far", "far", bucketName="far", additionalConfig={"maxSize": "100Ki"})
-        platform.apply([store, guest, of_store, bucket])
+        platform.apply([store, guest, storage_class, bucket])
         writes = "print(put(bucket, 'small', b'a'), put(bucket, 'large', bytes(200_000)))"
         assert (
             Application("far", "ObjectBucketClaim/far", "far").does(writes)(platform)
@@ -246,7 +264,7 @@ class StoreCases:
             [patched(store, {"spec": {"gateway": {"port": 81}}})],
             "no external RGW serves",
         )
-        platform.delete([bucket, of_store, guest, store])
+        platform.delete([bucket, storage_class, guest, store])
         assert sorted(admin(platform, "user list")) == ["gallery", "ops"]
 
     @pytest.mark.usefixtures("everything")
@@ -300,11 +318,12 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
             assert s3(platform, READ) == "kept"
 
     def test_fields_leave_with_the_manifest_and_s3_can_be_turned_off(self, platform):
+        """Options of Vault and Keystone are removed from Ceph when the manifest drops them."""
         platform.apply(manifests({"protocols": {"s3": {"enabled": False}}}))
         eventually(
             partial(s3, platform, READ),
             30,
-            good=lambda said: "Allowed)" in said or "(405)" in said,
+            good=lambda output: "Allowed)" in output or "(405)" in output,
             pause=3,
         )
         options = platform.sh("ceph config dump; cat /etc/ceph/ceph.conf")

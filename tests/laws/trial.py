@@ -1,4 +1,7 @@
-"""The steps by which the laws are tried. They are the same for every kind and both platforms."""
+"""The steps by which the laws are tried. They are the same for every kind and both platforms.
+
+cases.py lists the five laws, and explains the fields of a `Row` and its cases.
+"""
 
 import os
 import random
@@ -44,6 +47,7 @@ RESTART_SECONDS = 200
 class Platform(Client, Protocol):
     """What an admin does. `plan`, `run` and `status` are about the manifests last given."""
 
+    # `repair_seconds` is the extra time that the platform may need to act on a change.
     repair_seconds: float
 
     def apply(self, manifests: Sequence[Document]) -> None:
@@ -77,6 +81,8 @@ class Platform(Client, Protocol):
 
 @dataclass(frozen=True)
 class Unserved:
+    """The result of an action that has failed."""
+
     why: str
 
 
@@ -87,8 +93,10 @@ class Trial:
 
     def __init__(self, platform: Platform) -> None:
         self._platform = platform
+        # The objects in the cluster, and the edit that the row's object has now.
         self._present: list[Document] = []
         self._edit = Edit(spec={})
+        # The first result of `row.shape` for each edit, and whether the last step succeeded.
         self._shapes: dict[str, Any] = {}
         self._sound = False
 
@@ -105,6 +113,7 @@ class Trial:
         self._sound = True
 
     def clear(self, keep: Sequence[Document] = ()) -> None:
+        """Remove the client's data, and delete all objects except those in `keep`."""
         leaving = [manifest for manifest in reversed(self._present) if manifest not in keep]
         if self._present:
             self._try(self.row.empty)  # after a failure there may be nothing to remove
@@ -112,13 +121,13 @@ class Trial:
         self._platform.delete(leaving)
 
     def edit(self, edit: Edit) -> None:
-        """A good edit is served, and the way to a manifest makes no difference."""
+        """A good edit is served, and gives the same state in Ceph each time it is applied."""
         self._edit = edit
         self._platform.apply(self._manifests())
         self._assert_served()
 
     def change_by_hand(self, change: ByHand) -> None:
-        """Law 1: Ceph is the truth."""
+        """Law 1: a change that somebody makes in Ceph is noticed and repaired."""
         self._do(change.do)
         plan = self._platform.plan(thorough=change.thorough)
         if plan is not None:
@@ -154,7 +163,7 @@ class Trial:
             eventually(
                 self._platform.status,
                 SPREAD_SECONDS + self._platform.repair_seconds,
-                good=lambda said: not said[0] and WAITS in said[1],
+                good=lambda status: not status[0] and WAITS in status[1],
                 pause=2,
             )
             assert self._platform.published(edited) == addresses
@@ -193,13 +202,16 @@ class Trial:
 
     @property
     def _expected(self) -> Any:
+        """What the client must see with the current edit."""
         return self.row.sees if self._edit.sees is None else self._edit.sees
 
     def _manifests(self, mistake: Document | None = None) -> list[Document]:
+        """Return all manifests of the row. Its object has `mistake`, or else the current edit."""
         own = patched(self.row.manifest, {"spec": mistake or self._edit.spec})
         return [*self.row.needs, own, *self.row.served_by]
 
     def _create(self) -> None:
+        """Create the row's objects, store the client's data, and check that it is served."""
         self._present = [*self.row.needs, self.row.manifest, *self.row.served_by]
         self._platform.apply(self._manifests())
         if self._edit.spec:  # it may allow no writes, so only Ceph's side is compared
@@ -219,6 +231,7 @@ class Trial:
         self._wait_for_status(seconds)
 
     def _assert_same_shape(self, seconds: float) -> None:
+        """Record the result of `row.shape` for the current edit, or wait for the recorded one."""
         manifest = repr(self._edit.spec)
         if manifest in self._shapes:
             self._wait_for(self.row.shape, self._shapes[manifest], seconds)
@@ -235,8 +248,9 @@ class Trial:
         )
 
     def _wait_for_status(self, seconds: float, words: str = "") -> None:
+        """Wait until the status says that all is as described, and contains `words`."""
         status = self._platform.status
-        eventually(status, seconds, good=lambda said: said[0] and words in said[1], pause=2)
+        eventually(status, seconds, good=lambda status: status[0] and words in status[1], pause=2)
 
     def _do(self, action: Action) -> Any:
         if callable(action):
@@ -244,6 +258,7 @@ class Trial:
         return action and self._platform.sh(action).strip()
 
     def _try(self, action: Action) -> Any:
+        """Return the result of the action, or `Unserved` if it fails."""
         try:
             return self._do(action)
         except (AssertionError, LabError, subprocess.SubprocessError) as error:
@@ -267,12 +282,14 @@ def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], Non
 
 
 def _tried(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+    """Yield the steps that run on this platform, as `_steps` does. See `EVERY_CASE`."""
     if platform == "hosts" or EVERY_CASE or row.only == platform:
         yield from _steps(row, platform)
         yield "sequence", partial(Trial.wander, platform=platform), False
         return
 
     def few(cases: Mapping[str, Any]) -> dict[str, Any]:
+        """Keep only the first of the cases for both platforms, and all for a single one."""
         shared = [name for name, case in cases.items() if not case.only]
         return {name: case for name, case in cases.items() if name not in shared[1:]}
 

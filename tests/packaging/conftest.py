@@ -27,7 +27,10 @@ def call(
     code: int | None = 0,
     timeout: float = 300,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a command without the environment variables that point to this clone."""
+    """Run a command without the environment variables that point to this clone.
+
+    It must exit with `code`. None allows any exit code.
+    """
     outside = {name: value for name, value in os.environ.items() if name not in HIDDEN}
     done = subprocess.run(
         [str(word) for word in words],
@@ -50,7 +53,10 @@ class Environment:
     home: Path
 
     def install(self, *words: str | Path) -> None:
-        """Python compiles the few files that it imports; pip would compile thousands."""
+        """Run `pip install` for this environment.
+
+        Python compiles the few files that it imports; pip would compile thousands.
+        """
         pip = (
             "-m",
             "pip",
@@ -64,12 +70,14 @@ class Environment:
     def run(
         self, name: str, *words: str | Path, code: int | None = 0, **env: str
     ) -> subprocess.CompletedProcess[str]:
+        """Run a program of this environment in `home`. `env` adds environment variables."""
         where = {"HOME": str(self.home), "XDG_STATE_HOME": str(self.home / "state"), **env}
         where["PATH"] = f"{self.directory / 'bin'}{os.pathsep}{os.environ['PATH']}"
         return call(self.directory / "bin" / name, *words, cwd=self.home, env=where, code=code)
 
 
 def environment(directory: Path) -> Environment:
+    """Create an empty virtual environment and its home in this directory."""
     venv.create(directory / "venv")
     (directory / "home").mkdir()
     return Environment(directory / "venv", directory / "home")
@@ -80,8 +88,8 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the wheel from the source distribution, as `python -m build` does."""
     out = tmp_path_factory.mktemp("dist")
     call(sys.executable, "-m", "build", "--no-isolation", "--outdir", out, ROOT, cwd=ROOT)
-    (found,) = out.glob("*.whl")
-    return found
+    (wheel_file,) = out.glob("*.whl")
+    return wheel_file
 
 
 @pytest.fixture(scope="session")
@@ -89,8 +97,8 @@ def artifact(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the collection's tarball and return its path."""
     out = tmp_path_factory.mktemp("artifact")
     call(BIN / "ansible-galaxy", "collection", "build", "--output-path", out, cwd=ROOT)
-    (found,) = out.glob("*.tar.gz")
-    return found
+    (tarball,) = out.glob("*.tar.gz")
+    return tarball
 
 
 @pytest.fixture(scope="session")

@@ -2,6 +2,9 @@
 
 The tests check its content, and that an old Ansible is refused. test_floors.py runs it with the
 oldest ansible-core that is allowed, and test_newest.py with the newest.
+
+From conftest.py, `artifact` is the tarball, `collections` a path in which it is installed, `here`
+an inventory with only this machine, and `BOOKS` the playbooks that run by themselves.
 """
 
 import json
@@ -23,8 +26,9 @@ CARRIED = {
 
 
 def members(artifact: Path) -> list[str]:
-    with tarfile.open(artifact) as found:
-        return [one.name for one in found.getmembers() if one.isfile()]
+    """Return the paths of the files in the tarball."""
+    with tarfile.open(artifact) as archive:
+        return [member.name for member in archive.getmembers() if member.isfile()]
 
 
 def documents(collections: Path, kind: str) -> dict[str, Any]:
@@ -33,19 +37,21 @@ def documents(collections: Path, kind: str) -> dict[str, Any]:
     doc = (BIN / "ansible-doc", "-t", kind, "-j")
     listing = call(*doc, "-l", "ceph_orchestrator.ceph", cwd=collections, env=env).stdout
     names = sorted(json.loads(listing))
-    found: dict[str, Any] = json.loads(call(*doc, *names, cwd=collections, env=env).stdout)
-    assert set(found) == set(names)
-    return found
+    plugin_docs: dict[str, Any] = json.loads(call(*doc, *names, cwd=collections, env=env).stdout)
+    assert set(plugin_docs) == set(names)
+    return plugin_docs
 
 
 def test_it_carries_the_content_and_nothing_made_by_tools(artifact: Path) -> None:
-    found = members(artifact)
-    folders = {name.partition("/")[0] for name in found if "/" in name}
+    file_names = members(artifact)
+    folders = {name.partition("/")[0] for name in file_names if "/" in name}
     assert {"plugins", "roles", "playbooks", "meta"} <= folders <= CARRIED
-    assert {name.rpartition("/")[0] for name in found if name.startswith("tests/")} == {
+    assert {name.rpartition("/")[0] for name in file_names if name.startswith("tests/")} == {
         "tests/sanity"
     }
-    assert not [name for name in found if re.search(r"(^|/)\.|__pycache__|\.pyc$|\.toml$", name)]
+    assert not [
+        name for name in file_names if re.search(r"(^|/)\.|__pycache__|\.pyc$|\.toml$", name)
+    ]
 
 
 def test_nothing_in_it_needs_the_python_package() -> None:
@@ -58,9 +64,9 @@ def test_nothing_in_it_needs_the_python_package() -> None:
 
 @pytest.mark.parametrize("kind", ["module", "filter"])
 def test_ansible_doc_shows_everything(collections: Path, kind: str) -> None:
-    found = documents(collections, kind)
-    assert len(found) >= 9
-    for name, entry in found.items():
+    plugin_docs = documents(collections, kind)
+    assert len(plugin_docs) >= 9
+    for name, entry in plugin_docs.items():
         assert entry["doc"]["short_description"], name
         assert entry["examples"], name
         assert entry["return"], name
@@ -70,29 +76,30 @@ def test_ansible_doc_shows_everything(collections: Path, kind: str) -> None:
 
 
 def test_ansible_doc_shows_every_role(collections: Path) -> None:
-    found = documents(collections, "role")
-    assert {name.rpartition(".")[2] for name in found} == {
+    role_docs = documents(collections, "role")
+    assert {name.rpartition(".")[2] for name in role_docs} == {
         role.name for role in (ROOT / "roles").iterdir()
     }
-    for name, role in found.items():
+    for name, role in role_docs.items():
         for entry in role["entry_points"].values():
             assert entry["short_description"], name
 
 
 def with_core(version: str, directory: Path) -> Environment:
     """Return an environment with only this ansible-core and the collection's requirements."""
-    found = environment(directory)
-    found.install(f"ansible-core=={version}")
-    return found
+    venv = environment(directory)
+    venv.install(f"ansible-core=={version}")
+    return venv
 
 
 @pytest.fixture(scope="module")
 def too_old(tmp_path_factory: pytest.TempPathFactory) -> Environment:
+    """Return an environment with an ansible-core that the collection does not support."""
     return with_core(TOO_OLD, tmp_path_factory.mktemp("too-old"))
 
 
 @pytest.mark.parametrize(
-    "book", [pytest.param(one, marks=() if one == "site" else pytest.mark.long) for one in BOOKS]
+    "book", [pytest.param(book, marks=() if book == "site" else pytest.mark.long) for book in BOOKS]
 )
 def test_an_older_ansible_is_refused_before_the_first_task(
     collections: Path, here: Path, too_old: Environment, book: str

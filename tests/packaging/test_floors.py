@@ -1,4 +1,8 @@
-"""The lowest version of each dependency that pyproject.toml allows is installed, and works."""
+"""The lowest version of each dependency that pyproject.toml allows is installed, and works.
+
+From conftest.py, `collections` is a path with the installed collection, `here` an inventory with
+only this machine, and `BOOKS` the playbooks that run by themselves.
+"""
 
 import re
 import tomllib
@@ -13,6 +17,7 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 
 
 def floors(requirements):
+    """Return the lowest allowed version of each package, from requirements like `name>=1.2`."""
     return dict(re.match(r"([\w-]+)>=([\d.]+)", text).groups() for text in requirements)
 
 
@@ -27,7 +32,9 @@ FLOORS = floors(PROJECT["dependencies"])
 def oldest(tmp_path_factory):
     """Return an environment that has only Ansible, until a test installs the package."""
     venv = environment(tmp_path_factory.mktemp("floors"))
-    venv.install(*pinned({x: FLOORS[x] for x in ("ansible-core", "cryptography", "jinja2")}))
+    venv.install(
+        *pinned({name: FLOORS[name] for name in ("ansible-core", "cryptography", "jinja2")})
+    )
     return venv
 
 
@@ -45,6 +52,7 @@ def test_the_oldest_libraries_validate_and_plan_without_a_warning(oldest, wheel,
     assert oldest.run("orchestrator", "validate", "-f", ROOT / "examples/demo.yaml").stderr == ""
     words = ("plan", "-f", ROOT / "examples/cluster.yaml", "-i", here)
     # This machine is no Ceph host, or has the disks of a lab. Only its facts can tell which.
+    # Exit code 3 means that the plan is blocked.
     done = oldest.run("orchestrator", *words, code=3)
     assert "127.0.0.1" in done.stdout
     assert "Warning" not in done.stderr
@@ -52,7 +60,7 @@ def test_the_oldest_libraries_validate_and_plan_without_a_warning(oldest, wheel,
 
 @pytest.mark.long
 def test_the_oldest_libraries_of_the_operator_load(oldest, wheel):
-    """The client of Kubernetes raises some of the other floors."""
+    """The Kubernetes client needs newer versions of some libraries, so they are not pinned."""
     oldest.install(wheel, *pinned(floors(PROJECT["optional-dependencies"]["kubernetes"])))
     code = (
         "from orchestrator.controller import operator;"

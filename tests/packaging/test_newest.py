@@ -1,6 +1,10 @@
 """Tests the collection with the newest ansible-core, on a lab host.
 
 That version needs a newer Python than the oldest ansible-core supports.
+
+From conftest.py, `collections` is a path with the installed collection, `here` an inventory with
+only this machine, and `BOOKS` the playbooks that run by themselves. The orchestrator starts Ansible
+through `launcher`, which patches the releases in `patches.TESTED`.
 """
 
 import json
@@ -18,6 +22,7 @@ from tests.packaging.conftest import BIN, BOOKS, call
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
 
+# The Debian release of the lab host's image.
 SUITE = "forky"
 LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024", "--timeout", "280")
 GROUPING = """
@@ -33,9 +38,9 @@ class Newest:
     """Runs ansible-core as `python3 -m ansible` on a lab host that has no network."""
 
     def __init__(self, image: str, core: Path, mounts: tuple[Path, ...]) -> None:
-        seen = (word for path in (core, *mounts) for word in ("-v", f"{path}:{path}:ro"))
+        volumes = (word for path in (core, *mounts) for word in ("-v", f"{path}:{path}:ro"))
         self.core = core
-        self._start = ("run", "--rm", "--network", "none", *LIMITS, *seen, "--entrypoint", "env")
+        self._start = ("run", "--rm", "--network", "none", *LIMITS, *volumes, "--entrypoint", "env")
         self._start += (image, f"PYTHONPATH={core}", "LC_ALL=C.UTF-8", "HOME=/root")
 
     def __call__(self, *words: str | Path, **env: str) -> str:
@@ -53,6 +58,7 @@ def newest(collections: Path, here: Path, tmp_path_factory: pytest.TempPathFacto
 def installed(
     requirement: str, mounts: tuple[Path, ...], tmp_path_factory: pytest.TempPathFactory
 ) -> Newest:
+    """Install an ansible-core for the lab host's Python, and return a runner for it."""
     image = images.ensure(SUITE)
     empty = tmp_path_factory.mktemp("empty")
     bare = Newest(image, empty, ())
@@ -60,12 +66,13 @@ def installed(
     python = bare("python3", "-c", code).strip()
     core = tmp_path_factory.mktemp("newest")
     pip = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--target", core)
-    asked = ("--python-version", python, "--only-binary=:all:", "--upgrade", requirement)
-    call(BIN / "python", *pip, *asked, cwd=core)
+    pip_arguments = ("--python-version", python, "--only-binary=:all:", "--upgrade", requirement)
+    call(BIN / "python", *pip, *pip_arguments, cwd=core)
     return Newest(image, core, (*mounts, content.root()))
 
 
 def settings(collections: Path) -> dict[str, str]:
+    """Return the environment variables with which Ansible finds the collection."""
     return {
         "ANSIBLE_COLLECTIONS_PATH": str(collections),
         "ANSIBLE_COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH": "error",
@@ -75,13 +82,15 @@ def settings(collections: Path) -> dict[str, str]:
 
 def test_the_newest_ansible_runs_it(newest: Newest, collections: Path, here: Path) -> None:
     env = settings(collections)
-    told = newest("python3", "-m", "ansible", "playbook", "--version", **env)
-    found = re.search(r"core (\d+)\.(\d+)\.", told)
-    assert found
-    assert (int(found[1]), int(found[2])) >= (2, 20), told
-    site = ("python3", "-m", "ansible", "playbook", "-i", here)
-    newest(*site, "--syntax-check", *(f"ceph_orchestrator.ceph.{book}" for book in BOOKS), **env)
-    out = newest(*site, "ceph_orchestrator.ceph.facts", **env)
+    version_output = newest("python3", "-m", "ansible", "playbook", "--version", **env)
+    core_version = re.search(r"core (\d+)\.(\d+)\.", version_output)
+    assert core_version
+    assert (int(core_version[1]), int(core_version[2])) >= (2, 20), version_output
+    playbook = ("python3", "-m", "ansible", "playbook", "-i", here)
+    newest(
+        *playbook, "--syntax-check", *(f"ceph_orchestrator.ceph.{book}" for book in BOOKS), **env
+    )
+    out = newest(*playbook, "ceph_orchestrator.ceph.facts", **env)
     assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", out), out
     assert "DEPRECATION" not in out
 
@@ -93,9 +102,11 @@ def test_the_newest_ansible_reads_every_document(newest: Newest, collections: Pa
         listing = newest(*doc, "-t", kind, "-l", "ceph_orchestrator.ceph", **env)
         names = sorted(json.loads(listing))
         assert names, kind
-        found: dict[str, Any] = json.loads(newest(*doc, "-t", kind, *names, **env))
-        assert set(found) == set(names)
-        assert all(one["doc"] and one["examples"] and one["return"] for one in found.values())
+        plugin_docs: dict[str, Any] = json.loads(newest(*doc, "-t", kind, *names, **env))
+        assert set(plugin_docs) == set(names)
+        assert all(
+            entry["doc"] and entry["examples"] and entry["return"] for entry in plugin_docs.values()
+        )
 
 
 @pytest.mark.parametrize(

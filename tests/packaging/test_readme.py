@@ -1,4 +1,8 @@
-"""The README's first commands work as typed, with Debian's own Python, in a new clone."""
+"""The README's first commands work as typed, with Debian's own Python, in a new clone.
+
+`blocks` yields the blocks of commands in a page. `reports.report` makes up the output of `ceph
+report`, and a shell function `ceph` prints it.
+"""
 
 import json
 import os

@@ -34,9 +34,9 @@ WITHOUT_SUBJECT = ("pslint", "shellcheck")
 @pytest.fixture
 def tree(collections: Path, tmp_path: Path) -> Path:
     """Return a copy of the installed collection, which the tests may write to."""
-    found = tmp_path / "tree"
-    shutil.copytree(collections, found)
-    return found.joinpath("ansible_collections", *COLLECTION)
+    copied = tmp_path / "tree"
+    shutil.copytree(collections, copied)
+    return copied.joinpath("ansible_collections", *COLLECTION)
 
 
 @pytest.fixture

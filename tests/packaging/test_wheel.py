@@ -1,4 +1,7 @@
-"""`pip install` of the wheel alone gives a working `orchestrator` with all of its content."""
+"""`pip install` of the wheel alone gives a working `orchestrator` with all of its content.
+
+From conftest.py, `wheel` is the built wheel, and `here` an inventory with only this machine.
+"""
 
 import json
 import subprocess
@@ -26,13 +29,14 @@ spec:
 @pytest.fixture(scope="module")
 def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
     """Install the wheel and its dependencies into an empty environment, and return it."""
-    found = environment(tmp_path_factory.mktemp("wheel"))
-    found.install(wheel)
-    (found.home / "cluster.yaml").write_text(MANIFEST)
-    return found
+    venv = environment(tmp_path_factory.mktemp("wheel"))
+    venv.install(wheel)
+    (venv.home / "cluster.yaml").write_text(MANIFEST)
+    return venv
 
 
 def names(wheel: Path) -> set[str]:
+    """Return the paths of the files in the wheel."""
     return set(zipfile.ZipFile(wheel).namelist())
 
 
@@ -71,9 +75,10 @@ def test_it_looks_at_hosts_with_its_own_playbooks(installed: Environment, here: 
     """
     words = ("-f", "cluster.yaml", "-i", here, "-o", "json")
     done = installed.run("orchestrator", "plan", *words, code=None)
+    # 3 means that the plan is blocked, and 10 that it has changes.
     assert done.returncode in {3, 10}, done.stderr
-    told = json.loads(done.stdout)
-    assert told["steps"] or "127.0.0.1" in json.dumps(told["blocked"])
+    plan = json.loads(done.stdout)
+    assert plan["steps"] or "127.0.0.1" in json.dumps(plan["blocked"])
 
 
 def test_its_playbooks_roles_and_argument_specs_load(installed: Environment, here: Path) -> None:

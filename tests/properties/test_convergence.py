@@ -1,4 +1,14 @@
-"""From any start and after any interruption, reconciles end in an empty plan and lose no data."""
+"""From any start and after any interruption, reconciles end in an empty plan and lose no data.
+
+`room(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `world` connects the
+reconcile loop to them. `reconcile` runs one step, and `converge` a whole pass.
+
+In the simulation, `cut_after` makes the next playbook fail after that many operations.
+`lowest_quorum` gets the entry "lost" if the quorum is lost. `refusals` has the OSDs that Ceph does
+not allow to stop, `together` says how many may stop at once, and with `deadly` each OSD crashes at
+its start. A host is `listed` if it is in the inventory. A unit's `record` is its config hash, so a
+made-up one such as "0000.net" makes it outdated.
+"""
 
 from typing import TYPE_CHECKING
 
@@ -14,6 +24,7 @@ if TYPE_CHECKING:
     from tests.fakes.machines import Machines
 
 PATIENCE = WaitLimit(seconds=4, sleep=lambda _seconds: None)
+# The number of hosts, and of disks on each.
 ROOMS = st.tuples(st.integers(1, 6), st.integers(0, 3))
 
 
@@ -81,6 +92,7 @@ def test_any_damage_is_repaired_and_the_majority_kept(
 def test_a_mon_with_an_unusable_store_delays_nothing(
     data: st.DataObject, store: str, cuts: list[int]
 ) -> None:
+    """A stopped OSD is started anyway. A "broken" mon is replaced, a "refused" one reported."""
     machines = room(4, 1)
     the_world = world(cluster(mon={"count": 3}, mgr={"count": 1}), machines)
     settled(the_world)
@@ -104,6 +116,7 @@ def test_a_mon_with_an_unusable_store_delays_nothing(
 
 
 def harm(unit: object, kind: str) -> None:
+    """Damage a simulated daemon in one of five ways."""
     changes = {
         "stop": ("active", "inactive"),
         "disable": ("enabled", False),
@@ -124,13 +137,14 @@ def test_a_disk_with_any_content_is_never_prepared(contents: list[str]) -> None:
     the_world = world(cluster(mon={"count": 3}), machines)
     result = settled(the_world)
     assert result.plan.converged
-    held = [machine.disks[0].osd is not None for machine in machines.machines.values()]
-    assert held == [content == "" for content in contents]
+    has_osd = [machine.disks[0].osd is not None for machine in machines.machines.values()]
+    assert has_osd == [content == "" for content in contents]
 
 
 @settings(max_examples=60)
 @given(silent=st.sets(st.integers(1, 3), min_size=1))
 def test_a_silent_host_never_leads_to_a_second_cluster(silent: set[int]) -> None:
+    """While any host is unreachable, no cluster is created: that host could have one."""
     machines = room(3, 1)
     the_world = world(cluster(mon={"count": 1}), machines)
     for number in silent:
@@ -155,6 +169,7 @@ def test_mons_are_added_one_at_a_time(grown: int) -> None:
 
 
 def test_an_unchanged_cluster_needs_one_look_and_no_other_run() -> None:
+    """Only the playbook that gathers facts runs, once."""
     machines = room(3, 2)
     the_world = world(cluster(), machines)
     settled(the_world)
@@ -168,6 +183,7 @@ def test_an_unchanged_cluster_needs_one_look_and_no_other_run() -> None:
 def test_an_interrupted_creation_gets_its_missing_settings_later() -> None:
     machines = room(3, 1)
     the_world = world(cluster(mon={"count": 3}), machines)
+    # This is after the mons have a quorum, and before the options are set.
     machines.cut_after = 9
     reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
     assert machines.quorum()
@@ -256,6 +272,7 @@ def test_no_osd_is_stopped_that_ceph_needs(
 @settings(max_examples=15)
 @given(together=st.integers(1, 4), cuts=st.lists(st.integers(0, 6), max_size=2))
 def test_a_description_that_breaks_osds_breaks_only_one(together: int, cuts: list[int]) -> None:
+    """If a new configuration crashes OSDs, the restarts stop after the first OSD."""
     machines = room(3, 2)
     the_world = world(cluster(mon={"count": 3}), machines)
     settled(the_world)

@@ -1,4 +1,10 @@
-"""An interrupted deletion always continues to its end, and removes nothing of other clusters."""
+"""An interrupted deletion always continues to its end, and removes nothing of other clusters.
+
+`room(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `world` connects the
+reconcile loop to them. `settled` repeats `converge` until no run fails. With `cut_after`, the next
+playbook fails after that many operations. A unit's `record` is its config hash, and `put_aside`
+lists the data of removed mons.
+"""
 
 import copy
 from dataclasses import replace
@@ -39,6 +45,7 @@ def made() -> tuple[Machines, World]:
 
 
 def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
+    """Replace the manifest, mark it as being deleted or not, and drop the cached facts."""
     wanted = replace(cluster(**{**SPEC, **spec}), deleting=deleting)
     assert isinstance(the_world.specs, Specs)
     the_world.specs.cluster = wanted
@@ -46,6 +53,7 @@ def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
 
 
 def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
+    """Run the deletion, interrupted once for each cut, and check that it ends."""
     for cut in cuts:
         machines.cut_after = cut
         converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
@@ -56,6 +64,7 @@ def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
 
 
 def theirs(machines: Machines) -> tuple[Disk, Unit]:
+    """Return a copy of the other cluster's disk and OSD."""
     machine = machines.machines["store-2"]
     return copy.deepcopy((machine.disks[-1], machine.units["osd.7"]))
 
@@ -67,7 +76,7 @@ def test_a_cluster_deleted_without_confirmation_comes_back_unchanged(cuts: list[
     before, other = copy.deepcopy(machines.osds), theirs(machines)
     turned(the_world, deleting=True)
     deleted(machines, the_world, cuts)
-    units = [unit for one in machines.machines.values() for unit in one.units.values()]
+    units = [unit for machine in machines.machines.values() for unit in machine.units.values()]
     assert not any(unit.active == "active" or unit.enabled or unit.record for unit in units)
     assert not any(machine.conf for machine in machines.machines.values())
     turned(the_world, deleting=False)
@@ -83,10 +92,12 @@ def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: l
     other = theirs(machines)
     turned(the_world, deleting=True, cleanupPolicy=WORDS)
     deleted(machines, the_world, cuts)
-    assert [unit for one in machines.machines.values() for unit in one.units] == ["osd.7"]
-    held = [disk.name for one in machines.machines.values() for disk in one.disks if disk.osd]
-    assert held == ["sdx"]
-    assert [one["fsid"] for one in machines.machines["store-4"].put_aside] == [OTHER]
+    assert [unit for machine in machines.machines.values() for unit in machine.units] == ["osd.7"]
+    osd_disks = [
+        disk.name for machine in machines.machines.values() for disk in machine.disks if disk.osd
+    ]
+    assert osd_disks == ["sdx"]
+    assert [mon["fsid"] for mon in machines.machines["store-4"].put_aside] == [OTHER]
     assert machines.machines["store-1"].crash_dumps == 0
     assert theirs(machines) == other
 
@@ -94,12 +105,13 @@ def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: l
 @settings(max_examples=20)
 @given(silent=st.integers(1, 3))
 def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
+    """The deletion waits for an unreachable host, and remembers the cluster's fsid meanwhile."""
     machines, the_world = made()
     machines.machines[f"store-{silent}"].reachable = False
     turned(the_world, deleting=True, cleanupPolicy=WORDS)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     result = converge(key, the_world, PATIENCE)
-    assert [one.host for one in result.plan.blocked] == [f"store-{silent}"]
+    assert [reason.host for reason in result.plan.blocked] == [f"store-{silent}"]
     assert the_world.identities.remembered(key) is not None
     status = the_world.statuses.get(key)
     assert (status["phase"], f"store-{silent}" in status["message"]) == ("Deleting", True)
@@ -114,5 +126,7 @@ def test_a_wipe_without_a_stored_identity_ends_beside_the_disk_of_another_cluste
     deleted(machines, the_world, [])
     turned(the_world, deleting=True, cleanupPolicy=WORDS)
     deleted(machines, the_world, [])
-    held = [disk.name for one in machines.machines.values() for disk in one.disks if disk.osd]
-    assert held == ["sdx"]
+    osd_disks = [
+        disk.name for machine in machines.machines.values() for disk in machine.disks if disk.osd
+    ]
+    assert osd_disks == ["sdx"]

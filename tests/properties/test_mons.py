@@ -1,4 +1,10 @@
-"""The mons keep their majority for any mon count, no matter which hosts fail or come back."""
+"""The mons keep their majority for any mon count, no matter which hosts fail or come back.
+
+`room(hosts, disks)` simulates the hosts store-1, store-2 and so on. There `members_in_map` is the
+monmap, with the addresses of each mon. `lowest_quorum` gets the entry "lost" if the quorum is lost.
+`cut_after` makes the next playbook fail after that many operations. A host is `listed` if it is in
+the inventory. The mons never shrink below two, even for a count of 1.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -29,15 +35,18 @@ class Room:
     count: int = 3
 
     def ask(self, count: int, **network: Any) -> None:
+        """Put this mon count and these fields of `spec.network` into the manifest."""
         self.count = count
         wanted = cluster(mon={"count": count}, mgr={"count": 1}, network=network)
         self.world.specs.cluster = wanted  # type: ignore[attr-defined]
 
     def run(self) -> Result:
+        """Make one pass with new facts."""
         self.world.cache.facts.clear()
         return converge(self.world.specs.cluster.key, self.world, PATIENCE)  # type: ignore[attr-defined]
 
     def settled(self) -> Result:
+        """Repeat the pass until it does not fail."""
         for _ in range(20):
             result = self.run()
             if not result.failed:
@@ -50,12 +59,13 @@ class Room:
 
 
 def begun() -> Room:
+    """Return a simulation in which a cluster with three mons runs."""
     machines = room(HOSTS, 0)
     the_world = world(cluster(mon={"count": 3}, mgr={"count": 1}), machines)
     the_world.now = lambda: NOW + timedelta(seconds=machines.clock)
-    found = Room(machines=machines, world=the_world)
-    found.settled()
-    return found
+    simulation = Room(machines=machines, world=the_world)
+    simulation.settled()
+    return simulation
 
 
 COUNTS = st.tuples(st.just("count"), st.integers(1, 5))
@@ -66,6 +76,7 @@ EVENTS = st.lists(st.one_of(COUNTS, TROUBLES, CUTS, HOURS), max_size=8)
 
 
 def happen(found: Room, kind: str, value: object) -> None:
+    """Apply one of the `EVENTS`. A host goes away only if the quorum can afford it."""
     machine = found.machines.machines.get(str(value))
     match kind, value:
         case "count", int():
@@ -87,14 +98,14 @@ def happen(found: Room, kind: str, value: object) -> None:
 def test_no_sequence_of_counts_failures_and_interruptions_loses_the_majority(
     events: list[tuple[str, object]],
 ) -> None:
-    found = begun()
+    simulation = begun()
     for kind, value in events:
-        happen(found, kind, value)
-        found.run()
-        assert "lost" not in found.machines.lowest_quorum
-        assert found.machines.quorum()
-        assert len(found.machines.members_in_map) >= 2
-    assert_all_is_well_in_the_end(found)
+        happen(simulation, kind, value)
+        simulation.run()
+        assert "lost" not in simulation.machines.lowest_quorum
+        assert simulation.machines.quorum()
+        assert len(simulation.machines.members_in_map) >= 2
+    assert_all_is_well_in_the_end(simulation)
 
 
 def assert_all_is_well_in_the_end(found: Room) -> None:
@@ -108,8 +119,8 @@ def assert_all_is_well_in_the_end(found: Room) -> None:
     members = machines.members_in_map
     assert sorted(machines.quorum()) == sorted(members)
     assert len(members) == max(2, found.count)
-    held = sorted(unit.id for _, unit in machines.units("mon"))
-    assert held == sorted(members)
+    mon_ids = sorted(unit.id for _, unit in machines.units("mon"))
+    assert mon_ids == sorted(members)
 
 
 @settings(max_examples=25)
@@ -117,33 +128,34 @@ def assert_all_is_well_in_the_end(found: Room) -> None:
 def test_counts_are_reached_one_mon_at_a_time_and_no_id_is_used_twice(
     first: int, second: int, third: int
 ) -> None:
-    found = begun()
-    seen: set[str] = set()
+    simulation = begun()
+    used_ids: set[str] = set()
     for count in (first, second, third):
-        found.ask(count)
-        members = set(found.machines.members_in_map)
-        found.settled()
-        after = found.machines.members_in_map
+        simulation.ask(count)
+        members = set(simulation.machines.members_in_map)
+        simulation.settled()
+        after = simulation.machines.members_in_map
         assert len(after) == max(count, 2)
         assert abs(len(after) - len(members)) <= sum(
-            run in {"mon.yml", "absent.yml"} for run in found.machines.runs
+            run in {"mon.yml", "absent.yml"} for run in simulation.machines.runs
         )
-        found.machines.runs.clear()
-        assert not seen & (set(after) - members)
-        seen |= members | set(after)
+        simulation.machines.runs.clear()
+        assert not used_ids & (set(after) - members)
+        used_ids |= members | set(after)
 
 
 def test_after_hours_without_a_look_only_one_mon_is_replaced() -> None:
-    found = begun()
-    found.machines.machines["store-3"].reachable = False
-    found.run()
-    assert set(found.machines.members_in_map) == {"a", "b", "c"}
-    found.machines.clock += 7200
-    found.run()
-    assert set(found.machines.members_in_map) == {"a", "b", "d"}
-    found.machines.machines["store-3"].reachable = True
-    assert found.settled().plan.converged
-    assert "mon.c" not in found.machines.machines["store-3"].units
+    """After two hours without a pass, only the mon of the unreachable host is replaced."""
+    simulation = begun()
+    simulation.machines.machines["store-3"].reachable = False
+    simulation.run()
+    assert set(simulation.machines.members_in_map) == {"a", "b", "c"}
+    simulation.machines.clock += 7200
+    simulation.run()
+    assert set(simulation.machines.members_in_map) == {"a", "b", "d"}
+    simulation.machines.machines["store-3"].reachable = True
+    assert simulation.settled().plan.converged
+    assert "mon.c" not in simulation.machines.machines["store-3"].units
 
 
 MSGR2 = {"connections": {"requireMsgr2": True}}
@@ -158,20 +170,27 @@ MSGR2 = {"connections": {"requireMsgr2": True}}
 def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_quorum(
     *, count: int, grudging: set[str], old: bool
 ) -> None:
-    found = begun()
-    found.ask(count, **(MSGR2 if old else {}))
-    assert found.settled().plan.converged
-    machines = found.machines
+    """Until they restart, the `grudging` mons reject any peer whose addresses change.
+
+    The test turns `requireMsgr2` on, or off if it was on in the `old` manifest. `restarted_mons`
+    pairs each restart with the time of the last monmap change, so no pair may occur twice.
+    """
+    simulation = begun()
+    simulation.ask(count, **(MSGR2 if old else {}))
+    assert simulation.settled().plan.converged
+    machines = simulation.machines
     machines.clock += 3600
     machines.grudging = set(grudging)
-    found.ask(count, **({} if old else MSGR2))
+    simulation.ask(count, **({} if old else MSGR2))
 
     def sleep(seconds: float) -> None:
         machines.clock += seconds
 
-    found.world.cache.facts.clear()
-    key = found.world.specs.cluster.key  # type: ignore[attr-defined]
-    result = converge(key, found.world, WaitLimit(seconds=200, sleep=sleep, clock=machines.time))
+    simulation.world.cache.facts.clear()
+    key = simulation.world.specs.cluster.key  # type: ignore[attr-defined]
+    result = converge(
+        key, simulation.world, WaitLimit(seconds=200, sleep=sleep, clock=machines.time)
+    )
 
     assert result.plan.converged, result.plan
     members = machines.members_in_map
@@ -196,18 +215,18 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
 def test_a_run_does_what_the_plan_lists(
     first: tuple[int, dict[str, Any]], second: tuple[int, dict[str, Any]]
 ) -> None:
-    found = begun()
-    found.ask(first[0], **first[1])
-    assert found.settled().plan.converged
-    found.ask(second[0], **second[1])
-    found.world.cache.facts.clear()
-    asked = found.world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = get_or_gather_facts(asked.key, found.world, asked)
-    plan = plan_for(asked.spec, facts)
+    simulation = begun()
+    simulation.ask(first[0], **first[1])
+    assert simulation.settled().plan.converged
+    simulation.ask(second[0], **second[1])
+    simulation.world.cache.facts.clear()
+    ceph_cluster = simulation.world.specs.cluster  # type: ignore[attr-defined]
+    facts, _ = get_or_gather_facts(ceph_cluster.key, simulation.world, ceph_cluster)
+    plan = plan_for(ceph_cluster.spec, facts)
     done: list[tuple[str, str]] = []
-    found.world.on_step = lambda _plan, step: done.extend(
-        (str(one.action), one.subject) for one in step.changes
+    simulation.world.on_step = lambda _plan, step: done.extend(
+        (str(change.action), change.subject) for change in step.changes
     )
 
-    assert found.settled().plan.converged
-    assert done == [(str(one.action), one.subject) for one in plan.changes]
+    assert simulation.settled().plan.converged
+    assert done == [(str(change.action), change.subject) for change in plan.changes]

@@ -1,4 +1,9 @@
-"""If a part of Ceph's output is malformed, the rest is still read, and nothing crashes."""
+"""If a part of Ceph's output is malformed, the rest is still read, and nothing crashes.
+
+`ANSWERS` has sample output of Ceph's commands, from which `cluster_view` builds the sections of the
+facts. `SEEN` is a valid report of such sections, and `REPORT` one of a host. An `odd` value is any
+JSON, which replaces one value in them.
+"""
 
 import copy
 import json
@@ -34,14 +39,14 @@ JSON = st.recursive(
 
 def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
     """Return the path of every value in a document, from the root to the leaves."""
-    found = [path]
+    paths = [path]
     if isinstance(document, dict):
         items: Any = document.items()
     else:
         items = enumerate(document) if isinstance(document, list) else ()
     for key, value in items:
-        found += places(value, (*path, key))
-    return found
+        paths += places(value, (*path, key))
+    return paths
 
 
 def put(document: Any, path: tuple[Any, ...], value: Any) -> Any:
@@ -104,28 +109,33 @@ SEEN = {
     "errors": [],
 }
 WORDS = {"confirmation": "yes-really-destroy-data"}
+# The paths that get an odd value. The `ESSENTIALS` stay valid.
 KEPT = [path for path in places(SEEN) if path and path[0] not in ESSENTIALS]
 
 
 @settings(max_examples=300)
 @given(path=st.sampled_from(KEPT), odd=JSON)
 def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) -> None:
-    found = answers.parse_cluster(put(SEEN, path, odd))
-    assert found is not None
-    seen = facts.changed(facts.healthy(), cluster=found)
-    plan_for(facts.spec(), seen)
+    parsed_cluster = answers.parse_cluster(put(SEEN, path, odd))
+    assert parsed_cluster is not None
+    odd_facts = facts.changed(facts.healthy(), cluster=parsed_cluster)
+    plan_for(facts.spec(), odd_facts)
     plan_for(
-        facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}), seen, deleting=True
+        facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}),
+        odd_facts,
+        deleting=True,
     )
-    told = status.build_status(cluster(), seen, status.end_of_pass_condition(Plan(), None), {}, NOW)
-    text = json.dumps(told, allow_nan=False)
+    cluster_status = status.build_status(
+        cluster(), odd_facts, status.end_of_pass_condition(Plan(), None), {}, NOW
+    )
+    text = json.dumps(cluster_status, allow_nan=False)
     assert len(text) < 20_000
     if path[:2] != ("status", "health") and path != ("status",):
-        assert told["ceph"]["health"] == "HEALTH_WARN"
-        assert told["ceph"]["details"]["OSD_DOWN"]["message"] == "1 osds down"
+        assert cluster_status["ceph"]["health"] == "HEALTH_WARN"
+        assert cluster_status["ceph"]["details"]["OSD_DOWN"]["message"] == "1 osds down"
     if path[0] == "status" and path[:2] != ("status", "pgmap"):
-        assert told["ceph"]["capacity"]["bytesTotal"] == 300
-    assert told["ceph"]["fsid"] == facts.OURS
+        assert cluster_status["ceph"]["capacity"]["bytesTotal"] == 300
+    assert cluster_status["ceph"]["fsid"] == facts.OURS
 
 
 REPORT = {
@@ -169,6 +179,7 @@ def test_a_host_with_an_unreadable_answer_is_unknown_and_not_empty(
 @settings(max_examples=200)
 @given(report=JSON, other=JSON)
 def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: Any) -> None:
+    """With any JSON as the list of mons, the result is no cluster or one that has mons."""
     outcome = Outcome(
         ok=True,
         run="1",
@@ -177,8 +188,8 @@ def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: A
             HostName("store-a"): {"host": {}, "cluster": {**SEEN, "mons": other, "x": report}}
         },
     )
-    found = answers.reported_cluster_state(outcome)
-    assert found is None or found.mons
+    parsed_cluster = answers.reported_cluster_state(outcome)
+    assert parsed_cluster is None or parsed_cluster.mons
 
 
 def test_many_values_are_tried() -> None:

@@ -1,4 +1,9 @@
-"""On made-up maps, no batch makes a placement group inactive, and no OSD waits without need."""
+"""On made-up maps, no batch makes a placement group inactive, and no OSD waits without need.
+
+`Maps` is a fake Ceph client. Its OSDs are numbered host by host; even hosts are in one site, odd
+hosts in the other. `NONE` stands for a missing shard in an acting set. A batch is a set of OSDs
+that stop together.
+"""
 
 from dataclasses import dataclass
 
@@ -14,7 +19,11 @@ POOLS = [("copies", 2, 1), ("copies", 3, 2), ("shards", 6, 5), ("shards", 7, 5),
 
 @dataclass(frozen=True)
 class Truth:
-    """A placement group as it really is. `whole` has the site of each OSD with all objects."""
+    """A placement group as it really is.
+
+    `members` are its running OSDs. `whole` has the site of each OSD with all objects. `sites` is
+    the number of sites that it needs to be active.
+    """
 
     members: set[int]
     whole: dict[int, int]
@@ -22,12 +31,14 @@ class Truth:
     sites: int
 
     def suffers_from(self, stopped):
+        """Return whether it has one of the `stopped` OSDs, and is inactive without them."""
         sites = [site for osd, site in self.whole.items() if osd not in stopped]
         serves = len(sites) >= self.min_size and len(set(sites)) >= self.sites
         return bool(self.members & set(stopped)) and not serves
 
 
 def placed(random, maps, kind, size):
+    """Return random OSDs for one placement group of this kind of pool."""
     if random.random() < 0.03:  # while data moves, copies can be anywhere
         return random.sample(range(len(maps.osds)), size)
     if kind == "sites":
@@ -38,6 +49,7 @@ def placed(random, maps, kind, size):
 
 
 def report(maps, kind, osds, down, whole):
+    """Add a placement group as Ceph reports it. `whole` are its OSDs with all objects."""
     state = "active+clean" if len(whole) == len(osds) else "active+degraded"
     state += "+undersized" if down & set(osds) else ""
     if kind == "shards":
@@ -49,9 +61,11 @@ def report(maps, kind, osds, down, whole):
 
 @st.composite
 def clusters(draw):
+    """Generate a fake Ceph, and the `Truth` of each of its placement groups."""
     random, per_host = draw(st.randoms(use_true_random=True)), draw(st.integers(1, 4))
     maps, truths = Maps(draw(st.integers(7, 24)), per_host), []
     some_osds = st.sets(st.integers(0, len(maps.osds) - 1), max_size=2)
+    # The reports of the PGs don't show yet that `just_down` are down. `behind` lack objects.
     down, just_down, behind = draw(some_osds), draw(some_osds), draw(some_osds)
     for osd in down | just_down:
         maps.osds[osd]["up"] = 0
@@ -72,6 +86,7 @@ def clusters(draw):
 def test_each_batch_is_safe_and_only_needed_osds_are_left(cluster, most, data):
     maps, truths = cluster
     waiting = data.draw(st.permutations(range(len(maps.osds))))
+    # The last result has the batch, if there is one. 600 is the timeout in seconds.
     while waiting and (batch := stoppable.check_until_ok(maps, waiting, most, 600)[-1]["osds"]):
         assert not any(pg.suffers_from(batch) for pg in truths)
         assert len(batch) <= most

@@ -1,6 +1,9 @@
 """Compares selectors, taints and the choice of hosts with simple models of the documented rules.
 
 The models follow the documentation and do not use the tested code.
+
+`facts` builds made-up hosts and specs, and `plan_for` plans a spec against facts. Of a host,
+`moving_addresses` may move to another host, and `reached_at` is the IP that Ansible connects to.
 """
 
 import ipaddress
@@ -36,7 +39,7 @@ def number(text):
 
 
 def met(one, found):
-    """Return whether the labels meet a selector requirement, by the Kubernetes API reference."""
+    """Return whether the labels `found` meet the requirement `one`, by the API reference."""
     value = found.get(one.key)
     limit = number(one.values[0]) if len(one.values) == 1 else None
     ours = number(value) if value is not None else None
@@ -60,7 +63,7 @@ def test_a_requirement_means_what_the_reference_says(one, found):
 def test_a_term_is_met_if_all_requirements_are_and_an_empty_term_never_is(asked, found):
     term = NodeSelectorTerm(match_expressions=tuple(asked))
 
-    expected = bool(asked) and all(met(one, found) for one in asked)
+    expected = bool(asked) and all(met(requirement, found) for requirement in asked)
     assert label_selectors.matches_term(term, found, "store-a") == expected
 
 
@@ -80,13 +83,15 @@ tolerated = st.builds(
 @given(st.lists(taints, max_size=3), st.lists(tolerated, max_size=3))
 def test_a_host_is_refused_if_it_has_a_hard_taint_that_nothing_tolerates(given_taints, asked):
     def covers(one, taint):
+        """Return whether the toleration `one` tolerates the taint."""
         same_value = one.operator == "Exists" or one.value == taint.value
         return one.effect in ("", taint.effect) and one.key in ("", taint.key) and same_value
 
     bad = [
         taint
         for taint in given_taints
-        if taint.effect != "PreferNoSchedule" and not any(covers(one, taint) for one in asked)
+        if taint.effect != "PreferNoSchedule"
+        and not any(covers(toleration, taint) for toleration in asked)
     ]
 
     assert list(tolerations.blocking_taints(given_taints, asked)) == bad
@@ -96,6 +101,7 @@ zones = st.lists(st.one_of(st.none(), st.sampled_from("xyz")), min_size=1, max_s
 
 
 def room(zones):
+    """Return one host for each entry, with that zone as a label, or without one for None."""
     return [
         facts.host(f"store-{chr(97 + at)}", labels={ZONE: zone} if zone else {})
         for at, zone in enumerate(zones)
@@ -103,6 +109,7 @@ def room(zones):
 
 
 def chosen(asked, hosts, count):
+    """Return the indexes of the hosts that get `count` mons with the placement `asked`."""
     spec = facts.spec(placement={"mon": asked})
     rules = Rules(spec=spec, facts=Facts(hosts=facts.hosts(*hosts)), kind=DaemonType.MON)
     places = host_choice.choose(count, hosts, load=lambda _: 0, per_host=1, rules=rules)
@@ -144,20 +151,24 @@ def test_a_spread_is_as_even_as_required_and_as_many_as_possible_are_placed(
         "whenUnsatisfiable": "DoNotSchedule",
         "labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}},
     }
-    found = chosen({"topologySpreadConstraints": (constraint,)}, room(given_zones), count)
+    host_indexes = chosen({"topologySpreadConstraints": (constraint,)}, room(given_zones), count)
 
     def counts(places):
         return {zone: sum(given_zones[at] == zone for at in places) for zone in given_zones}
 
-    for end in range(1, len(found) + 1):
-        assert max(counts(found[:end]).values()) - min(counts(found[:end]).values()) <= skew
-    if len(found) < min(count, len(given_zones)):
-        final = counts(found)
-        left = [zone for at, zone in enumerate(given_zones) if at not in found]
+    for end in range(1, len(host_indexes) + 1):
+        assert (
+            max(counts(host_indexes[:end]).values()) - min(counts(host_indexes[:end]).values())
+            <= skew
+        )
+    if len(host_indexes) < min(count, len(given_zones)):
+        final = counts(host_indexes)
+        left = [zone for at, zone in enumerate(given_zones) if at not in host_indexes]
         assert all(final[zone] + 1 - min(final.values()) > skew for zone in left)
 
 
 NETWORKS = ("10.8.0.{}/24", "192.168.1.{}/24", "2001:db8::{}/64")
+# One host: its networks, which further addresses it has, and where Ansible reaches it.
 own = st.fixed_dictionaries(
     {
         "networks": st.sets(st.sampled_from(NETWORKS), min_size=1),
@@ -171,16 +182,22 @@ own = st.fixed_dictionaries(
 
 def on_networks(given_hosts):
     """Build hosts that may have a container bridge, a service address and an extra address."""
-    for at, one in enumerate(given_hosts, start=1):
-        lasting = [network.format(at) for network in sorted(one["networks"])]
-        added = [network.format(100 + at) for network in one["networks"] if one["added"]]
-        bridge = ["172.17.0.1/16"] if one["bridge"] else []
-        service = ["192.168.1.200/32"] if one["service"] and NETWORKS[1] in one["networks"] else []
+    for at, host_shape in enumerate(given_hosts, start=1):
+        lasting = [network.format(at) for network in sorted(host_shape["networks"])]
+        added = [
+            network.format(100 + at) for network in host_shape["networks"] if host_shape["added"]
+        ]
+        bridge = ["172.17.0.1/16"] if host_shape["bridge"] else []
+        service = (
+            ["192.168.1.200/32"]
+            if host_shape["service"] and NETWORKS[1] in host_shape["networks"]
+            else []
+        )
         yield facts.host(
             f"store-{chr(96 + at)}",
             addresses=tuple(sorted((*lasting, *added, *bridge, *service))),
             moving_addresses=tuple(added),
-            reached_at=one["reached"].format(at).partition("/")[0],
+            reached_at=host_shape["reached"].format(at).partition("/")[0],
         )
 
 
@@ -190,23 +207,26 @@ def test_new_mons_get_permanent_addresses_of_their_hosts_in_a_common_network(giv
     hosts = list(on_networks(given_hosts))
     plan = plan_for(facts.spec(), Facts(hosts=facts.hosts(*hosts)))
     mons = [mon for step in plan.steps[:1] for mon in step.mons]
-    common = set.intersection(*(one["networks"] for one in given_hosts))
+    common = set.intersection(*(host_shape["networks"] for host_shape in given_hosts))
 
     assert len(mons) in {0, 3}
     for mon in mons:
         host = next(host for host in hosts if host.name == mon.host)
-        (text,) = (one for one in host.addresses if one.partition("/")[0] == mon.address)
+        (text,) = (
+            address for address in host.addresses if address.partition("/")[0] == mon.address
+        )
         assert text not in host.moving_addresses
         assert not text.endswith("/32")
     if mons and common:
-        networks = [ipaddress.ip_network(one.format(0)) for one in NETWORKS]
-        found = [ipaddress.ip_address(mon.address) for mon in mons]
-        assert any(all(one in network for one in found) for network in networks)
+        networks = [ipaddress.ip_network(template.format(0)) for template in NETWORKS]
+        mon_addresses = [ipaddress.ip_address(mon.address) for mon in mons]
+        assert any(all(address in network for address in mon_addresses) for network in networks)
     if len(common) == 1:
         assert len(mons) == 3
 
 
 GROUPS = ("mons", "mgrs", "osds", "ceph_mon", "ceph_mgr", "ceph-osds", "mdss", "web")
+# The group names that the orchestrator acts on.
 RIGHT = frozenset({"mons", "mgrs", "osds"})
 
 
@@ -222,7 +242,7 @@ def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, groupe
     Only an inventory group with one of the orchestrator's own group names, a required
     affinity or a NoExecute taint moves a daemon.
     """
-    seen = facts.healthy()
+    healthy = facts.healthy()
     hosts = [
         replace(
             host,
@@ -232,10 +252,10 @@ def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, groupe
             reached_at=network.format(at).partition("/")[0],
         )
         for at, (host, own, network) in enumerate(
-            zip(seen.hosts.values(), groups, reached, strict=True), start=1
+            zip(healthy.hosts.values(), groups, reached, strict=True), start=1
         )
     ]
 
-    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(seen, *hosts))
+    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(healthy, *hosts))
 
     assert plan.steps == ()

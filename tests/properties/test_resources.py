@@ -1,4 +1,8 @@
-"""After resource limits are added, changed and removed, the limits of the last manifest apply."""
+"""After resource limits are added, changed and removed, the limits of the last manifest apply.
+
+`clusters.room` simulates three hosts, and `world` connects the reconcile loop to them. `wanted` is
+a series of values for `spec.resources`.
+"""
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -26,7 +30,7 @@ def test_limits_end_as_the_last_manifest_says(wanted):
     machines = clusters.room()
     for resources in wanted:
         cluster = clusters.cluster(resources=resources)
-        found = world(cluster, machines)
-        result = converge(cluster.key, found, WaitLimit(seconds=5, sleep=lambda _: None))
+        the_world = world(cluster, machines)
+        result = converge(cluster.key, the_world, WaitLimit(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
-        assert plan_for(cluster.spec, found.cache.facts[cluster.key]).steps == ()
+        assert plan_for(cluster.spec, the_world.cache.facts[cluster.key]).steps == ()

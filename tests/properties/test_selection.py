@@ -1,4 +1,9 @@
-"""Whatever the manifest says, no device with content is selected, and no device is used twice."""
+"""Whatever the manifest says, no device with content is selected, and no device is used twice.
+
+`decisions(storage, *disks)` returns a `Decision` for each device of one host, given the manifest's
+`spec.storage`. Its `wanted` has the OSD settings of a selected device, and `osds` the OSDs already
+on it. A device's `osd` is its OSD label. `facts.OURS` is this cluster's fsid.
+"""
 
 from dataclasses import replace
 
@@ -47,7 +52,7 @@ STORAGES = st.one_of(
         lambda config: {
             "useAllNodes": True,
             "config": config,
-            "devices": [{"name": name} for one in NAMES for name in (one, f"/dev/{one}")],
+            "devices": [{"name": name} for short in NAMES for name in (short, f"/dev/{short}")],
         },
         CONFIGS,
     ),
@@ -63,22 +68,23 @@ STORAGES = st.one_of(
 def test_a_device_with_any_content_is_never_selected(
     *, storage: dict[str, object], disks: list[Device], loops: bool
 ) -> None:
-    by_name = {one.name: one for one in disks}
-    for one in decisions(storage, *disks, allow_loop_devices=loops):
-        if one.state is not State.SELECTED:
-            assert one.wanted is None
+    by_name = {device.name: device for device in disks}
+    for decision in decisions(storage, *disks, allow_loop_devices=loops):
+        if decision.state is not State.SELECTED:
+            assert decision.wanted is None
             continue
-        found = one.disk
-        assert one.wanted
-        assert not any((*found.mountpoints, found.error, found.read_only, found.removable))
-        assert found.size >= 5 * GIB
-        assert found.osd is None or found.osd.fsid == facts.OURS
-        if one.code != "PartlyPrepared":
-            assert not any((found.osd, found.filesystem, *found.signatures, *found.holders))
-            assert not found.children
-            assert not found.partition_table or found.type == "part"
-        parent = by_name.get(found.parent)
-        assert not (parent and parent.osd and found.type == "part")
+        device = decision.disk
+        assert decision.wanted
+        assert not any((*device.mountpoints, device.error, device.read_only, device.removable))
+        assert device.size >= 5 * GIB
+        assert device.osd is None or device.osd.fsid == facts.OURS
+        # Only a device whose preparation is to be continued may have content.
+        if decision.code != "PartlyPrepared":
+            assert not any((device.osd, device.filesystem, *device.signatures, *device.holders))
+            assert not device.children
+            assert not device.partition_table or device.type == "part"
+        parent = by_name.get(device.parent)
+        assert not (parent and parent.osd and device.type == "part")
 
 
 BLANK = st.builds(
@@ -110,44 +116,48 @@ def test_after_preparing_the_same_manifest_selects_nothing_more(
 
     second = decisions(storage, *prepared(first))
 
-    assert [one for one in second if one.state is State.SELECTED] == []
-    before = {osd for one in second for osd in one.osds}
-    assert len(before) == sum(one.wanted.osds_per_device for one in first if one.wanted)
+    assert [decision for decision in second if decision.state is State.SELECTED] == []
+    osd_ids = {osd for decision in second for osd in decision.osds}
+    assert len(osd_ids) == sum(
+        decision.wanted.osds_per_device for decision in first if decision.wanted
+    )
 
 
 def prepared(found: tuple[Decision, ...]) -> list[Device]:
     """Return the devices as they are after ceph-volume has prepared them."""
     after: list[Device] = []
     number = 0
-    for one in found:
-        count = one.wanted.osds_per_device if one.wanted else 0
+    for decision in found:
+        count = decision.wanted.osds_per_device if decision.wanted else 0
         labels = [label(number + index) for index in range(count)]
         number += count
-        if one.wanted and one.wanted.mode is Mode.LVM:
-            after += in_volumes(one.disk, labels)
-        elif one.wanted:
-            after.append(replace(one.disk, osd=labels[0], filesystem="ceph_bluestore"))
+        if decision.wanted and decision.wanted.mode is Mode.LVM:
+            after += in_volumes(decision.disk, labels)
+        elif decision.wanted:
+            after.append(replace(decision.disk, osd=labels[0], filesystem="ceph_bluestore"))
         else:
-            after.append(one.disk)
+            after.append(decision.disk)
     return after
 
 
 def label(number: int) -> OsdLabel:
+    """Return the label of an OSD of this cluster."""
     return OsdLabel(id=OsdId(number), uuid=facts.uuid(number), fsid=facts.OURS)
 
 
 def in_volumes(whole: Device, labels: list[OsdLabel]) -> list[Device]:
+    """Return the disk as an LVM physical volume, and a logical volume for each OSD label."""
     volumes = [
         disk(
-            f"dm-{one.id}",
+            f"dm-{osd_label.id}",
             type="lvm",
             parent=whole.name,
-            osd=one,
+            osd=osd_label,
             size=whole.size // len(labels),
             filesystem="ceph_bluestore",
         )
-        for one in labels
+        for osd_label in labels
     ]
-    names = tuple(one.name for one in volumes)
-    held = replace(whole, filesystem="LVM2_member", children=names, holders=names)
-    return [held, *volumes]
+    names = tuple(volume.name for volume in volumes)
+    physical_volume = replace(whole, filesystem="LVM2_member", children=names, holders=names)
+    return [physical_volume, *volumes]

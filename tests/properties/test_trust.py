@@ -1,4 +1,8 @@
-"""A run makes exactly the changes that the plan lists, on the same hosts and in the same order."""
+"""A run makes exactly the changes that the plan lists, on the same hosts and in the same order.
+
+`room(hosts, disks)` simulates hosts, and `world` connects the reconcile loop to them. `converge`
+makes one pass, and calls `on_step` for each step.
+"""
 
 from typing import Any
 
@@ -52,6 +56,7 @@ def manifests(draw: st.DrawFn) -> dict[str, Any]:
 
 
 def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
+    """Return the step type, action, subject and host of each change, in order."""
     return [
         (type(step).__name__, str(change.action), change.subject, change.host)
         for step in steps
@@ -60,10 +65,11 @@ def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
 
 
 def planned(the_world: World) -> Plan:
+    """Gather new facts, and return the plan for the current manifest."""
     the_world.cache.facts.clear()
-    asked = the_world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = get_or_gather_facts(KEY, the_world, asked)
-    return plan_for(asked.spec, facts)
+    ceph_cluster = the_world.specs.cluster  # type: ignore[attr-defined]
+    facts, _ = get_or_gather_facts(KEY, the_world, ceph_cluster)
+    return plan_for(ceph_cluster.spec, facts)
 
 
 @settings(max_examples=30)

@@ -1,4 +1,8 @@
-"""The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD."""
+"""The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. `SHARED` is the pool `law-shared`.
+The client stores the text "kept" there, and must always read it back.
+"""
 
 from tests.laws.cases import MORE_MEMORY, ByHand, Edit, HeldBack, Mistake, Row, document
 from tests.laws.rows.pools import SHARED

@@ -1,4 +1,8 @@
-"""The cases of filesystems, subvolume groups and NFS."""
+"""The cases of filesystems, subvolume groups and NFS.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
+`use` must then return `sees`, and `says` is expected in the plan or the refusal.
+"""
 
 import json
 import shlex
@@ -36,6 +40,7 @@ finally: fs.shutdown()
 
 
 def _filesystem_shape(client: Client) -> list[object]:
+    """Return the settings of the MDS map that the manifest controls."""
     mdsmap = json.loads(client.sh("ceph fs get home -f json"))["mdsmap"]
     return [mdsmap[name] for name in ("max_mds", "flags", "standby_count_wanted")]
 
@@ -73,6 +78,7 @@ _GROUP = Row(
     empty=in_filesystem("fs.unlink('/volumes/team/note')"),
     use=in_filesystem("print(read('/volumes/team/note'), fs.stat('/volumes/team').st_uid)")
     + "; ceph fs subvolumegroup info home team | sed -n 's/.*bytes_quota.: //p' | tr -d '\",'",
+    # The note's text, the owner that `fill` has set, and the quota in bytes.
     sees="kept 7\n1073741824",
     shape=in_filesystem(
         "print([fs.getxattr('/volumes/team', 'ceph.dir.' + name)"
@@ -127,6 +133,7 @@ def _use_nfs(client: Client) -> list[str]:
 
 
 def _exports(client: Client) -> dict[str, object]:
+    """Return the exports by pseudo path, without their ids and Ceph users."""
     listed = json.loads(client.sh("ceph nfs export ls office --detailed"))
     return {
         export["pseudo"]: export | {"export_id": 0, "fsal": export["fsal"]["fs_name"]}
@@ -141,6 +148,7 @@ _NFS = Row(
     + "; "
     + in_filesystem("fs.symlink('archive', '/fresh'); fs.rename('/fresh', '/link')"),
     use=_use_nfs,
+    # The sizes of /docs/note and /archive/note, which `fill` writes.
     sees=["3", "5", "writable"],
     shape=_exports,
     daemons=["nfs"],

@@ -1,6 +1,9 @@
 """The rows of CephRBDMirror and CephFilesystemMirror.
 
 Peers and schedules need two clusters: see tests/e2e/small/test_mirroring_faults.py.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. `Data` writes, reads and snapshots
+the test directory of one filesystem.
 """
 
 import json
@@ -23,6 +26,8 @@ NOWHERE = Mistake(spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host
 
 @dataclass(frozen=True)
 class _Shell:
+    """Gives a `Client` the method `ssh`, through which `Data` runs its commands."""
+
     client: Client
 
     def ssh(self, *words: str) -> str:
@@ -34,6 +39,7 @@ def _caps(user: str, client: Client) -> Any:
 
 
 def _by_hand(user: str, stop: str) -> dict[str, ByHand]:
+    """Return the cases that break a mirror daemon. `stop` is the script that stops it."""
     return {
         "stopped": ByHand(do=stop, says="-mirror", only="hosts"),
         "user removed": ByHand(do=f"ceph auth rm {user}", says="-mirror"),
@@ -53,6 +59,7 @@ def _rbd_mirror_reports(client: Client) -> bool:
 
 
 def _connect(client: Client) -> None:
+    """Mirror the test directory from the filesystem `SOURCE` to `COPY` in the same cluster."""
     Data(_Shell(client), SOURCE).write_file("note", "first")
     if COPY not in client.sh(f"{MIRROR} peer_list {SOURCE}"):
         token = json.loads(client.sh(f"{MIRROR} peer_bootstrap create {COPY} client.mirror copy"))
@@ -61,6 +68,7 @@ def _connect(client: Client) -> None:
 
 
 def _a_file_arrives(client: Client) -> bool:
+    """Write a file and take a snapshot. Return whether the file reaches the copy."""
     source, copy, word = Data(_Shell(client), SOURCE), Data(_Shell(client), COPY), uuid4().hex
     source.write_file("note", word)
     source.snapshot(word)

@@ -1,4 +1,9 @@
-"""Object stores, and what is in them. The client is boto3."""
+"""Object stores, and what is in them. The client is boto3.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
+`use` must then return `sees`, and `says` is expected in the plan or the refusal. `claim` returns an
+ObjectBucketClaim, given its name and StorageClass.
+"""
 
 import json
 import uuid
@@ -45,12 +50,16 @@ def put(bucket, key, body):
 
 
 def admin(client: Client, words: str) -> Any:
+    """Run `radosgw-admin` in the store's zone, and return the parsed JSON."""
     return json.loads(client.sh(f"{ADMIN} {words}"))
 
 
 @dataclass(frozen=True)
 class Application:
-    """Has the keys that `resource` and its Secret give out, or else those of `user` in Ceph."""
+    """An S3 client that works with one bucket.
+
+    It has the keys that `resource` and its Secret give out, or else those of `user` in Ceph.
+    """
 
     bucket: str = ""
     resource: str = ""
@@ -66,6 +75,11 @@ class Application:
         return [given[name] for name in names if name in given]
 
     def does(self, program: str) -> Callable[[Client], str]:
+        """Return an action that runs the Python program and returns what it prints.
+
+        The program can use `bucket`, and `s3`, `sns` and `put` of `PRELUDE`.
+        """
+
         def run(client: Client) -> str:
             url = f"http://{client.address('rook-ceph-rgw-laws')}:{PORT}"
             prelude = PRELUDE.format(url=url, keys=self._keys(client))
@@ -84,11 +98,15 @@ USE = """
 kept = s3.get_object(Bucket=bucket, Key="kept")["Body"].read().decode()
 print(kept, put(bucket, "large", bytes(200_000)))
 """
+# What `USE` prints if it can read the old object and store one of 200 kB.
 SERVED = "kept stored"
 
 
 def fields(found: dict[str, Any], *names: str) -> list[Any]:
-    """Ceph keeps the numbers of a quota that is off, and they mean nothing."""
+    """Return the values of these fields, with False for a quota that is off.
+
+    Ceph keeps the numbers of a quota that is off, and they mean nothing.
+    """
     return [
         found[name]["enabled"] and found[name] if name.endswith("quota") else found[name]
         for name in names
@@ -96,6 +114,7 @@ def fields(found: dict[str, Any], *names: str) -> list[Any]:
 
 
 def user_shape(client: Client, name: str) -> list[Any]:
+    """Return the settings of an RGW user. The display name is the first."""
     user = admin(client, f"user info --uid={name}")
     return fields(user, "display_name", "caps", "op_mask", "max_buckets", "user_quota")
 
@@ -198,6 +217,7 @@ OF_SALES = f"--account-id={ACCOUNT_ID}"
 
 
 def root_user(client: Client) -> str:
+    """Return the id of the root user of the account `sales`."""
     names = admin(client, f"user list {OF_SALES}")
     assert names, "the account has no user"
     return str(names[0])
@@ -242,6 +262,7 @@ ACCOUNTS = Row(
 
 
 def denying(key: str, action: str = "s3:PutObject") -> str:
+    """Return a bucket policy that denies the action on one object of the bucket `claimed`."""
     rule = {"Effect": "Deny", "Principal": "*", "Action": action}
     return json.dumps(
         {"Version": "2012-10-17", "Statement": [rule | {"Resource": f"arn:aws:s3:::claimed/{key}"}]}
@@ -249,6 +270,7 @@ def denying(key: str, action: str = "s3:PutObject") -> str:
 
 
 def expiring(days: int) -> dict[str, Any]:
+    """Return a lifecycle configuration in which objects under tmp/ expire after `days`."""
     return {
         "Rules": [
             {"ID": "old", "Status": "Enabled", "Prefix": "tmp/", "Expiration": {"Days": days}}
@@ -273,10 +295,12 @@ CONFIG = {
 
 
 def claimed(client: Client) -> Any:
+    """Return the stats of the bucket `claimed`."""
     return admin(client, "bucket stats --bucket=claimed")
 
 
 def claim_shape(client: Client) -> list[Any]:
+    """Return the bucket's policy, lifecycle and quota, and the settings of its owner."""
     read = """
 print(s3.get_bucket_policy(Bucket=bucket)["Policy"])
 print(s3.get_bucket_lifecycle_configuration(Bucket=bucket)["Rules"])
@@ -287,6 +311,7 @@ print(s3.get_bucket_lifecycle_configuration(Bucket=bucket)["Rules"])
 
 
 def change_bucket(client: Client) -> None:
+    """Change the bucket's policy, lifecycle and quota without the orchestrator."""
     CLAIMED.does(f"""
 s3.put_bucket_policy(Bucket=bucket, Policy={denying("large")!r})
 s3.put_bucket_lifecycle_configuration(Bucket=bucket, LifecycleConfiguration={expiring(1)})
@@ -350,7 +375,10 @@ CLAIMS_OF_TENANTS = replace(
 
 
 def topic(name: str) -> dict[str, Any]:
-    """The gateway sends to itself and refuses the events, so they stay in the topic's queue."""
+    """Return a persistent CephBucketTopic whose opaque data is its name.
+
+    The gateway sends to itself and refuses the events, so they stay in the topic's queue.
+    """
     return document(
         "CephBucketTopic",
         name,
@@ -372,6 +400,7 @@ def events(client: Client, *topics: str) -> list[str]:
 
 
 def subscription(name: str, event: str) -> Callable[[Client], str]:
+    """Return an action that subscribes the bucket `watched` to the topic `first` through S3."""
     own = {"Id": name, "TopicArn": "arn:aws:sns:laws::first", "Events": [event]}
     return WATCHED.does(f"""s3.put_bucket_notification_configuration(
     Bucket=bucket, NotificationConfiguration={{"TopicConfigurations": [{own}]}})""")

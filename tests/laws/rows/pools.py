@@ -1,4 +1,8 @@
-"""Pools, their namespaces and their users, each with a client that writes and reads an image."""
+"""Pools, their namespaces and their users, each with a client that writes and reads an image.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
+`use` must then return `sees`, and `says` is expected in the plan or the refusal.
+"""
 
 from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
 
@@ -8,6 +12,7 @@ CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=law-shared"}
 
 
 def with_image(place: str) -> dict[str, str]:
+    """Return the fields of a `Row` whose client uses an RBD image in this pool or namespace."""
     return {
         "fill": f"echo kept | rbd import --no-progress - {place}/kept",
         "empty": f"rbd rm --no-progress {place}/kept",
@@ -17,6 +22,10 @@ def with_image(place: str) -> dict[str, str]:
 
 
 def read_and_write(client: Client) -> str:
+    """Use the CephClient's key. Return "reads and writes", or "reads" if it may not write.
+
+    The word "reads" is the content of the object `note`.
+    """
     given = client.credentials("CephClient/law-app", "rook-ceph-client-law-app")
     key = given.get("userKey") or given["CEPH_KEY"]
     return client.sh(

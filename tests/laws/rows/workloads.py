@@ -3,6 +3,8 @@
 Their programs exist only as images of a registry, and the lab reaches none. So the pods run
 `pause`, and no client can ask for a bucket or a volume: "served" means that the pod is ready, and
 for a gateway that its Service leads to it. The container that prepares a gateway is the real one.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. `SHARED` is the pool `law-shared`.
 """
 
 from lab.kubernetes.pods import PAUSE

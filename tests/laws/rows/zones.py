@@ -1,4 +1,8 @@
-"""Realms, zone groups and zones in one cluster. tests/e2e/small/test_sites.py has two clusters."""
+"""Realms, zone groups and zones in one cluster. tests/e2e/small/test_sites.py has two clusters.
+
+tests/laws/cases.py explains the fields of a `Row` and its cases. All three rows are variants of
+`SITE`, whose client reads one S3 object through the zone's gateway.
+"""
 
 import json
 from dataclasses import replace
@@ -20,10 +24,12 @@ ZONE = document(
 )
 STORE = document("CephObjectStore", "cairo-s3", zone={"name": "cairo"}, gateway={"port": PORT})
 ADMIN = "radosgw-admin --rgw-realm=earth --rgw-zonegroup=africa --rgw-zone=cairo"
+# An endpoint at which no gateway listens.
 NOBODY = "http://127.0.0.1:8021"
 
 
 def s3(client: Client, statements: str) -> str:
+    """Run Python statements in which `s3` is a boto3 client and `nile` names the test object."""
     url = f"http://{client.address('rook-ceph-rgw-cairo-s3')}:{PORT}"
     keys = "aws_access_key_id='amira', aws_secret_access_key='sesame'"
     connect = f"import boto3; s3 = boto3.client('s3', 'us-east-1', endpoint_url={url!r}, {keys})"
@@ -31,18 +37,23 @@ def s3(client: Client, statements: str) -> str:
 
 
 def fill(client: Client) -> None:
+    """Create the S3 user, its bucket and the test object."""
     user = "--uid=amira --display-name=Amira --access-key=amira --secret=sesame"
     client.sh(f"{ADMIN} user info --uid=amira || {ADMIN} user create {user}")
     s3(client, "s3.create_bucket(Bucket='maps'); s3.put_object(**nile, Body=b'blue')")
 
 
 def read(client: Client) -> str:
-    """Gateways serve on without their zone. `radosgw-admin` needs what their next start needs."""
+    """Return the content of the test object, after checking that the zone still exists.
+
+    Gateways serve on without their zone. `radosgw-admin` needs what their next start needs.
+    """
     client.sh(f"{ADMIN} bucket stats --bucket=maps")
     return s3(client, "print(s3.get_object(**nile)['Body'].read().decode())")
 
 
 def shape(client: Client) -> Any:
+    """Return the multisite configuration in Ceph, with ids and keys reduced to booleans."""
     period, group, zone, users = (
         json.loads(client.sh(f"{ADMIN} {command}"))
         for command in ("period get", "zonegroup get", "zone get", "user list")

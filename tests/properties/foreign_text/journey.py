@@ -1,4 +1,9 @@
-"""Follows one value from a manifest to the modules, and says what became of it."""
+"""Follows one value from a manifest to the modules, and says what became of it.
+
+The *odd* object has the awkward value, and the *sound* one is a valid neighbour that must not be
+affected. The *mark* is the text with which the value begins. A *scene* is a set of facts to plan
+against. A `Child` is a resource other than the CephCluster.
+"""
 
 import json
 import re
@@ -32,7 +37,11 @@ CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a tab stee
 
 @dataclass
 class Journey:
-    """All that came of some manifests."""
+    """All that came of some manifests.
+
+    `errors`, `warnings` and the `refused` resources come from parsing. `sent` is what the modules
+    sent and wrote.
+    """
 
     errors: list[Problem] = field(default_factory=list)
     warnings: list[Problem] = field(default_factory=list)
@@ -42,6 +51,7 @@ class Journey:
 
     @property
     def work_for_sound(self) -> set[str]:
+        """The planned changes of the sound object, each as its action and subject."""
         changes = (change for plan in self.plans for change in plan.changes)
         return {f"{c.action} {c.subject}" for c in changes if SOUND in str(c.subject)}
 
@@ -61,12 +71,12 @@ def travel(odd: dict, kind: str, platform: Platform, *, mark: str = HEAD) -> Jou
         return Journey(errors=journey.errors, plans=[_left(kind)[1]])
     if platform is Platform.KUBERNETES and (profile := scenes.BY_NAME[kind].profile):
         journey.sent.objects.append(asdict(profile(objects.children[0])))
-    for seen, mode in _scenes(kind, platform):
-        plan = planner.plan(objects, seen, planner.Memory(mode=mode))
+    for scene_facts, mode in _scenes(kind, platform):
+        plan = planner.plan(objects, scene_facts, planner.Memory(mode=mode))
         journey.plans.append(plan)
-        check_output(objects, seen, plan)
+        check_output(objects, scene_facts, plan)
         for step in plan.steps:
-            follow(step, seen, cluster, mark, journey)
+            follow(step, scene_facts, cluster, mark, journey)
     return journey
 
 
@@ -82,11 +92,15 @@ def _remove_refused(journey: Journey) -> None:
 @cache
 def _left(kind: str) -> tuple[Objects, Plan]:
     """Return the objects that stay when the odd one is refused, and their plan."""
-    objects, seen = parsed(_neighbours(kind), Platform.KUBERNETES), running(Platform.KUBERNETES)
-    return objects, planner.plan(objects, seen, planner.Memory(mode=planner.Resources()))
+    objects, scene_facts = (
+        parsed(_neighbours(kind), Platform.KUBERNETES),
+        running(Platform.KUBERNETES),
+    )
+    return objects, planner.plan(objects, scene_facts, planner.Memory(mode=planner.Resources()))
 
 
 def parsed(resources: list[dict], platform: Platform) -> Objects:
+    """Parse the resources with the usual cluster, as this platform does."""
     parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
     return parse(usual_cluster(), [without_word(raw) for raw in resources], Journey())
 
@@ -102,10 +116,11 @@ def errors_of(odd: dict, kind: str) -> list[Problem]:
 
 
 def _scenes(kind: str, platform: Platform) -> Iterator[tuple[Facts, Any]]:
+    """Yield the facts and the planner's mode for each plan that this kind gets."""
     if kind == CLUSTER:
         yield scenes.new_hosts(platform), None
-    is_lane = platform is Platform.KUBERNETES and kind != CLUSTER
-    yield running(platform), planner.Resources() if is_lane else None
+    plans_only_resources = platform is Platform.KUBERNETES and kind != CLUSTER
+    yield running(platform), planner.Resources() if plans_only_resources else None
 
 
 @cache
@@ -118,6 +133,7 @@ def running(platform: Platform) -> Facts:
 
 
 def without_word(document: dict) -> dict:
+    """Return a copy in which a harmless word replaces the placeholder `scenes.TEXT`."""
     return json.loads(json.dumps(document).replace(scenes.TEXT, "some"))
 
 
@@ -128,6 +144,7 @@ def _neighbours(kind: str) -> list[dict]:
 
 @cache
 def usual_cluster() -> dict:
+    """Return the CephCluster without any awkward value."""
     return without_word(scenes.document(CLUSTER, "c"))
 
 
@@ -137,6 +154,7 @@ def _usual_manifest() -> Manifest:
 
 
 def _parse_files(cluster: dict, resources: list[dict], journey: Journey) -> Objects:
+    """Read as the command line does: one invalid document raises SpecError for all."""
     listed = (cluster, scenes.STORAGE_CLASS, *resources)
     files = {f"{number}.json": json.dumps(document) for number, document in enumerate(listed)}
     manifest = parse_files(files, source="all", kinds=CHILDREN)
@@ -155,14 +173,14 @@ def _parse_objects(cluster: dict, resources: list[dict], journey: Journey) -> Ob
         (raw["kind"], raw["metadata"]["name"]): raw for raw in (*resources, scenes.STORAGE_CLASS)
     }
     secret = {"metadata": {"uid": "1"}, "data": {"some": "c29tZQ=="}}
-    around = Surroundings(
+    surroundings = Surroundings(
         get=lambda kind, _, name: (
             secret if (kind, name) == ("Secret", "some") else known.get((kind, name))
         ),
         settings=OperatorSettings(claim_config=None),
     )
     for raw in resources:
-        prepared = children.from_api_object(raw, scenes.BY_NAME[raw["kind"]], around)
+        prepared = children.from_api_object(raw, scenes.BY_NAME[raw["kind"]], surroundings)
         child, errors, warnings = children.parse_one(prepared, manifest.cluster)
         journey.errors += errors
         journey.warnings += warnings

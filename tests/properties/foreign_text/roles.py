@@ -30,6 +30,7 @@ _OSD = {"id": 0, "uuid": facts.uuid(0), "path": "/dev/sdb", "mode": "raw", "encr
 _OSD |= {"new": True, "running": False, "device_class": "hdd", "device_type": "hdd"}
 _OSD |= dict.fromkeys(("metadata_device", "wal_device", "initial_weight", "primary_affinity"), "")
 _SECRETS = {"some": dict.fromkeys(("some", "token", "cert", "key", "tls.crt", "tls.key"), "secret")}
+# Variables that Ansible or an earlier task would have set.
 _RESULTS = {
     "ceph_secrets": _SECRETS,
     "_mon_identity": {"fsid": facts.OURS, "new": True, "mon_key": "k", "admin_key": "k"},
@@ -44,12 +45,14 @@ class _Undefined(jinja2.ChainableUndefined, jinja2.StrictUndefined):
 
 
 def _defined(value: Any) -> Any:
+    """Return the value, with an iterator as a list. Raise if it is undefined."""
     if isinstance(value, jinja2.Undefined):
         raise jinja2.UndefinedError
     return list(value) if isinstance(value, Iterator) else value
 
 
 def _strict(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Wrap a filter so that it raises for an undefined positional argument or result."""
     return wraps(function)(
         lambda *given, **named: _defined(function(*map(_defined, given), **named))
     )
@@ -66,6 +69,10 @@ _JINJA.globals["lookup"] = lambda name, *_, **__: _SECRETS if "secrets" in name 
 
 @cache
 def _compiled(text: str) -> tuple[Callable[..., Any], set[str]]:
+    """Return a function that renders the template, and the variables that it uses.
+
+    A template that is a single expression keeps the type of its value, as in Ansible.
+    """
     whole = _EXPRESSION.fullmatch(text)
     names = meta.find_undeclared_variables(_JINJA.parse(text))
     if whole:
@@ -80,6 +87,7 @@ def _read(path: str) -> Any:
 
 @cache
 def _of_roles(folder: str) -> dict[str, Any]:
+    """Return the variables of all roles in this folder, which is `vars` or `defaults`."""
     files = sorted(ROOT.glob(f"roles/*/{folder}/main.yml"))
     return {name: value for file in files for name, value in (_read(str(file)) or {}).items()}
 
@@ -92,6 +100,7 @@ class _Scope:
         self._rendered: dict[str, Any] = {}
 
     def with_variables(self, templates: Mapping[str, Any], **results: Any) -> "_Scope":
+        """Return an inner scope. `templates` are rendered on use; `results` are final values."""
         if not templates and not results:
             return self
         return _Scope(self._templates.new_child(dict(templates)), self._results | results)
@@ -133,12 +142,14 @@ def calls(playbook: str, host: str, variables: Mapping[str, Any]) -> Iterator[Ca
 
 
 def _role(given: Mapping[str, Any], scope: _Scope) -> Iterator[Call]:
+    """Yield the module calls of a role. `given` has the arguments of `import_role`."""
     folder = f"roles/{given['name'].removeprefix(_OURS)}/tasks"
     file = given.get("tasks_from", "main").removesuffix(".yml")
     return _tasks(_read(f"{folder}/{file}.yml"), folder, scope)
 
 
 def _tasks(tasks: list[dict[str, Any]], folder: str, outer: _Scope) -> Iterator[Call]:
+    """Yield the module calls of the tasks. A task ends at its first undefined variable."""
     for task in tasks:
         scope = outer.with_variables(task.get("vars", {}))
         name = task.get("loop_control", {}).get("loop_var", "item")

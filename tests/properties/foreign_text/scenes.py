@@ -2,6 +2,9 @@
 
 The object `odd` gets the awkward value, and `sound` stands beside it. Where a sound value has the
 word TEXT, the awkward value replaces only that word.
+
+*Sound* means valid and harmless. `SPECS` has a minimal spec of each kind, and `_NEEDS` the kind and
+name of the objects that it depends on. `facts` builds made-up facts.
 """
 
 import json
@@ -79,6 +82,7 @@ STORAGE_CLASS = {
 
 
 def _ours(names: str) -> tuple[str, ...]:
+    """Return the orchestrator's annotations with these names, which spaces separate."""
     return tuple(f"ceph-orchestrator/{name}" for name in names.split())
 
 
@@ -105,6 +109,7 @@ _IN_SOURCES = {
 # An annotation that nobody has listed above is still tried.
 ANNOTATIONS["CephObjectStore"] += tuple(sorted(_IN_SOURCES.difference(*ANNOTATIONS.values())))
 _VAULT = {"KMS_PROVIDER": "vault", "VAULT_ADDR": "https://vault.example/TEXT"}
+# The keys to try in a map, by the end of the map's path. See `slots.Schema`.
 _KEYS = {
     "additionalConfig": (
         *("maxSize", "maxObjects", "bucketMaxObjects", "bucketMaxSize", "bucketPolicy"),
@@ -135,6 +140,8 @@ _KEY_STORE = {
     "connectionDetails": {**_VAULT, "VAULT_SECRET_ENGINE": "transit"},
     "tokenSecretName": "some",
 }
+# Valid content for the sections on the way to a field, by the end of their path. `[]` is an element
+# of a list, and a leading `/` makes it a whole path.
 _SAMPLES = {
     "matchExpressions[]": _REQUIREMENT,
     "matchFields[]": {**_REQUIREMENT, "key": "metadata.name"},
@@ -189,6 +196,7 @@ _SAMPLES = {
     "probe": {"timeoutSeconds": 5},
     "httpGet": {"port": 80, "path": "/TEXT"},
 }
+# Samples that differ for one kind.
 _OWN_SAMPLES = {
     "CephBlockPoolRadosNamespace": {"mirroring": {"mode": "image"}},
     "CephFilesystem": {"/spec.mirroring": {"enabled": True}},
@@ -215,6 +223,7 @@ _BESIDE = {
 
 
 def document(kind: str, name: str) -> dict:
+    """Return a valid manifest of this kind. It may still hold the placeholder `TEXT`."""
     metadata = {"name": name, "namespace": NAMESPACE, "uid": f"{name:0<8}".encode().hex()}
     spec = SPECS[kind]
     if (kind, name) == _CLAIM:
@@ -248,6 +257,7 @@ def neighbours(kind: str) -> list[dict]:
 
 @cache
 def schema(kind: str) -> Schema:
+    """Return the schema of a kind's metadata and spec, with its keys and samples."""
     spec = BY_NAME[kind].spec.model_json_schema(by_alias=True)
     fields = Metadata.model_json_schema(by_alias=True)["properties"]
     written = {name: fields[name] for name in ("annotations", "labels", "name", "namespace")}
@@ -264,6 +274,7 @@ _SECRET = dict.fromkeys(("some", "token", "cert", "key", "tls.crt", "tls.key"), 
 
 
 def _with_hosts(seen: Facts, platform: Platform, **fields: object) -> Facts:
+    """Return the facts with Ceph, the Secret `some` and these fields on every host."""
     fields |= {"binaries": _PROGRAMS, "ceph_version": "20.2.4", "secrets": {"some": _SECRET}}
     is_node = platform is Platform.KUBERNETES
     fields |= {"claims": ()} if is_node else {}
@@ -273,6 +284,7 @@ def _with_hosts(seen: Facts, platform: Platform, **fields: object) -> Facts:
 
 @cache
 def new_hosts(platform: Platform) -> Facts:
+    """Return the facts of three hosts that have an empty disk and no cluster."""
     empty = facts.empty("store-a", "store-b", "store-c")
     return _with_hosts(empty, platform, devices=(facts.disk("sdb"),))
 
@@ -287,16 +299,16 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
     }
     named = [(name, owner) for owner, names in owners.items() for name in names]
     pools = [Pool(id=1, name=name, rule=name, owner=owner) for name, owner in named]
-    seen = facts.healthy()
+    healthy = facts.healthy()
     osds = [
         Osd(id=number, uuid=facts.uuid(number), up=True, in_=True, host=host, device_class="hdd")
-        for number, host in enumerate(seen.hosts)
+        for number, host in enumerate(healthy.hosts)
     ]
     binding = {"store": "objects", "bucket": "b", "user": "u", "storage_class": "buckets"}
     uid = document(*_CLAIM)["metadata"]["uid"]
     view = facts.view(
         osds=tuple(osds),
-        crush_hosts={host: {"root": "default"} for host in seen.hosts},
+        crush_hosts={host: {"root": "default"} for host in healthy.hosts},
         pools=tuple(pools),
         pg_limit=100_000,
         filesystems=(
@@ -304,6 +316,7 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
         ),
         intents={},
         auth=(AuthEntity(entity="client.admin", caps={}),),
+        # The orchestrator's records in the mons' store of what it has created.
         made={
             f"ObjectBucketClaim/{NAMESPACE}/uploads": json.dumps(
                 {**binding, "ready": True, "uid": uid}
@@ -312,5 +325,5 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
         },
     )
     if platform is Platform.KUBERNETES:  # users, buckets and topics wait until the store answers
-        seen = facts.with_daemons(seen, facts.gateway_pods("objects"))
-    return _with_hosts(replace(seen, cluster=view), platform)
+        healthy = facts.with_daemons(healthy, facts.gateway_pods("objects"))
+    return _with_hosts(replace(healthy, cluster=view), platform)

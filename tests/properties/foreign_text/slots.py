@@ -1,4 +1,7 @@
-"""Finds each string, map and list in a JSON schema, and puts a value there in a sound document."""
+"""Finds each string, map and list in a JSON schema, and puts a value there in a sound document.
+
+*Sound* means valid. A *step* is one part of a path: a field's name, a map's key, `ITEM` or `KEY`.
+"""
 
 import copy
 from collections.abc import Iterator, Mapping
@@ -35,6 +38,7 @@ class Slot:
 
 
 def dotted(path: tuple[str, ...]) -> str:
+    """Return a path as text, such as `spec.storage.nodes[].name`."""
     return ".".join(path).replace(f".{ITEM}", ITEM)
 
 
@@ -55,12 +59,14 @@ class Schema:
         return self._slots(self._resolved(self.root), (), ())
 
     def _slots(self, schema: Mapping[str, Any], path: tuple, above: tuple) -> Iterator[Slot]:
+        """Yield the slots at and below `path`. `above` has the schema of each step of `path`."""
         if schema.get("type", "string") in {"string", "array"}:
             yield Slot(path, above)
         for step, inner in self._steps(schema, path):
             yield from self._slots(inner, (*path, step), (*above, inner))
 
     def _steps(self, schema: Mapping[str, Any], path: tuple) -> Iterator[tuple[str, Mapping]]:
+        """Yield each step that leads one level down from this schema, with the schema there."""
         if schema.get("type") == "array":
             yield ITEM, self._resolved(schema.get("items", {}))
         if schema.get("additionalProperties") is True and "properties" not in schema:
@@ -76,6 +82,7 @@ class Schema:
                 yield from ((key, values) for key in self._keys(path))
 
     def _keys(self, path: tuple) -> tuple[str, ...]:
+        """Return the keys to try in the map at `path`."""
         return _by_ending(self.keys, path) or ("some",)
 
     def _resolved(self, schema: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -94,6 +101,7 @@ class Schema:
         """
 
         def edited(old: Any, depth: int) -> Any:
+            """Return a copy of `old`, the content after `depth` steps, with the value in it."""
             if depth == len(slot.path):
                 return value(old) if callable(value) else value
             step, path, schema = slot.path[depth], slot.path[: depth + 1], slot.schemas[depth]
@@ -125,6 +133,7 @@ class Schema:
 
 
 def _by_ending(table: Mapping[str, Any], path: tuple) -> Any:
+    """Return the table's entry for the longest ending of the path, or None."""
     endings = (f"/{dotted(path)}", *(dotted(path[start:]) for start in range(len(path))))
     return next((table[ending] for ending in endings if ending in table), None)
 

@@ -1,4 +1,8 @@
-"""Runs the real modules and writers against fakes, and collects what they send and write."""
+"""Runs the real modules and writers against fakes, and collects what they send and write.
+
+The *odd* object has the awkward value, and the *sound* one is its valid neighbour. `ANSWERS` has
+sample output of Ceph's commands.
+"""
 
 import errno
 import importlib
@@ -39,7 +43,13 @@ _SHARED = frozenset({"ceph_auth", "ceph_object_user", "ceph_pool"})
 
 @dataclass
 class Sent:
-    """What left the modules. `arguments` has those of the modules that did not run."""
+    """What left the modules.
+
+    `arguments` has those of the modules that did not run, and the content of daemons' files.
+    `commands` went to Ceph, `programs` are command lines, and `objects` are in the fake API server.
+    `confs` has each ceph.conf with the settings that it was made from. `calls` has the changing
+    commands and the programs of each module in `_SHARED`, as text.
+    """
 
     arguments: list[Any] = field(default_factory=list)
     commands: list[Any] = field(default_factory=list)
@@ -67,6 +77,7 @@ def _fail(_module: object, msg: str, **result: Any) -> None:
 
 
 def _ceph() -> FakeCluster:
+    """Return a fake Ceph that has one pool of an object store, and no users or options."""
     ceph = FakeCluster()
     store = [{**ANSWERS["osd dump"]["pools"][0], "pool_name": "objects.rgw.meta"}]
     ceph.answers |= {
@@ -83,6 +94,7 @@ def _ceph() -> FakeCluster:
 
 
 def _radosgw_admin(argv: list[str]) -> str:
+    """Answer as `radosgw-admin` would if no user or account existed yet."""
     if argv[1:3] == ["user", "info"]:
         raise managed_file.HostError("rc 22: could not fetch user info: no user info saved")
     if argv[1:3] == ["account", "get"]:
@@ -95,6 +107,8 @@ def _radosgw_admin(argv: list[str]) -> str:
 
 @contextmanager
 def _fakes(name: str, sent: Sent) -> Iterator[pytest.MonkeyPatch]:
+    """Fake Ceph, programs and the API server for module `name`. Add what they got to `sent`."""
+
     def start(argv: list[str], *_: object) -> str:
         programs.append(list(argv))
         return _radosgw_admin(list(argv))
@@ -138,6 +152,7 @@ def deliver(name: str, arguments: dict[str, Any], sent: Sent) -> None:
 
 
 def _write_files(parameters: dict[str, Any], sent: Sent) -> None:
+    """Add the content of the daemons' files and of ceph.conf to `sent`. Nothing is written."""
     settings = dict(parameters["conf"])
     for entry in parameters["daemons"]:
         daemon = daemon_description.parse(entry)

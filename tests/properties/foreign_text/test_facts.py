@@ -1,6 +1,10 @@
 """No text of one host or of Ceph breaks the plan, the status or the output, or holds up others.
 
 The texts come from the types of the facts, and from Ceph's raw answers where these have no type.
+
+A `part` is "host" or "cluster": the half of the facts that gets the text. A `Slot` is one place in
+it. `HEAD` and `TAIL` mark the ends of a text. `values.share(label, choices, count)` picks choices
+by the seed. `work_for_sound` is the planned work for a CephClient that the text must not hold up.
 """
 
 import io
@@ -68,12 +72,13 @@ IDENTITY |= {"host containers.obstacles[]", "host data_dirs[]"}
 
 @cache
 def report(part: str, platform: Platform) -> dict[str, Any]:
-    seen = journey.running(platform)
+    """Return one part of a healthy cluster's facts, in the form that the module reports."""
+    healthy = journey.running(platform)
     if part == "cluster":
-        return TYPES[part].dump_python(seen.cluster, mode="json", by_alias=True) | _RAW
+        return TYPES[part].dump_python(healthy.cluster, mode="json", by_alias=True) | _RAW
     ids = {DaemonType.MDS: "files-a", DaemonType.RGW: "objects.a", DaemonType.NFS: "share.a"}
     more = (facts.daemon(kind, name) for kind, name in ids.items())
-    host = replace(seen.hosts[HOST], daemons=(*seen.hosts[HOST].daemons, *more))
+    host = replace(healthy.hosts[HOST], daemons=(*healthy.hosts[HOST].daemons, *more))
     return TYPES[part].dump_python(host, mode="json", by_alias=True)
 
 
@@ -87,6 +92,7 @@ def schema(part: str) -> Schema:
 
 @cache
 def objects(platform: Platform, *, all_kinds: bool) -> Objects:
+    """Return the cluster and the sound CephClient. `all_kinds` adds resources of many kinds."""
     names = {"CephBlockPool": "images", "CephFilesystem": "files", "CephObjectStore": "objects"}
     names |= {"CephObjectRealm": "earth", "ObjectBucketClaim": "uploads", "CephNFS": "share"}
     names |= {"CephBucketTopic": "hook", "CephObjectStoreUser": "jo", "CephCOSIDriver": "cosi"}
@@ -96,26 +102,33 @@ def objects(platform: Platform, *, all_kinds: bool) -> Objects:
 
 
 def seen_with(part: str, raw: dict[str, Any], platform: Platform) -> Facts:
-    seen = journey.running(platform)
+    """Return the healthy cluster's facts, with this part parsed from the report `raw`."""
+    healthy = journey.running(platform)
     if part == "cluster":
-        return replace(seen, cluster=answers.parse_cluster(raw))
-    return facts.changed(seen, replace(answers.parse_host(HOST, raw), pods=raw["pods"]))
+        return replace(healthy, cluster=answers.parse_cluster(raw))
+    return facts.changed(healthy, replace(answers.parse_host(HOST, raw), pods=raw["pods"]))
 
 
 def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
+    """Put the text into one slot of the facts, and check plans, statuses and output."""
+    # The element that gets the text in each list on the way, modulo the list's length.
     (index,) = values.share((slot.name, text[:9], platform), range(60), 1)
-    seen = seen_with(part, schema(part).put(report(part, platform), slot, text, index), platform)
-    wanted = objects(platform, all_kinds=bool(_OF_RESOURCES.fullmatch(slot.path[0])))
-    whole = journey.Journey(plans=[planner.plan(wanted, seen, planner.Memory())])
+    odd_facts = seen_with(
+        part, schema(part).put(report(part, platform), slot, text, index), platform
+    )
+    manifests = objects(platform, all_kinds=bool(_OF_RESOURCES.fullmatch(slot.path[0])))
+    trip = journey.Journey(plans=[planner.plan(manifests, odd_facts, planner.Memory())])
     if platform is Platform.KUBERNETES:
-        whole.plans.append(planner.plan(wanted, seen, planner.Memory(mode=planner.Resources())))
-    for plan in whole.plans:
-        journey.check_output(wanted, seen, plan)
-    show(wanted, seen, whole.plans[0])
-    for step in whole.plans[0].steps:
-        journey.follow(step, seen, journey.usual_cluster(), HEAD, whole)
-    reasons = [reason.code for plan in whole.plans for reason in plan.blocked]
-    assert whole.work_for_sound or f"{part} {slot.name}" in IDENTITY, f"held up: {reasons}"
+        trip.plans.append(
+            planner.plan(manifests, odd_facts, planner.Memory(mode=planner.Resources()))
+        )
+    for plan in trip.plans:
+        journey.check_output(manifests, odd_facts, plan)
+    show(manifests, odd_facts, trip.plans[0])
+    for step in trip.plans[0].steps:
+        journey.follow(step, odd_facts, journey.usual_cluster(), HEAD, trip)
+    reasons = [reason.code for plan in trip.plans for reason in plan.blocked]
+    assert trip.work_for_sound or f"{part} {slot.name}" in IDENTITY, f"held up: {reasons}"
 
 
 def show(wanted: Objects, seen: Facts, plan: Plan) -> None:
@@ -139,6 +152,7 @@ def show(wanted: Objects, seen: Facts, plan: Plan) -> None:
 
 
 def try_all(part: str, cases: Iterable[tuple[Slot, str]]) -> None:
+    """Try each text in its slot on one of the platforms, and report all failures at the end."""
     with values.all_failures() as attempt:
         for slot, text in cases:
             (platform,) = values.share((slot.name, text[:9]), tuple(Platform), 1)
@@ -147,6 +161,7 @@ def try_all(part: str, cases: Iterable[tuple[Slot, str]]) -> None:
 
 
 def slots(part: str) -> list[Slot]:
+    """Return the places in this part of the facts that hold a string."""
     texts = [slot for slot in schema(part).slots() if not slot.is_list]
     assert len(texts) > 100
     return texts

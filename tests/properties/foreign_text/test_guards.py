@@ -1,4 +1,9 @@
-"""Without one of the product's guards, the generated tests notice that a value is changed."""
+"""Without one of the product's guards, the generated tests notice that a value is changed.
+
+A `guard` is a protection and a stand-in that does not protect, as arguments of
+`monkeypatch.setattr`. `verdicts.judge` puts a value into a field, follows it to the modules, and
+raises AssertionError if it is changed on the way. `HEAD` and `TAIL` mark the value's ends.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import conf_syntax

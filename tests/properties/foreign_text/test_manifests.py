@@ -2,6 +2,10 @@
 
 The fields come from the schemas, so a new field needs no line here. If a test says that one has
 no effect, `scenes.py` lacks what it needs. `TEXTS_SEED` chooses other values for the short tests.
+
+A `Slot` is one place in a manifest. Its `field` is the same wherever a model such as Placement is
+used. `TEXTS` are the awkward values; they begin with the `UNFIT` ones, which no field takes.
+`PLAIN` is a harmless word. `values.share(label, choices, count)` picks choices by the seed.
 """
 
 import re
@@ -54,6 +58,7 @@ def with_null(items: list) -> list:
     return [*items, None]
 
 
+# The awkward values of a list are edits of its items.
 SHAPES = (twice, empty, with_null)
 
 
@@ -85,6 +90,7 @@ def dealt(kind: str, *, whole: bool) -> Iterator[Case]:
 
 
 def judge_all(kind: str, cases: Iterable[Case]) -> dict[Case, Verdict]:
+    """Return what became of each case's value. Fail at the end if any case broke a rule."""
     judged = {}
     with values.all_failures() as attempt:
         for slot, value, platform in cases:
@@ -103,6 +109,7 @@ def test_the_slots_cover_each_field_of_the_manual_that_can_hold_text(kind):
 
 
 def _is_number(words: str) -> bool:
+    """Return whether a field's type in the manual is a number or boolean, and never a string."""
     return bool(re.match("integer|number|boolean", words)) and "string" not in words
 
 

@@ -31,7 +31,10 @@ TEXTS = (
 
 
 def share(label: object, choices: Sequence, count: int) -> list:
-    """Choose by the seed and the label alone, so that a new field changes no other's values."""
+    """Return `count` random choices.
+
+    They depend on the seed and the label alone, so that a new field changes no other's values.
+    """
     return random.Random(f"{SEED} {label}").sample(choices, count)  # noqa: S311 - no secret
 
 
@@ -50,6 +53,7 @@ def strings(value: object, skipped: frozenset[str] = frozenset()) -> Iterator[st
 
 
 def shown(value: object) -> str:
+    """Return the value as short ASCII text, for the message of a failure."""
     text = re.sub("xxxxx+|99999+", lambda run: f"{run[0][:3]}…", ascii(value))
     return text if len(text) < 200 else f"{text[:120]}…{text[-60:]}"
 

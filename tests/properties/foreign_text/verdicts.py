@@ -1,4 +1,9 @@
-"""Judges what became of a value. Each rule that is broken raises AssertionError."""
+"""Judges what became of a value. Each rule that is broken raises AssertionError.
+
+The *odd* object has the awkward value in a `Slot`, which is one place in its manifest. The *sound*
+object is a valid neighbour that must not be affected. A `Journey` has the errors, the plans and
+what the modules `sent`. `HEAD` and `TAIL` mark the ends of a value, and `PLAIN` is a harmless one.
+"""
 
 import configparser
 import json
@@ -23,6 +28,7 @@ from tests.properties.foreign_text.slots import ITEM, KEY, Slot
 from tests.properties.foreign_text.targets import Sent
 from tests.properties.foreign_text.values import HEAD, PLAIN, TAIL, shown, strings
 
+# What is below these keys is not searched for the value.
 _ONLY_COMPARED = frozenset({"described", "descriptions", "restart_on", "cluster"})
 
 
@@ -35,6 +41,8 @@ class Verdict(StrEnum):
 
 
 def odd_object(kind: str, slot: Slot, value: object) -> dict:
+    """Return the manifest with the value in the slot, or in place of `TEXT` if that is there."""
+
     def filled(old: object) -> object:
         return old.replace(TEXT, value) if isinstance(old, str) and TEXT in old else value
 
@@ -67,6 +75,7 @@ def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
 
 @cache
 def _usual(kind: str, platform: Platform) -> Journey:
+    """Return the journey of the same objects without an awkward value, for comparison."""
     odd = journeys.without_word(scenes.document(kind, ODD))
     usual = journeys.travel(odd, kind, platform, mark="")
     assert (usual.errors, usual.sent.failures) == ([], [])
@@ -75,6 +84,7 @@ def _usual(kind: str, platform: Platform) -> Journey:
 
 
 def _refusals_of_plan(journey: Journey) -> Iterator[str]:
+    """Yield the messages of blocked plans and of failed modules."""
     yield from (reason.message for plan in journey.plans for reason in plan.blocked)
     yield from journey.sent.failures
 
@@ -95,6 +105,7 @@ def _check_refusal(journey: Journey, slot: Slot, *, exactly: bool) -> None:
 
 
 def _check_neighbour(journey: Journey, usual: Journey) -> None:
+    """The sound object must get all changes and commands that it usually gets."""
     assert journey.work_for_sound >= usual.work_for_sound, "the plan leaves the sound object out"
     lacking = {
         call
@@ -128,6 +139,7 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
 
 
 def _around_mark(text: str) -> str:
+    """Return the part of the text around the value's start."""
     start = max(text.find(HEAD), 0)
     return text[max(0, start - 40) : start + 100]
 
@@ -147,6 +159,7 @@ def _decoded(value: object) -> Iterator[str]:
 
 
 def _check_conf(text: str, settings: dict[str, dict[str, str]]) -> None:
+    """Parsing the text of ceph.conf must give the settings that it was made from."""
     read = ceph_conf.parse(text)
     assert read.keys() <= settings.keys(), f"ceph.conf has the sections {list(read)}"
     for section, options in settings.items():
@@ -156,4 +169,5 @@ def _check_conf(text: str, settings: dict[str, dict[str, str]]) -> None:
 
 @cache
 def _through_ansible(value: str) -> str:
+    """Return what Ansible loads from a variables file that has the value."""
     return DataLoader().load(yaml.safe_dump(unsafe.mark_strings({"name": value})))["name"]
