@@ -33,6 +33,7 @@ def pytest_keyboard_interrupt() -> None:
 
 @pytest.fixture(scope="module", autouse=True)
 def _shared_clusters_stay_sound(request: pytest.FixtureRequest) -> Iterator[None]:
+    """After each file, every shared cluster must be healthy and have an empty plan."""
     yield
     sharing.check_all(request.node.nodeid)
 
@@ -41,6 +42,7 @@ def _shared_clusters_stay_sound(request: pytest.FixtureRequest) -> Iterator[None
 def control_plane(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
     """etcd and an API server without nodes. All tests share them, so clean up after yours."""
     where = Where(folder=tmp_path_factory.mktemp("kubernetes"))
+    # With `bound`, the programs end when the thread ends that has started them.
     plane = ControlPlane(where=where, bound=True)
     try:
         plane.up()
@@ -55,14 +57,14 @@ def new_control_plane(tmp_path: Path) -> Iterator[NewControlPlane]:
 
     Its argument is the programs: `API` without controllers, or `WHOLE`.
     """
-    made: list[ControlPlane] = []
+    planes: list[ControlPlane] = []
 
     def make(programs: tuple[str, ...] = API) -> ControlPlane:
-        where = Where(folder=tmp_path / f"kubernetes-{len(made)}")
-        made.append(ControlPlane(where=where, programs=programs, bound=True))
-        made[-1].up()
-        return made[-1]
+        where = Where(folder=tmp_path / f"kubernetes-{len(planes)}")
+        planes.append(ControlPlane(where=where, programs=programs, bound=True))
+        planes[-1].up()
+        return planes[-1]
 
     yield make
-    for plane in made:
+    for plane in planes:
         plane.down()

@@ -1,4 +1,7 @@
-"""What applications have stored before a bad day, and must find afterwards with their old keys."""
+"""What applications have stored before a bad day, and must find afterwards with their old keys.
+
+`_CLIENT` runs on a host. It writes the data if its verb is `write`, and always compares it.
+"""
 
 from dataclasses import dataclass
 from shlex import quote
@@ -46,7 +49,7 @@ class Belongings:
         self._run("write")
 
     def compare(self) -> int:
-        """Also write something new. Return the number that the mons have given this client."""
+        """Check the data and write something new. Return the client's global id from the mons."""
         return int(self._run("compare"))
 
     def _run(self, verb: str) -> str:

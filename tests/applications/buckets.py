@@ -23,6 +23,7 @@ SEVEN = {
 
 
 def claim(name: str, of_class: str, namespace: str = "default", **spec: Any) -> dict[str, Any]:
+    """Return an ObjectBucketClaim of the StorageClass `of_class`."""
     return {
         "apiVersion": "objectbucket.io/v1alpha1",
         "kind": "ObjectBucketClaim",
@@ -32,11 +33,16 @@ def claim(name: str, of_class: str, namespace: str = "default", **spec: Any) -> 
 
 
 def storage_class(model: Mapping[str, Any], name: str, **fields: Any) -> dict[str, Any]:
+    """Return a copy of the StorageClass `model` with another name and these fields."""
     return {**model, "metadata": {"name": name}, **fields}
 
 
 def variables(text: str) -> dict[str, str]:
-    return {name: value for name, _, value in (one.partition("=") for one in shlex.split(text))}
+    """Parse the `NAME=value` lines of a claim's environment file."""
+    return {
+        name: value
+        for name, _, value in (assignment.partition("=") for assignment in shlex.split(text))
+    }
 
 
 def refusal(request: Callable[..., object], **arguments: Any) -> str:
@@ -48,6 +54,8 @@ def refusal(request: Callable[..., object], **arguments: Any) -> str:
 
 @dataclass(frozen=True)
 class Application:
+    """An S3 client for the bucket that a claim's environment variables name."""
+
     variables: Mapping[str, str]
 
     @property

@@ -15,6 +15,7 @@ from tests.waiting import eventually
 
 POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")[2:]
 DISK, DIRECTORY = "vms/disk", "/work"
+# Options that make the mirror daemons notice changes sooner.
 QUICK = {
     "rbd_mirror_pool_replayers_refresh_interval": "2",
     "rbd_mirror_image_state_check_interval": "2",
@@ -23,6 +24,7 @@ QUICK = {
 
 # The bindings are compiled for the Python of Ceph's own programs, which may not be `python3`.
 _PYTHON = "$(sed -n '1s/^#!//p' /usr/bin/ceph)"
+# Preambles of the programs that `Data` runs on a host. They define `disk`, or `fs` and `names`.
 _WITH_DISK = """
 import rados, rbd
 cluster = rados.Rados(conffile=""); cluster.connect()
@@ -40,6 +42,7 @@ def names(path):
 
 
 def from_guide(command: str) -> str:
+    """Return the command, after checking that the guide still contains it."""
     assert command in (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
     return command
 
@@ -53,6 +56,7 @@ def guide_blocks(heading: str) -> list[list[tuple[str, str]]]:
 
 
 def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
+    """Return the token with which a peer mirrors the resource `name`, such as `KIND/NAME`."""
     return checked(
         cluster.orchestrator("credentials", name, "--peer-token", documents=documents)
     ).strip()
@@ -67,7 +71,7 @@ def until(condition: Callable[[], object]) -> None:
         except (AssertionError, LabError) as error:
             return error
 
-    eventually(look, 240, good=lambda found: found and not isinstance(found, Exception), pause=1)
+    eventually(look, 240, good=lambda answer: answer and not isinstance(answer, Exception), pause=1)
 
 
 class Shell(Protocol):
@@ -92,6 +96,7 @@ class Data:
     filesystem: str = "projects"
 
     def write_disk(self, block: int, text: str) -> None:
+        """Write the text into the image, at an offset of `block` MiB."""
         self._disk(f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True)
 
     def read_disk(self, block: int) -> str:
@@ -105,6 +110,7 @@ class Data:
         )
 
     def files(self) -> dict[str, str]:
+        """Return the text of each file in the directory, by name."""
         read = f"fs.read(fs.open('{DIRECTORY}/' + one, 'r'), 0, 64).decode()"
         return dict(self._files(f"answer = {{one: {read} for one in names({DIRECTORY!r})}}"))
 
@@ -130,5 +136,6 @@ class Data:
         return self._python(f"{start}try:\n{body}finally:\n    fs.shutdown()")
 
     def _python(self, code: str) -> Any:
+        """Run the code in the cluster, and return the value that it assigns to `answer`."""
         program = f"import json\nanswer = None\n{code}\nprint(json.dumps(answer))"
         return json.loads(self.cluster.ssh(_PYTHON, "-c", shlex.quote(program)))

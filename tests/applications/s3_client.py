@@ -25,6 +25,7 @@ def write(store: boto3.client, bucket: str) -> None:
 
 
 def _put(store: boto3.client, bucket: str) -> Iterator[tuple[str, bytes]]:
+    """Upload objects until a line arrives on stdin. Yield the key and content of each."""
     number, last = 0, False
     while not last:  # the last object is begun after the line has come
         last = bool(select.select([sys.stdin], [], [], 0.1)[0])
@@ -37,6 +38,7 @@ def _put(store: boto3.client, bucket: str) -> Iterator[tuple[str, bytes]]:
 
 
 def _tell(what: object) -> None:
+    """Print a line at once, for the test that reads this program's output."""
     sys.stdout.write(f"{what}\n")
     sys.stdout.flush()
 
@@ -49,7 +51,7 @@ def read(store: boto3.client, bucket: str) -> None:
 
 def empty(store: boto3.client, bucket: str) -> None:
     for page in store.get_paginator("list_objects_v2").paginate(Bucket=bucket):
-        keys = [{"Key": one["Key"]} for one in page.get("Contents", [])]
+        keys = [{"Key": entry["Key"]} for entry in page.get("Contents", [])]
         store.delete_objects(Bucket=bucket, Delete={"Objects": keys})
     store.delete_bucket(Bucket=bucket)
 

@@ -13,8 +13,12 @@ from tests.waiting import eventually
 
 @contextmanager
 def writing(login, patience=60.0):
-    """Yield the times of the writes, and the errors."""
-    once = Config(
+    """Write during the block. Yield two growing lists: times of successful writes, and errors.
+
+    `login` is the JSON of `orchestrator credentials`. `patience` is the timeout in seconds.
+    After the block, more than 20 further writes must succeed.
+    """
+    no_retries = Config(
         proxies={},
         retries={"total_max_attempts": 1},
         connect_timeout=patience,
@@ -22,11 +26,11 @@ def writing(login, patience=60.0):
         request_checksum_calculation="when_required",
     )
     keys = {"aws_access_key_id": login["access_key"], "aws_secret_access_key": login["secret_key"]}
-    s3 = boto3.client("s3", endpoint_url=login["endpoint"], config=once, **keys)
-    times, errors, end = [], [], threading.Event()
+    s3 = boto3.client("s3", endpoint_url=login["endpoint"], config=no_retries, **keys)
+    times, errors, stop = [], [], threading.Event()
 
     def write():
-        while not end.wait(0.05):
+        while not stop.wait(0.05):
             try:
                 s3.put_object(Bucket="busy", Key=str(len(times) % 10), Body=b"x" * 10_000)
                 times.append(time.monotonic())
@@ -41,6 +45,6 @@ def writing(login, patience=60.0):
         count = len(times)
         eventually(lambda: len(times) > count + 20, 60, tell=lambda _: errors[-3:])
     finally:
-        end.set()
+        stop.set()
         writer.join()
         s3.close()

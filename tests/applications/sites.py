@@ -11,6 +11,7 @@ from tests import guides
 from tests.waiting import eventually
 
 PAGE = "multisite.md"
+# The guide has a realm, a zone group, a zone, a store and a user for each site, in this order.
 _PER_SITE = 5
 QUICK = {
     "rgw_data_log_num_shards": "2",
@@ -27,17 +28,18 @@ def first_site() -> list[dict[str, Any]]:
 
 
 def second_site(master_url: str) -> list[dict[str, Any]]:
-    found = guides.manifests(PAGE)[_PER_SITE : 2 * _PER_SITE]
-    found[0]["spec"]["pull"]["endpoint"] = master_url
-    return found
+    """Return the second site's manifests. Its realm is pulled from `master_url`."""
+    manifests = guides.manifests(PAGE)[_PER_SITE : 2 * _PER_SITE]
+    manifests[0]["spec"]["pull"]["endpoint"] = master_url
+    return manifests
 
 
 def account(store: str) -> list[dict[str, Any]]:
     """Return the manifests of the account and its user from the object store guide."""
-    found = guides.manifests("object-stores.md")[2:4]
-    for one in found:
-        one["spec"]["store"] = store
-    return found
+    manifests = guides.manifests("object-stores.md")[2:4]
+    for manifest in manifests:
+        manifest["spec"]["store"] = store
+    return manifests
 
 
 def s3(url: str, access_key: str, secret_key: str) -> Any:
@@ -58,10 +60,11 @@ def once_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
             return error
 
     return eventually(
-        attempt, seconds, good=lambda found: not isinstance(found, Exception), pause=1
+        attempt, seconds, good=lambda answer: not isinstance(answer, Exception), pause=1
     )
 
 
 def text_of(client: Any, key: str) -> bytes:
-    found = once_synced(lambda: client.get_object(Bucket="photos", Key=key))
-    return bytes(found["Body"].read())
+    """Wait until the object can be read from the bucket `photos`, and return its content."""
+    response = once_synced(lambda: client.get_object(Bucket="photos", Key=key))
+    return bytes(response["Body"].read())

@@ -16,6 +16,7 @@ from tests.waiting import eventually
 PYTHON = "$(sed --quiet '1s/^#! *//p' /usr/bin/ceph)"  # this one has Ceph's libraries
 HERE = Path(__file__).parent
 RESOURCES = HERE / "resources.yaml"
+# `files_client.py write` creates this file after its first write, and stops when it is deleted.
 MARK = "/tmp/writing"  # noqa: S108 - on a throw-away host
 
 Shell = Callable[[str], str]
@@ -38,10 +39,11 @@ def write_and_read_an_image(shell: Shell, rbd: str) -> None:
 def active_mds(shell: Shell) -> dict[str, Any]:
     """Return the active MDS of the filesystem, or an empty dict if no MDS is active."""
     daemons = json.loads(shell("ceph fs get files --format json"))["mdsmap"]["info"].values()
-    return next((one for one in daemons if one["state"] == "up:active"), {})
+    return next((mds for mds in daemons if mds["state"] == "up:active"), {})
 
 
 def files(shell: Shell, *words: str) -> str:
+    """Run `files_client.py` with these arguments, and return its output."""
     return shell(f"{PYTHON} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
 
 
@@ -52,9 +54,11 @@ def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) 
         try:
             eventually(lambda: writer.done() or shell(f"ls {MARK} || true"), pause=1)
             assert not writer.done(), writer.result()
-            lost = active_mds(shell)
-            kill(lost["name"])
-            eventually(lambda: active_mds(shell).get("gid") not in {None, lost["gid"]}, pause=2)
+            killed_mds = active_mds(shell)
+            kill(killed_mds["name"])
+            eventually(
+                lambda: active_mds(shell).get("gid") not in {None, killed_mds["gid"]}, pause=2
+            )
         finally:
             shell(f"rm -f {MARK}")
     assert int(writer.result()) > 1

@@ -24,7 +24,8 @@ PATIENCE_SECONDS = 300
 class Witness:
     """A client that writes and verifies data during a test.
 
-    `acknowledged`, `lost` and `longest_pause` are set when the client has ended.
+    These are set when the client has ended: `acknowledged` counts its writes, `lost` has the
+    numbers of missing or damaged objects, and `longest_pause` is its slowest turn in seconds.
     """
 
     shell: Shell
@@ -38,6 +39,7 @@ class Witness:
         eventually(lambda: self.wait_for_file("acknowledged") != before, PATIENCE_SECONDS, pause=1)
 
     def wait_for_file(self, name: str) -> str:
+        """Wait for a file in the client's folder, and return its text. Fail if it has crashed."""
         script = f"cd {self.folder}; ! grep -A30 Traceback log && (cat {name} 2>/dev/null || true)"
         return eventually(lambda: self.shell(script), PATIENCE_SECONDS, pause=1)
 

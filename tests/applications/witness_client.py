@@ -28,16 +28,19 @@ def is_intact(pool, number):
 
 
 def watch(pool):
+    """Write numbered objects. After each, read back the new one and an older one."""
     acknowledged, lost, longest = 0, set(), 0.0
     while not Path("stop").exists():
         began = time.monotonic()
         pool.write_full(f"{PREFIX}-{acknowledged}", content(acknowledged))
-        lost |= {one for one in (acknowledged, acknowledged // 2) if not is_intact(pool, one)}
+        lost |= {
+            number for number in (acknowledged, acknowledged // 2) if not is_intact(pool, number)
+        }
         longest = max(longest, time.monotonic() - began)
         acknowledged += 1
         Path("acknowledged").write_text(str(acknowledged))
         time.sleep(SECONDS_BETWEEN_WRITES)
-    lost |= {one for one in range(acknowledged) if not is_intact(pool, one)}
+    lost |= {number for number in range(acknowledged) if not is_intact(pool, number)}
     return {"acknowledged": acknowledged, "lost": sorted(lost), "longest_pause": longest}
 
 

@@ -3,6 +3,9 @@
 `re` tries each way through a pattern, one after the other. It is slow if ever more ways lead to the
 same place in the pattern and in the text. So we follow all ways at once, for all texts, and count.
 A pattern knows only a few classes of characters, so this search ends soon.
+
+A "place" is a node of the pattern's automaton. `ways` has the current place of each way, so a
+place occurs in it once for each way that leads there.
 """
 
 import heapq
@@ -16,13 +19,15 @@ COUNTED = 2
 """`x{36}` is followed as `x{2}`: a fixed count adds a fixed factor only."""
 SAMPLES = "".join(map(chr, (*range(33, 127), *range(33), 0xA0, 0xE9, 0x660)))
 CHARACTER = {"LITERAL", "NOT_LITERAL", "ANY", "IN"}
+# The numbers of the two final places.
 MATCHED, FAILED = 0, 1
 
 
 def slow_text(pattern, flags=0, method="search"):
     """Return the beginning of a text on which the `method` of the pattern is slow, or None."""
     graph = Graph(pattern, flags, method)
-    characters, seen = graph.characters(), set()
+    characters, visited = graph.characters(), set()
+    # A priority queue of (priority, text, ways). Texts with more ways to one place come first.
     waiting = [(0, "", (graph.start,))]
     while waiting:
         _, text, ways = heapq.heappop(waiting)
@@ -31,8 +36,8 @@ def slow_text(pattern, flags=0, method="search"):
             most = max(Counter(after).values(), default=0)
             if most > MOST_WAYS:
                 return text + character
-            if after and (state := (after, graph.seen_from_behind(character))) not in seen:
-                seen.add(state)
+            if after and (state := (after, graph.seen_from_behind(character))) not in visited:
+                visited.add(state)
                 heapq.heappush(waiting, (len(text) - 100 * most, text + character, after))
     return None
 
@@ -46,6 +51,7 @@ class Graph:
         tree = _parser.parse(pattern, flags)
         self._pattern, self._state, self._steps = pattern, tree.state, {}
         self._is_exact = True
+        # A place is (kind, compiled test or None, numbers of the following places).
         self._places = [("choice", None, []), ("choice", None, [])]
         self.start = self._sequence(tree, FAILED if method == "fullmatch" else MATCHED)
         if method not in {"match", "fullmatch"}:
@@ -64,6 +70,7 @@ class Graph:
         return list(classes.values())
 
     def seen_from_behind(self, character):
+        """Return the previous character if the pattern has checks that may look at it, else ""."""
         return character if self._checks else ""
 
     def step(self, ways, before, character):
@@ -75,12 +82,14 @@ class Graph:
         return (*after[: after.index(MATCHED)], *(place for place in again if place != MATCHED))
 
     def _follow(self, place, before, character):
+        """Return the places that are reached from `place` by reading `character` after `before`."""
         key = (place, self.seen_from_behind(before), character)
         if key not in self._steps:
             self._steps[key] = tuple(self._walk(place, f"{before}{character}a", len(before), ()))
         return self._steps[key]
 
     def _walk(self, place, text, at, passed):
+        """Follow choices and checks until a character is read. `passed` stops empty loops."""
         kind, test, following = self._places[place]
         if place == MATCHED:
             yield MATCHED
@@ -93,10 +102,12 @@ class Graph:
                 yield from self._walk(other, text, at, (*passed, place))
 
     def _add(self, kind, test, *following):
+        """Add a place, and return its number."""
         self._places.append((kind, test, list(following)))
         return len(self._places) - 1
 
     def _sequence(self, nodes, then):
+        """Add places for nodes of `re`'s parse tree, leading to `then`. Return the first."""
         then = self._add("choice", None, then)
         for node in reversed(list(nodes)):
             then = self._node(node, then)
@@ -126,6 +137,7 @@ class Graph:
         return place
 
     def _repeat(self, inner, least, most, then, order):
+        """Add places for a repetition. `order` is 1 if it is greedy, and -1 if it is lazy."""
         place = then
         if most == _parser.MAXREPEAT or (most > MOST_WAYS and str(inner[0][0]) not in CHARACTER):
             place = self._add("choice", None)

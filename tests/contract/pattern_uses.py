@@ -9,10 +9,13 @@ from typing import NamedTuple
 from tests.contract.paths import ROOT
 
 FOLDERS = ("orchestrator", "plugins", "roles", "playbooks")
+# For each function of `re`, the position of its argument `flags`.
 FLAGS_AT = {"compile": 1, "split": 3, "sub": 4, "subn": 4} | dict.fromkeys(
     ("match", "fullmatch", "search", "findall", "finditer"), 2
 )
+# The method that is assumed if the real one is unknown. It tries the pattern most often.
 WORST = "findall"
+# Groups: 1 a filter or test, 2 the key `regexp`, 3 or 4 the quoted pattern, 5 a concatenation.
 IN_JINJA = re.compile(
     r"""(?:\b(regex_(?!escape)\w+|match|search|regex)(?:\(|['"],)|\b(regexp):)\s*"""
     r"""(?:'([^']*)'|"([^"]*)")?(\s*[~+])?"""
@@ -67,6 +70,10 @@ def in_python(path, source, all_sources=()):
 
 
 def _function(node):
+    """Return the function of `re` that the node calls, or None.
+
+    The product's own `matching` and `Matching` count as `fullmatch`.
+    """
     match node:
         case ast.Call(func=ast.Attribute(value=ast.Name(id="re"), attr=name)) if name in FLAGS_AT:
             return name
@@ -94,11 +101,14 @@ def _methods(path, name, nodes, all_sources):
 
 
 class _WithoutEscapes(ast.NodeTransformer):
+    """Replaces each call of `re.escape` with a plain word, so the pattern can be evaluated."""
+
     def visit_Call(self, node):
         return ast.Constant("name") if ast.unparse(node.func) == "re.escape" else node
 
 
 def _value(node, path):
+    """Evaluate an expression, if need be with its module's globals. None if it needs more."""
     expression = ast.unparse(_WithoutEscapes().visit(node))
     for names in (lambda: {"re": re}, lambda: dict(vars(module(path)))):
         try:

@@ -18,8 +18,10 @@ def test_an_action_runs_the_module_of_its_task(name: str, monkeypatch: pytest.Mo
     in_process = importlib.import_module(f"{PLUGINS}.plugin_utils.in_process")
     monkeypatch.setenv(in_process.IN_PROCESS, "1")
     action = ROUTES[name]["action_plugin"].rpartition(".")[2] if name in ROUTES else name
-    found = importlib.import_module(f"{PLUGINS}.action.{action}").ActionModule
-    assert found.load(f"ceph_orchestrator.ceph.{name}").__name__ == f"{PLUGINS}.modules.{name}"
+    action_class = importlib.import_module(f"{PLUGINS}.action.{action}").ActionModule
+    assert (
+        action_class.load(f"ceph_orchestrator.ceph.{name}").__name__ == f"{PLUGINS}.modules.{name}"
+    )
 
 
 def test_there_are_actions() -> None:
@@ -27,6 +29,7 @@ def test_there_are_actions() -> None:
 
 
 def test_the_look_has_the_time_limit_that_its_module_and_its_role_name() -> None:
+    """The "look" is `ceph_host_info`, which gathers facts. Its timeout is written three times."""
     seconds = importlib.import_module(f"{PLUGINS}.plugin_utils.time_limit").SECONDS
     module = yaml.safe_load(importlib.import_module(f"{PLUGINS}.modules.{LOOK}").DOCUMENTATION)
     role = yaml.safe_load((ROOT / "roles/facts/defaults/main.yml").read_text())

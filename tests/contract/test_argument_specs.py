@@ -26,13 +26,15 @@ def options(role: str) -> Mapping[str, Mapping[str, Any]]:
     An option that several entry points share must have the same texts in each.
     """
     specs = read(ROLES / role / "meta" / "argument_specs.yml")["argument_specs"]
-    found: dict[str, Mapping[str, Any]] = {}
+    by_name: dict[str, Mapping[str, Any]] = {}
     for entry in specs.values():
         for name, option in entry.get("options", {}).items():
             comparable = ("type", "elements", "default", "choices", "required")
-            known = found.setdefault(name, option)
-            assert [known.get(key) for key in comparable] == [option.get(key) for key in comparable]
-    return found
+            first_definition = by_name.setdefault(name, option)
+            assert [first_definition.get(key) for key in comparable] == [
+                option.get(key) for key in comparable
+            ]
+    return by_name
 
 
 @pytest.mark.parametrize("role", NAMES)
@@ -58,12 +60,13 @@ def test_every_variable_that_a_role_reads_is_an_option(role: str) -> None:
         if "meta" not in path.relative_to(ROLES).parts
     ]
     code = "\n".join(line.split("#")[0] for text in texts for line in text.splitlines())
+    # Drop what is no variable: the collection's names, flags, paths and `{section: ...}` items.
     code = re.sub(r"ceph_orchestrator\.ceph\.\w+|--[a-z-]+|/[\w/.{}-]+", "", code)
     code = re.sub(r"^\s*- \{section.*$", "", code, flags=re.MULTILINE)
-    words = set(re.findall(r"(?<![\w.'\"-])((?:ceph|%s)_\w+)\b(?!:)" % role, code))  # noqa: UP031
+    variables = set(re.findall(r"(?<![\w.'\"-])((?:ceph|%s)_\w+)\b(?!:)" % role, code))  # noqa: UP031
     tags = {f"{role}_{intent}" for intent in ("preflight", "prepare", "run")}
     results = set(re.findall(r"register: (\w+)", code))
-    assert words - GIVEN - tags - results <= set(options(role))
+    assert variables - GIVEN - tags - results <= set(options(role))
 
 
 def test_each_role_has_the_shape_of_all_roles() -> None:

@@ -1,4 +1,7 @@
-"""The platform and the supervisor are each known in one file. Other code asks them questions."""
+"""The platform and the supervisor are each known in one file. Other code asks them questions.
+
+A "question" is a property of `Platform`. The supervisor is what starts and stops the daemons.
+"""
 
 import re
 
@@ -13,6 +16,7 @@ QUESTIONS = [name for name, member in vars(Platform).items() if isinstance(membe
 
 
 def files_with(pattern):
+    """Return the source files of the package that match the regular expression."""
     return {name for name, text in SOURCES.items() if re.search(pattern, text)}
 
 
@@ -56,9 +60,9 @@ def test_one_file_knows_units_and_installed_programs(knowledge):
     our_own_unit = "workstation/watching/systemd.py"
     on_a_host = "workstation/shells/programs/log.py"
 
-    (knower,) = files_with(knowledge) - {our_own_unit, on_a_host}
+    (path,) = files_with(knowledge) - {our_own_unit, on_a_host}
 
-    assert knower in {"model/daemons/supervisor.py", "model/daemons/supervised.py"}
+    assert path in {"model/daemons/supervisor.py", "model/daemons/supervised.py"}
 
 
 def test_commands_for_pods_name_their_namespace():

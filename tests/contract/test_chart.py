@@ -19,28 +19,34 @@ Objects = dict[tuple[str, str], dict[str, Any]]
 
 
 def objects(texts: Iterable[str]) -> Objects:
-    found = (one for text in texts for one in yaml.load_all(text, Loader=yaml.CSafeLoader) if one)
-    return {(one["kind"], one["metadata"]["name"]): one for one in found}
+    """Parse YAML texts, and return their objects by kind and name."""
+    bodies = (
+        body for text in texts for body in yaml.load_all(text, Loader=yaml.CSafeLoader) if body
+    )
+    return {(body["kind"], body["metadata"]["name"]): body for body in bodies}
 
 
 def plain() -> Objects:
     """Return the objects of deploy/ except the Namespace, which Helm creates with an option."""
     listed = yaml.safe_load((ROOT / "deploy" / "kustomization.yaml").read_text())["resources"]
-    found = objects((ROOT / "deploy" / name).read_text() for name in listed)
-    del found["Namespace", "rook-ceph"]
-    return found
+    by_key = objects((ROOT / "deploy" / name).read_text() for name in listed)
+    del by_key["Namespace", "rook-ceph"]
+    return by_key
 
 
 def rendered(values: Mapping[str, Any] | None = None, namespace: str = "rook-ceph") -> Objects:
+    """Return the objects that the chart renders with these values."""
     chart = helm.Chart.load(str(CHART))
     return objects(chart.render(dict(values or {}), name="any", namespace=namespace).values())
 
 
 def operator(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the spec of the operator's pod, as rendered with these values."""
     return rendered(values)[OPERATOR]["spec"]["template"]["spec"]
 
 
 def is_kept(body: Mapping[str, Any]) -> bool:
+    """Return whether `helm uninstall` leaves the object in place."""
     return body["metadata"].get("annotations") == {"helm.sh/resource-policy": "keep"}
 
 
@@ -53,13 +59,13 @@ def test_an_uninstall_leaves_the_accounts_of_the_daemons_and_the_policies():
 
 
 def test_it_renders_the_same_objects():
-    wanted = plain()
-    crds = {name: wanted.pop(name) for name in tuple(wanted) if name[0] == CRD}
-    made = rendered({"serveCOSI": True, "admissionPolicy": True})
-    for body in filter(is_kept, made.values()):
+    expected = plain()
+    crds = {name: expected.pop(name) for name in tuple(expected) if name[0] == CRD}
+    from_chart = rendered({"serveCOSI": True, "admissionPolicy": True})
+    for body in filter(is_kept, from_chart.values()):
         del body["metadata"]["annotations"]
-    assert made == wanted
-    assert objects(given["data"] for given in helm.Chart.load(str(CHART)).crds) == crds
+    assert from_chart == expected
+    assert objects(crd_file["data"] for crd_file in helm.Chart.load(str(CHART)).crds) == crds
     assert {name for _, name in crds} == {kind.crd for kind in DEFINED}
 
 
@@ -68,9 +74,9 @@ def test_another_operator_has_ended_before_this_one_begins():
 
 
 def test_helm_finds_nothing_wrong_with_it():
-    said = helm.lint(str(CHART), strict=True)
-    assert said["errors"] == []
-    assert [one["error"] for one in said["messages"]] == ["icon is recommended"]
+    report = helm.lint(str(CHART), strict=True)
+    assert report["errors"] == []
+    assert [message["error"] for message in report["messages"]] == ["icon is recommended"]
 
 
 def test_its_version_is_the_packages():
@@ -82,11 +88,11 @@ def test_its_version_is_the_packages():
 
 def test_everything_goes_into_the_release_s_namespace():
     assert "rook-ceph" not in {
-        one["metadata"].get("namespace") for one in rendered(namespace="storage").values()
+        body["metadata"].get("namespace") for body in rendered(namespace="storage").values()
     }
-    bindings = [one for one in rendered(namespace="storage").values() if "subjects" in one]
-    named = {subject["namespace"] for one in bindings for subject in one["subjects"]}
-    assert named == {"storage"}
+    bindings = [body for body in rendered(namespace="storage").values() if "subjects" in body]
+    namespaces = {subject["namespace"] for binding in bindings for subject in binding["subjects"]}
+    assert namespaces == {"storage"}
 
 
 def test_values_reach_the_operator_s_pod():
@@ -135,40 +141,47 @@ def test_the_discovery_of_disks_is_not_privileged():
     (container,) = pod["containers"]
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert container["securityContext"]["allowPrivilegeEscalation"] is False
-    (host,) = (one for one in pod["volumes"] if "hostPath" in one)
-    (mount,) = (one for one in container["volumeMounts"] if one["name"] == host["name"])
+    (host,) = (volume for volume in pod["volumes"] if "hostPath" in volume)
+    (mount,) = (mount for mount in container["volumeMounts"] if mount["name"] == host["name"])
     assert mount["readOnly"] is True
 
 
 def test_without_tenants_and_cosi_no_account_has_the_secrets_of_other_namespaces():
-    made = rendered({"serveTenants": False})
+    from_chart = rendered({"serveTenants": False})
     rules = [
-        rule for key, role in made.items() if key[0] == "ClusterRole" for rule in role["rules"]
+        rule
+        for key, role in from_chart.items()
+        if key[0] == "ClusterRole"
+        for rule in role["rules"]
     ]
     assert rules
     assert not any("secrets" in rule["resources"] for rule in rules)
 
 
 def test_the_admission_policy_is_for_the_release_s_namespace():
-    made = rendered({"admissionPolicy": True}, "storage")
-    matched = made["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"]["matchConstraints"]
+    from_chart = rendered({"admissionPolicy": True}, "storage")
+    matched = from_chart["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"][
+        "matchConstraints"
+    ]
     assert list(matched["namespaceSelector"]["matchLabels"].values()) == ["storage"]
-    binding = made["ValidatingAdmissionPolicyBinding", "rook-ceph-installation"]
+    binding = from_chart["ValidatingAdmissionPolicyBinding", "rook-ceph-installation"]
     assert binding["spec"]["paramRef"]["namespace"] == "storage"
 
 
 def test_with_all_namespaces_the_crds_are_guarded_wherever_the_clusters_are():
-    made = rendered({"admissionPolicy": True, "allNamespaces": True})
-    specs = [body["spec"] for key, body in made.items() if key[1] == "rook-ceph-installation"]
+    from_chart = rendered({"admissionPolicy": True, "allNamespaces": True})
+    specs = [body["spec"] for key, body in from_chart.items() if key[1] == "rook-ceph-installation"]
     assert [{"paramKind", "paramRef"} & set(spec) for spec in specs] == [set(), set()]
 
 
 def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():
     settings = ("ConfigMap", "rook-ceph-operator-config")
-    wanted = rendered() | objects([(ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()])
-    wanted[settings]["data"]["ROOK_CURRENT_NAMESPACE_ONLY"] = "false"
+    expected = rendered() | objects(
+        [(ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()]
+    )
+    expected[settings]["data"]["ROOK_CURRENT_NAMESPACE_ONLY"] = "false"
 
-    assert rendered({"allNamespaces": True}) == wanted
+    assert rendered({"allNamespaces": True}) == expected
 
 
 def test_a_volume_for_backups_is_mounted():

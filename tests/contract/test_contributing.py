@@ -13,6 +13,7 @@ FORMS = sorted((ROOT / ".github" / "ISSUE_TEMPLATE").glob("*.yml"))
 
 
 def hooks() -> dict[str, dict[str, Any]]:
+    """Return the hooks of pre-commit by id."""
     config = yaml.safe_load((ROOT / ".pre-commit-config.yaml").read_text())
     return {hook["id"]: hook for repo in config["repos"] for hook in repo["hooks"]}
 
@@ -33,17 +34,19 @@ def test_hooks_fetch_nothing() -> None:
 def test_make_targets_in_contributing_exist() -> None:
     targets = set(re.findall(r"^([a-z-]+):", MAKEFILE, re.MULTILINE))
     texts = [ROOT / "CONTRIBUTING.md", ROOT / ".github" / "pull_request_template.md"]
-    told = {name for path in texts for name in re.findall(r"\bmake ([a-z-]+)", path.read_text())}
-    assert "test-fast" in told
-    assert told <= targets
+    mentioned_targets = {
+        name for path in texts for name in re.findall(r"\bmake ([a-z-]+)", path.read_text())
+    }
+    assert "test-fast" in mentioned_targets
+    assert mentioned_targets <= targets
 
 
 def test_paths_in_contributing_exist() -> None:
     text = (ROOT / "CONTRIBUTING.md").read_text()
     table = [line for line in text.splitlines() if line.startswith("| ")]
-    told = {path for line in table for path in re.findall(r"`([a-z]+/[\w/.]+)`", line)}
-    assert len(told) > 20
-    assert not [path for path in sorted(told) if not (ROOT / path).exists()]
+    mentioned_paths = {path for line in table for path in re.findall(r"`([a-z]+/[\w/.]+)`", line)}
+    assert len(mentioned_paths) > 20
+    assert not [path for path in sorted(mentioned_paths) if not (ROOT / path).exists()]
 
 
 @pytest.mark.parametrize(
@@ -65,9 +68,11 @@ def test_issue_forms_are_valid(path: Any) -> None:
         return
     assert form["name"]
     assert form["description"]
-    ids = [one["id"] for one in form["body"] if one["type"] != "markdown"]
+    ids = [field["id"] for field in form["body"] if field["type"] != "markdown"]
     assert len(ids) == len(set(ids)) > 0
-    assert all(one["attributes"].get("label") for one in form["body"] if one["type"] != "markdown")
+    assert all(
+        field["attributes"].get("label") for field in form["body"] if field["type"] != "markdown"
+    )
 
 
 @pytest.mark.parametrize("name", ["SECURITY.md", "CONTRIBUTING.md", "README.md"])

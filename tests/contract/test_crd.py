@@ -1,4 +1,9 @@
-"""The CRDs are up to date, differ from Rook's only as listed, and fit the oldest Kubernetes."""
+"""The CRDs are up to date, differ from Rook's only as listed, and fit the oldest Kubernetes.
+
+`crd(kind)` generates our CRD. `structural.walk` yields the dotted path and schema of each field.
+`rook_fields` is a recorded summary of Rook's CRDs. In it, `takes` is a text that a field's pattern
+accepts, `rules` is the number of CEL rules, and `outline` has the names, scope and columns.
+"""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -27,15 +32,18 @@ KNOWN_DIFFERENCES = yaml.safe_load(rook_fields.TABLE.with_stem("rook_differences
 
 
 def whole(raw: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the OpenAPI schema of a CRD."""
     return raw["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
 
 
 def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
+    """Return the schema of each field of a CRD's `spec` or `status`, by path."""
     return dict(structural.walk(whole(raw)["properties"].get(name, {"type": "object"})))
 
 
 @pytest.fixture
 def rooks(kind: Kind) -> Mapping[str, Any]:
+    """The summary of Rook's CRD for the kind."""
     return rook_fields.kinds()[kind.name]
 
 
@@ -73,10 +81,11 @@ def narrower(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str
         "unknown fields": OPEN in ours or OPEN not in theirs,
         **{key: ours.get(key) in {None, theirs.get(key)} for key in rook_fields.BOUNDS},
     }
-    return (name for name, held in holds.items() if not held)
+    return (name for name, is_met in holds.items() if not is_met)
 
 
 def differences(kind: Kind, rooks: Mapping[str, Any], section: str) -> Iterator[str]:
+    """Yield `PATH: WHAT` for each field of Rook that ours lacks, types otherwise or narrows."""
     ours = part(crd(kind), section)
     free_form = tuple(
         f"{path}." for path, field in ours.items() if OPEN in field and "properties" not in field
@@ -132,6 +141,6 @@ def test_every_status_we_write_is_named_in_the_schema(path):
 
 def test_what_the_status_keeps_of_mons_is_named_in_the_schema():
     now = datetime(2030, 1, 1, tzinfo=UTC)
-    noted = mon_outages.build_mon_status({"c": Outage(since=now, seconds=0.0)}, now)
+    mon_status = mon_outages.build_mon_status({"c": Outage(since=now, seconds=0.0)}, now)
 
-    Status.model_validate({"mon": noted}, strict=False)
+    Status.model_validate({"mon": mon_status}, strict=False)

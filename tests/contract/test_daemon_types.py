@@ -1,4 +1,8 @@
-"""The workstation, the hosts and the roles use the same names for the types of daemons."""
+"""The workstation, the hosts and the roles use the same names for the types of daemons.
+
+`DaemonType` is the workstation's table, and `daemon_types.TYPES` is that of the modules on hosts.
+`kind.about` describes a type, including the caps and the name of its Ceph user.
+"""
 
 from typing import Any
 
@@ -11,12 +15,15 @@ from tests.contract.paths import ROOT
 
 
 def role(name: str, file: str) -> Any:
+    """Return the parsed content of a YAML file of a role."""
     return yaml.safe_load((ROOT / "roles" / name / file).read_text())
 
 
 def test_both_tables_have_the_same_types_in_the_same_order() -> None:
     assert list(daemon_types.TYPES) == [str(kind) for kind in DaemonType]
-    assert [one.name for one in daemon_types.TYPES.values()] == list(daemon_types.TYPES)
+    assert [daemon_type.name for daemon_type in daemon_types.TYPES.values()] == list(
+        daemon_types.TYPES
+    )
 
 
 def test_the_role_cleanup_takes_daemons_of_all_types() -> None:

@@ -20,15 +20,18 @@ ONLY_ROOK_WRITES = (
 
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.name)
 def test_every_field_is_described_in_sentences(kind):
-    found = (*fields_and_sections(kind.spec, "spec"), *fields_and_sections(kind.status, "status"))
-    lacking = [
-        one.path
-        for one in found
-        if not re.fullmatch(r"[A-Z`][^|\n]+\.", one.description)
-        and not one.path.startswith(ONLY_ROOK_WRITES)
+    all_fields = (
+        *fields_and_sections(kind.spec, "spec"),
+        *fields_and_sections(kind.status, "status"),
+    )
+    undescribed = [
+        field.path
+        for field in all_fields
+        if not re.fullmatch(r"[A-Z`][^|\n]+\.", field.description)
+        and not field.path.startswith(ONLY_ROOK_WRITES)
     ]
 
-    assert lacking == [], "describe them in handbook/descriptions"
+    assert undescribed == [], "describe them in handbook/descriptions"
 
 
 def test_no_description_is_left_of_a_field_that_is_gone():

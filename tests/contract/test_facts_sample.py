@@ -18,7 +18,7 @@ def documented(result: str) -> dict[str, Any]:
     for node in ast.parse(MODULE.read_text()).body:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "RETURN":
             entry = yaml.safe_load(ast.literal_eval(node.value))[result]
-            parts = {name: one["sample"] for name, one in entry.get("contains", {}).items()}
+            parts = {name: field["sample"] for name, field in entry.get("contains", {}).items()}
             return parts or dict(entry["sample"])
     raise AssertionError("the module has no RETURN")
 
@@ -32,7 +32,7 @@ def test_the_sample_of_a_host_parses_whole() -> None:
     assert len(host.devices) == len(sample["devices"]) > 0
     mons = host.daemons_of(DaemonType.MON)
     assert mons[0].monmap_epoch == next(
-        one["monmap_epoch"] for one in sample["daemons"] if one["type"] == "mon"
+        daemon["monmap_epoch"] for daemon in sample["daemons"] if daemon["type"] == "mon"
     )
     assert any(device.osd for device in host.devices)
 

@@ -17,8 +17,9 @@ FILTERS = FilterModule().filters()
 
 
 def documented(name: str) -> dict[str, Any]:
-    found: dict[str, Any] = yaml.safe_load((FOLDER / f"{name}.yml").read_text())
-    return found
+    """Return the YAML file of a filter, with DOCUMENTATION, EXAMPLES and RETURN."""
+    document: dict[str, Any] = yaml.safe_load((FOLDER / f"{name}.yml").read_text())
+    return document
 
 
 def test_filters_and_their_documents_are_the_same() -> None:
@@ -27,20 +28,20 @@ def test_filters_and_their_documents_are_the_same() -> None:
 
 @pytest.mark.parametrize("name", sorted(FILTERS))
 def test_a_document_is_complete(name: str) -> None:
-    found = documented(name)
-    about = found["DOCUMENTATION"]
+    document = documented(name)
+    about = document["DOCUMENTATION"]
     assert about["name"] == name
     assert about["short_description"]
     assert about["description"]
-    assert all(one["description"] and one["type"] for one in about["options"].values())
+    assert all(option["description"] and option["type"] for option in about["options"].values())
 
 
 @pytest.mark.parametrize("name", sorted(FILTERS))
 def test_the_example_gives_the_sample(name: str) -> None:
-    found = documented(name)
-    (task,) = yaml.safe_load(found["EXAMPLES"])
+    document = documented(name)
+    (task,) = yaml.safe_load(document["EXAMPLES"])
     example = task["ansible.builtin.debug"]["msg"]
     assert f"ceph_orchestrator.ceph.{name}" in example
     environment = jinja2.nativetypes.NativeEnvironment()
-    environment.filters.update({f"ceph_orchestrator.ceph.{one}": FILTERS[one] for one in FILTERS})
-    assert environment.from_string(example).render() == found["RETURN"]["_value"]["sample"]
+    environment.filters.update({f"ceph_orchestrator.ceph.{key}": FILTERS[key] for key in FILTERS})
+    assert environment.from_string(example).render() == document["RETURN"]["_value"]["sample"]

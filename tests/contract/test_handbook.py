@@ -1,4 +1,9 @@
-"""Generated pages are up to date, and the site loads nothing from other sites."""
+"""Generated pages are up to date, and the site loads nothing from other sites.
+
+`MADE` has the text of each generated page. An `Effect` says whether a field is `acted_on` on a
+platform, which `keys` of a map are, and the only value that the platform allows (`given`).
+`EFFECTS` and `GIVEN` are the product's own tables of this. `moved` has the pages that redirect.
+"""
 
 import re
 import subprocess
@@ -27,6 +32,7 @@ def test_generated_pages_are_up_to_date(name: str) -> None:
 
 
 def on(platform: Platform, path: str) -> fields.Effect:
+    """Return the effect that the reference shows for a field on a platform."""
     return FIELDS[path].effects[platform]
 
 
@@ -62,12 +68,12 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
 
 @pytest.mark.parametrize("platform", Platform)
 def test_every_field_with_an_effect_is_shown_with_it(platform: Platform) -> None:
-    found = {path: one.effects[platform] for path, one in FIELDS.items()}
-    shown = {path for path, one in found.items() if one.acted_on}
-    shown |= {f"{path}.{key}" for path, one in found.items() for key in one.keys}
+    effects = {path: field.effects[platform] for path, field in FIELDS.items()}
+    shown = {path for path, effect in effects.items() if effect.acted_on}
+    shown |= {f"{path}.{key}" for path, effect in effects.items() for key in effect.keys}
     bare = {path.removesuffix(".*").removesuffix(".*") for path in EFFECTS[platform]}
     assert bare == shown
-    assert set(GIVEN[platform]) == {path for path, one in found.items() if one.given}
+    assert set(GIVEN[platform]) == {path for path, effect in effects.items() if effect.given}
 
 
 def test_a_command_is_shown_with_its_options_and_their_defaults() -> None:
@@ -161,6 +167,7 @@ def test_a_diagram_has_its_boxes_arrows_and_words(tmp_path: Path) -> None:
 def test_words_of_the_diagram_fit_into_their_boxes() -> None:
     described = yaml.safe_load((DOCS / "images" / "pass.yaml").read_text())
     words = [line for box in described["boxes"].values() for line in box["text"]]
+    # A character counts as 7 pixels. `BOX[0]` is the width of a box.
     assert max(map(len, words)) * 7 < diagram.BOX[0]
 
 
@@ -190,13 +197,15 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_no_page_loads_anything_from_elsewhere(site: Path) -> None:
-    found = sorted(path for path in site.rglob("*.html") if path.parent.name not in moved.MOVED)
-    assert len(found) > len(list(DOCS.glob("*.md")))
-    for path in found:
+    html_files = sorted(
+        path for path in site.rglob("*.html") if path.parent.name not in moved.MOVED
+    )
+    assert len(html_files) > len(list(DOCS.glob("*.md")))
+    for path in html_files:
         loads = Loads()
         loads.feed(path.read_text())
         assert loads.found
-        assert not [one for one in loads.found if "//" in one], path
+        assert not [url for url in loads.found if "//" in url], path
 
 
 def test_no_box_or_tab_is_left_as_text(site: Path) -> None:
@@ -220,7 +229,7 @@ def test_the_site_has_the_anchors_that_commands_link_to(site: Path) -> None:
 
 def test_the_site_has_the_pages_that_messages_name(site: Path) -> None:
     sources = (path.read_text() for path in ROOT.glob("orchestrator/**/*.py"))
-    named = {one for text in sources for one in re.findall(r"docs/([\w/-]+)\.md#?([\w-]*)", text)}
+    named = {link for text in sources for link in re.findall(r"docs/([\w/-]+)\.md#?([\w-]*)", text)}
 
     assert ("backups", "open-one") in named
     for page, anchor in named:
@@ -242,13 +251,13 @@ def test_the_pages_that_released_messages_name_lead_to_their_successors(
 def test_every_page_can_be_reached() -> None:
     config = yaml.load((ROOT / "mkdocs.yml").read_text(), Loader=yaml.CSafeLoader)
     named = set(re.findall(r"[\w/-]+\.md", str(config["nav"])))
-    there = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")} - set(moved.pages())
-    assert named == {name for name in there if not name.startswith(("decisions/", "kinds/"))}
+    existing = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")} - set(moved.pages())
+    assert named == {name for name in existing if not name.startswith(("decisions/", "kinds/"))}
 
 
 def test_every_kind_has_a_page_that_the_navigation_leads_to(site: Path) -> None:
-    there = {str(path.relative_to(DOCS)) for path in (DOCS / "kinds").iterdir()}
-    assert there == set(kinds.pages())
+    existing = {str(path.relative_to(DOCS)) for path in (DOCS / "kinds").iterdir()}
+    assert existing == set(kinds.pages())
     home = (site / "index.html").read_text()
-    for name in there:
+    for name in existing:
         assert f'href="{name.removesuffix(".md")}/"' in home

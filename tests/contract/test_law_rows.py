@@ -1,4 +1,10 @@
-"""No kind escapes the test of the five laws."""
+"""No kind escapes the test of the five laws.
+
+The laws are in tests/laws. A row has the cases of one kind: valid `edits`, refused `mistakes`,
+changes made `by_hand` in Ceph, `daemons` to restart, and edits that are `held_back` because their
+daemons are suspended. `lacks` says why a row has no cases of a sort. A `short` case is not marked
+`long`. A mistake with `stops` can only be noticed by stopping the only daemon.
+"""
 
 import pytest
 

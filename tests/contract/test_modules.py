@@ -24,6 +24,7 @@ class CapturedError(Exception):
 
 
 def constant(path: str, name: str) -> Any:
+    """Return a YAML constant of a plugin, such as DOCUMENTATION, parsed."""
     for node in ast.walk(ast.parse((ROOT / "plugins" / path).read_text())):
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == name:
             return yaml.safe_load(ast.literal_eval(node.value))
@@ -48,6 +49,7 @@ def fragment_text(name: str) -> Any:
 
 
 def taken(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapping[str, Any]:
+    """Return the arguments that a module passes to AnsibleModule, without running it further."""
     module = importlib.import_module(f"{PLUGINS}.modules.{name}")
 
     def capture(**arguments: Any) -> None:
@@ -60,6 +62,7 @@ def taken(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapping[str, Any]:
 
 
 def plain(options: Mapping[str, Any], inner: str) -> dict[str, Any]:
+    """Reduce options to the `COMPARED` keys. `inner` is the key that holds nested options."""
     return {
         name: {
             **{key: option[key] for key in COMPARED if option.get(key) not in (None, False)},

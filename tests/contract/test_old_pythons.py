@@ -10,7 +10,9 @@ import yaml
 
 from tests.contract.paths import ROOT
 
+# The files that hosts may run.
 HOSTS_RUN = [*(ROOT / "plugins").rglob("*.py"), *(ROOT / "roles").glob("*/files/*.py")]
+# The supported releases of each distribution, with the Python that they ship.
 PYTHONS = {
     "Debian": {"bookworm": "3.11", "trixie": "3.13", "forky": "3.13"},
     "Ubuntu": {"jammy": "3.10", "noble": "3.12"},
@@ -32,21 +34,21 @@ def unions_at_run_time(text: str) -> list[int]:
 
 def test_isinstance_is_not_used_with_a_union():
     assert unions_at_run_time("isinstance(1, int | float)") == [1]
-    found = {str(path): unions_at_run_time(path.read_text()) for path in HOSTS_RUN}
-    assert {path: lines for path, lines in found.items() if lines} == {}
+    lines_by_file = {str(path): unions_at_run_time(path.read_text()) for path in HOSTS_RUN}
+    assert {path: lines for path, lines in lines_by_file.items() if lines} == {}
 
 
 def test_no_function_or_argument_is_newer_than_3_9(tmp_path: Path):
     newer = tmp_path / "newer.py"
     newer.write_text("list(zip([1], [2], strict=True))\n")
-    words = [
+    vermin = [
         str(Path(sys.executable).with_name("vermin")),
         "--target=3.9-",
         "--violations",
         "--no-tips",
     ]
-    assert subprocess.run([*words, str(newer)], check=False, capture_output=True).returncode == 1
-    done = subprocess.run([*words, *map(str, HOSTS_RUN)], check=False, capture_output=True)
+    assert subprocess.run([*vermin, str(newer)], check=False, capture_output=True).returncode == 1
+    done = subprocess.run([*vermin, *map(str, HOSTS_RUN)], check=False, capture_output=True)
     assert done.returncode == 0, done.stdout.decode()
 
 

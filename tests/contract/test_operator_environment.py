@@ -1,4 +1,7 @@
-"""Only known settings pass from the operator's ConfigMap into its environment."""
+"""Only known settings pass from the operator's ConfigMap into its environment.
+
+`plain()` has the objects of deploy/. `operator(values)` is the operator's pod spec from the chart.
+"""
 
 import re
 

@@ -13,6 +13,7 @@ MODULE = ROOT / "plugins" / "modules" / "ceph_osd.py"
 
 
 def wanted() -> dict[str, str]:
+    """Return the Ansible type of each field of `WantedDevice`, the plan's entry for a device."""
     return {field.name: TYPES[field.type] for field in fields(WantedDevice)}  # type: ignore[index]
 
 
@@ -20,7 +21,7 @@ def test_the_role_takes_them() -> None:
     specs = yaml.safe_load((ROOT / "roles/osd/meta/argument_specs.yml").read_text())
     options = specs["argument_specs"]["main"]["options"]["osd_devices"]["options"]
 
-    assert {name: one["type"] for name, one in options.items()} == wanted()
+    assert {name: option["type"] for name, option in options.items()} == wanted()
     assert {str(mode) for mode in Mode} == set(options["mode"]["choices"])
 
 
@@ -28,9 +29,9 @@ def test_the_module_takes_them() -> None:
     documentation = MODULE.read_text().split('DOCUMENTATION = r"""', 1)[1].split('"""', 1)[0]
     options = yaml.safe_load(documentation)["options"]["devices"]["suboptions"]
 
-    types = {name: one["type"].replace("path", "str") for name, one in options.items()}
+    types = {name: option["type"].replace("path", "str") for name, option in options.items()}
     assert types == wanted()
 
 
 def test_only_the_path_is_required() -> None:
-    assert [one.name for one in fields(WantedDevice) if one.default is MISSING] == ["path"]
+    assert [field.name for field in fields(WantedDevice) if field.default is MISSING] == ["path"]

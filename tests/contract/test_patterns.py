@@ -86,4 +86,5 @@ def test_a_slow_pattern_is_told_from_its_quick_twin(method, slow, quick):
 def test_a_pattern_is_checked_as_it_is_used():
     source = "_A = re.compile('a', re.I)\n_A.match(x)\n_B = re.compile('b')\nf(_B)\nre.sub(x, y, z)"
     uses = pattern_uses.in_python("nowhere.py", source)
+    # `use[3:]` is the pattern, the method and the flags. 2 is `re.I`.
     assert [use[3:] for use in uses] == [("a", "match", 2), ("b", "findall", 0), (None, "sub", 0)]

@@ -27,9 +27,11 @@ def test_every_disk_is_on_one_line_with_its_reason():
 
 
 def lines():
-    """Return the text of each line of the picture, with no-break spaces turned into spaces."""
-    found = {}
-    for one in ET.parse(picture.FILE).iter("{http://www.w3.org/2000/svg}text"):  # noqa: S314 - ours
-        text = (one.text or "").replace("\xa0", " ")
-        found[float(one.get("y"))] = found.get(float(one.get("y")), "") + text
-    return ((height, text.rstrip()) for height, text in found.items())
+    """Return the y position and text of each line, with no-break spaces turned into spaces."""
+    text_by_height = {}
+    for element in ET.parse(picture.FILE).iter("{http://www.w3.org/2000/svg}text"):  # noqa: S314 - ours
+        text = (element.text or "").replace("\xa0", " ")
+        text_by_height[float(element.get("y"))] = (
+            text_by_height.get(float(element.get("y")), "") + text
+        )
+    return ((height, text.rstrip()) for height, text in text_by_height.items())

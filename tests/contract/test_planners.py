@@ -2,10 +2,12 @@
 
 from tests.contract.test_axes import files_with
 
+# The folders and files that hold planners.
 ROOMS = ("planning/", "kinds/", "addons/", "reconcile/planner.py", "reconcile/views.py")
 
 
 def planners_with(pattern):
+    """Return the planners' source files that match the regular expression."""
     return {name for name in files_with(pattern) if name.startswith(ROOMS)}
 
 

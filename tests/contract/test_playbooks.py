@@ -36,6 +36,7 @@ def plays(name: str) -> list[dict[str, Any]]:
 
 @pytest.mark.parametrize("name", STEPS)
 def test_a_step_holds_the_lock_from_its_first_play_on_and_ends_with_a_look(name: str) -> None:
+    """A "look" is the gathering of facts."""
     imported = [play.get("ansible.builtin.import_playbook", "") for play in plays(name)]
     assert imported[0] == "lock.yml"
     assert imported[-2:] == ["unlock.yml", "facts.yml"]
@@ -58,6 +59,7 @@ def roles_of(play: dict[str, Any]) -> list[str]:
 
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
 def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
+    """site.yml repeats the play of the daemon's own playbook, only with other `hosts`."""
     (own,) = [play for play in plays(name) if roles_of(play)]
     (shared,) = [play for play in plays("site") if roles_of(play) == roles_of(own)]
     assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}
@@ -73,7 +75,11 @@ def test_the_playbook_of_a_daemon_lists_the_task_files_of_its_role_in_order(name
 
 def test_without_a_quorum_a_run_ends_for_all_hosts() -> None:
     tasks = yaml.safe_load((ROOT / "roles" / "mon" / "tasks" / "quorum.yml").read_text())
-    (task,) = [one for one in tasks if one["name"] == "Make sure that the mons are in quorum"]
+    (task,) = [
+        candidate
+        for candidate in tasks
+        if candidate["name"] == "Make sure that the mons are in quorum"
+    ]
     assert task["any_errors_fatal"] is True
 
 

@@ -1,4 +1,8 @@
-"""The operator has exactly the RBAC permissions that its code uses."""
+"""The operator has exactly the RBAC permissions that its code uses.
+
+`CHILDREN` are all of our kinds except CephCluster. `OWNED` and `OPTIONAL_KINDS` are the kinds of
+objects that the operator creates.
+"""
 
 import itertools
 from collections.abc import Iterator
@@ -18,14 +22,15 @@ WATCHED = (CEPH_CLUSTER, NODE, VOLUME_CLAIM, *OWNED, *OPTIONAL_KINDS, *CHILD_KIN
 
 def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
     """Yield the API group, the resource and the verbs of each RBAC rule of the operator."""
-    for found in yaml.safe_load_all(RBAC.read_text()):
-        for rule in found.get("rules") or ():
+    for document in yaml.safe_load_all(RBAC.read_text()):
+        for rule in document.get("rules") or ():
             (group,) = rule["apiGroups"]
             for resource in rule["resources"]:
                 yield group, resource, frozenset(rule["verbs"])
 
 
 def resource_of(kind: Kind) -> tuple[str, str]:
+    """Return the API group and the plural name by which RBAC rules refer to a kind."""
     group, _, version = kind.api_version.rpartition("/")
     assert version
     return group, kind.name.lower() + ("es" if kind.name.endswith(("s", "S")) else "s")
@@ -38,16 +43,16 @@ def test_the_operator_may_watch_only_what_it_needs() -> None:
 
 def test_an_operator_of_all_namespaces_watches_everywhere_and_writes_only_where_bound() -> None:
     text = (ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()
-    watching, binding, managing = yaml.safe_load_all(text)
+    watch_role, binding, write_role = yaml.safe_load_all(text)
     (role,) = (body for body in yaml.safe_load_all(RBAC.read_text()) if body["kind"] == "Role")
-    rules = watching["rules"]
+    rules = watch_role["rules"]
     allowed = {(*rule["apiGroups"], resource) for rule in rules for resource in rule["resources"]}
     needed = (resource_of(kind) for kind in WATCHED if kind != NODE)
 
     assert allowed == {(group, "*" if group == "ceph.rook.io" else name) for group, name in needed}
     assert all(rule["verbs"] == ["list", "watch"] for rule in rules)
-    assert binding["roleRef"]["name"] == watching["metadata"]["name"]
-    assert managing["rules"] == role["rules"]
+    assert binding["roleRef"]["name"] == watch_role["metadata"]["name"]
+    assert write_role["rules"] == role["rules"]
 
 
 def test_kinds_that_may_be_watched_may_be_listed() -> None:
@@ -55,19 +60,20 @@ def test_kinds_that_may_be_watched_may_be_listed() -> None:
 
 
 def test_only_objects_that_have_an_effect_are_changed() -> None:
-    others = {
+    granted = {
         name: verbs
         for group, name, verbs in rights()
         if group in {kind.group for kind in KINDS} and not name.startswith("cephclusters")
     }
-    listed = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
-    kept = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in CHILDREN}
+    list_only = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
+    reconciled = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in CHILDREN}
     parts = (f"{kind.resource}/{part}" for kind in CHILDREN for part in ("status", "finalizers"))
-    reported = dict.fromkeys(parts, frozenset({"update"}))
-    assert others == listed | kept | reported
+    subresources = dict.fromkeys(parts, frozenset({"update"}))
+    assert granted == list_only | reconciled | subresources
 
 
 def test_each_rule_has_its_reason() -> None:
+    """A comment stands above each rule."""
     lines = RBAC.read_text().splitlines()
     before = [above for above, line in itertools.pairwise(lines) if "- apiGroups" in line]
     assert before
@@ -75,9 +81,11 @@ def test_each_rule_has_its_reason() -> None:
 
 
 def test_a_mgr_may_label_its_pod() -> None:
-    listed = yaml.safe_load_all((RBAC.parent / "daemons.yaml").read_text())
+    documents = yaml.safe_load_all((RBAC.parent / "daemons.yaml").read_text())
     (role,) = [
-        one for one in listed if (one["kind"], one["metadata"]["name"]) == ("Role", "rook-ceph-mgr")
+        body
+        for body in documents
+        if (body["kind"], body["metadata"]["name"]) == ("Role", "rook-ceph-mgr")
     ]
     assert [(rule["resources"], rule["verbs"]) for rule in role["rules"]] == [
         (["pods"], ["list", "update", "patch"]),

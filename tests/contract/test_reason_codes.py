@@ -18,6 +18,7 @@ FIELDS = frozenset({"code", "CODE", "refusal"})
 
 
 def of_source() -> set[str]:
+    """Return all reason codes in the package's sources."""
     return {code for path in SOURCES.rglob("*.py") for code in of_file(path)}
 
 
@@ -26,7 +27,7 @@ def of_file(path: Path) -> Iterator[str]:
 
     A code can be an argument, a default, an assigned value or the first item of a pair.
     """
-    planned = path.is_relative_to(SOURCES / "planning")
+    is_planner = path.is_relative_to(SOURCES / "planning")
     for node in ast.walk(ast.parse(path.read_text())):
         match node:
             case ast.keyword(arg=name, value=value) if name in FIELDS:
@@ -35,11 +36,12 @@ def of_file(path: Path) -> Iterator[str]:
                 yield from constants(value)
             case ast.Assign(targets=[ast.Name(id=name)], value=value) if name in FIELDS:
                 yield from constants(value)
-            case ast.Tuple(elts=[first, _]) if planned:
+            case ast.Tuple(elts=[first, _]) if is_planner:
                 yield from constants(first)
 
 
 def constants(node: ast.expr) -> Iterator[str]:
+    """Yield the string literals of an expression that look like a reason code."""
     match node:
         case ast.IfExp(body=body, orelse=orelse):
             yield from (*constants(body), *constants(orelse))
@@ -50,6 +52,7 @@ def constants(node: ast.expr) -> Iterator[str]:
 
 
 def of_page() -> list[str]:
+    """Return the codes that have a heading on the page."""
     return re.findall(r"^### (.+)$", PAGE.read_text(), re.MULTILINE)
 
 
@@ -78,7 +81,7 @@ def test_the_search_finds_codes_in_every_form() -> None:
 def test_the_reference_names_every_reason_of_the_condition_up_to_date() -> None:
     page = (ROOT / "docs" / "reference" / "status.md").read_text()
     (row,) = (line for line in page.splitlines() if line.startswith("| `UpToDate` |"))
-    assert {one.strip() for one in row.split("|")[-2].split(",")} == set(Cause)
+    assert {cell.strip() for cell in row.split("|")[-2].split(",")} == set(Cause)
 
 
 def told_in_conditions_and_events():
@@ -124,6 +127,6 @@ def test_a_link_leads_to_the_site_if_one_is_served(monkeypatch):
 
 
 def test_every_code_has_an_explanation_to_show():
-    found = explanations()
-    assert of_source() <= set(found)
-    assert found["NoQuorum"][-1].startswith("What to do: ")
+    by_code = explanations()
+    assert of_source() <= set(by_code)
+    assert by_code["NoQuorum"][-1].startswith("What to do: ")

@@ -17,6 +17,7 @@ def listed(page: str) -> set[str]:
 
 
 def in_sources(pattern: str, *globs: str) -> set[str]:
+    """Return all matches of the pattern in the files that the globs select."""
     paths = (path for glob in globs for path in ROOT.glob(glob))
     return {name for path in paths for name in re.findall(pattern, path.read_text())}
 

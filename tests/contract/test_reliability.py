@@ -1,4 +1,7 @@
-"""The results table of the fault tests also shows the cases that failed or did not run."""
+"""The results table of the fault tests also shows the cases that failed or did not run.
+
+`table.TABLE` is a regular expression that finds the table in the manual's page `table.PAGE`.
+"""
 
 import re
 from pathlib import Path

@@ -6,6 +6,7 @@ from tests.contract.paths import ROOT
 
 
 def rescues(tasks):
+    """Yield the tasks of all `rescue` sections, also those of nested blocks."""
     for task in tasks or ():
         yield from task.get("rescue", ())
         yield from rescues(task.get("block"))
@@ -13,8 +14,10 @@ def rescues(tasks):
 
 def test_no_rescue_needs_an_error_that_its_host_may_lack():
     paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/tasks/*.yml")]
-    found = [str(task) for path in paths for task in rescues(yaml.safe_load(path.read_text()))]
-    readers = [task for task in found if "ansible_failed_result" in task]
+    rescue_tasks = [
+        str(task) for path in paths for task in rescues(yaml.safe_load(path.read_text()))
+    ]
+    readers = [task for task in rescue_tasks if "ansible_failed_result" in task]
     safe = ("ansible_failed_result is defined", "failed on another host", "'run_once': True")
     assert readers
     assert [task for task in readers if not any(words in task for words in safe)] == []

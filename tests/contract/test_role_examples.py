@@ -27,25 +27,26 @@ HOST = {"localhost": {"ansible_connection": "local"}}
 def example(role: str) -> list[dict[str, Any]]:
     """Return the plays in a role's README. A single task is wrapped in a play for all hosts."""
     (text,) = FENCE.findall((ROLES / role / "README.md").read_text())
-    found: list[dict[str, Any]] = yaml.safe_load(text)
-    return [one if "hosts" in one else {"hosts": "all", "tasks": [one]} for one in found]
+    entries: list[dict[str, Any]] = yaml.safe_load(text)
+    return [entry if "hosts" in entry else {"hosts": "all", "tasks": [entry]} for entry in entries]
 
 
 def given(role: str) -> Iterator[Mapping[str, Any]]:
     """Yield the variables that the README example passes to its role."""
     for play in example(role):
-        for one in play.get("roles", ()):
-            if one["role"] == PREFIX + role:
-                yield {**play.get("vars", {}), **one.get("vars", {})}
+        for role_entry in play.get("roles", ()):
+            if role_entry["role"] == PREFIX + role:
+                yield {**play.get("vars", {}), **role_entry.get("vars", {})}
         for task in play.get("tasks", ()):
             if task.get("ansible.builtin.include_role", {}).get("name") == PREFIX + role:
                 yield {**play.get("vars", {}), **task.get("vars", {})}
 
 
 def options(role: str) -> dict[str, Any]:
+    """Return the options of the role's main entry point."""
     specs = yaml.safe_load((ROLES / role / "meta" / "argument_specs.yml").read_text())
-    found: dict[str, Any] = specs["argument_specs"]["main"].get("options", {})
-    return found
+    role_options: dict[str, Any] = specs["argument_specs"]["main"].get("options", {})
+    return role_options
 
 
 @pytest.mark.parametrize("role", NAMES)
@@ -54,11 +55,11 @@ def test_it_uses_the_role_as_its_options_say(role: str) -> None:
     assert uses, "the example does not use the role"
     for variables in uses:
         unknown = set(variables) - set(options(role))
-        below = unknown - set(options("daemon"))
-        assert not {name for name in below if not name.startswith(CLUSTER)}
+        unknown_to_daemon_role = unknown - set(options("daemon"))
+        assert not {name for name in unknown_to_daemon_role if not name.startswith(CLUSTER)}
         known = {name: value for name, value in variables.items() if name not in unknown}
-        found = ArgumentSpecValidator(options(role)).validate(known)
-        assert not found.error_messages
+        validation = ArgumentSpecValidator(options(role)).validate(known)
+        assert not validation.error_messages
 
 
 def test_a_wrong_example_would_be_seen() -> None:

@@ -10,24 +10,30 @@ from jinja2 import nodes
 from tests.contract.paths import ROOT
 
 ROLES = sorted((ROOT / "roles").iterdir())
+# Filters that do not count as a step of a template.
 FREE = ("default", "list", "flatten")
+# Prefixes of the filters that make a decision.
 CHOICES = ("select", "reject", "difference", "intersect", "union", "ternary")
+# The limits: steps in one template, and choices in all `vars` of one role.
 MOST_STEPS, MOST_CHOICES = 3, 12
 each_role = pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
 
 
 def templates(paths):
+    """Return every scalar of these YAML files, as each may be a Jinja template."""
     tokens = (token for path in paths for token in yaml.scan(path.read_text()))
     return [token.value for token in tokens if isinstance(token, yaml.ScalarToken)]
 
 
 def steps(template):
+    """Return the filters of a template, except the `FREE` ones. An inline `if` is "ternary"."""
     tree = jinja2.Environment(autoescape=True).parse(template)
     used = tree.find_all((nodes.Filter, nodes.CondExpr))
     return [name for node in used if (name := getattr(node, "name", "ternary")) not in FREE]
 
 
 def is_program(template):
+    """Return whether a template has so much logic that it should be a filter."""
     return "{%" in template or len(steps(template)) > MOST_STEPS
 
 

@@ -22,18 +22,18 @@ FOUND = [pytest.param(stored, id=stored["kind"]) for stored in rook_examples.STO
 @pytest.mark.parametrize("raw", FOUND)
 def test_rooks_manifest_gives_no_warning(raw):
     cluster = {**CLUSTER, "metadata": {"name": "any", "namespace": raw["metadata"]["namespace"]}}
-    named = raw["spec"].get("storageClassName") if raw["kind"] == "ObjectBucketClaim" else None
-    classes = [storage_class(metadata={"name": named})] if named else []
+    class_name = raw["spec"].get("storageClassName") if raw["kind"] == "ObjectBucketClaim" else None
+    classes = [storage_class(metadata={"name": class_name})] if class_name else []
     text = yaml.safe_dump_all([cluster, raw, *classes])
-    found = manifest.parse_manifest(text, source="f.yaml", kinds=CHILDREN)
+    parsed = manifest.parse_manifest(text, source="f.yaml", kinds=CHILDREN)
 
-    assert [child.key.name for child in found.children] == [raw["metadata"]["name"]]
-    assert found.warnings == ()
+    assert [child.key.name for child in parsed.children] == [raw["metadata"]["name"]]
+    assert parsed.warnings == ()
 
 
 @pytest.mark.parametrize("raw", [one for one in FOUND if "status" in one.values[0]])
 def test_the_status_that_rook_writes_is_named_in_the_schema(raw):
-    (kind,) = (one for one in CHILDREN if one.name == raw["kind"])
+    (kind,) = (candidate for candidate in CHILDREN if candidate.name == raw["kind"])
 
     assert kind.status
     kind.status.model_validate(raw["status"], strict=False)

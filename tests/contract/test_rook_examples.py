@@ -1,4 +1,8 @@
-"""A CephCluster that Rook accepts must work here without a change."""
+"""A CephCluster that Rook accepts must work here without a change.
+
+`SCHEMA` is a recorded summary of Rook's CRD. In it, `takes` replaces a pattern with a text that
+the pattern accepts.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -94,6 +98,7 @@ def around(path: tuple[str, ...], value: object) -> object:
 
 
 def check(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
+    """Validate a spec with this value in the field. `refused` has the errors of the result."""
     return validation.check(CephClusterSpec, around(leaf.path, value), ("spec",))
 
 
@@ -113,10 +118,10 @@ def model_paths(annotation: object, path: tuple[str, ...] = ()) -> Iterator[tupl
 
 @pytest.mark.parametrize("shape", CLUSTERS)
 def test_every_example_cluster_is_accepted(shape):
-    read = manifest.parse_manifest(yaml.safe_dump(CLUSTERS[shape]), source="cluster.yaml")
+    parsed = manifest.parse_manifest(yaml.safe_dump(CLUSTERS[shape]), source="cluster.yaml")
 
-    assert read.cluster.key.name
-    assert not [warning for warning in read.warnings if "is not a field" in warning.message]
+    assert parsed.cluster.key.name
+    assert not [warning for warning in parsed.warnings if "is not a field" in warning.message]
 
 
 def test_the_warning_of_fields_without_an_effect_names_no_default():
@@ -163,6 +168,7 @@ def test_null_is_absent_everywhere(leaf):
 
 
 def bounded(key: str) -> list[Leaf]:
+    """Return the fields whose schema has this constraint, such as `minimum`."""
     return [leaf for leaf in LEAVES if key in leaf.schema]
 
 

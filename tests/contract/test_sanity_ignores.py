@@ -8,6 +8,7 @@ import pytest
 from tests.contract.paths import ROOT
 
 SANITY = ROOT / "tests" / "sanity"
+# Minor versions of ansible-core 2.
 OLDEST, NEWEST = 16, 21
 LICENCE = "the collection is licensed under Apache-2.0"
 PROGRAM = "a program that the role puts on the hosts"
@@ -20,7 +21,9 @@ def wanted() -> set[str]:
     """
     folders = ("connection", "lookup", "modules", "shell")
     modules = (path for folder in folders for path in ROOT.glob(f"plugins/{folder}/*.py"))
-    programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
+    programs = (
+        path for path in ROOT.glob("roles/*/files/*.py") if path.read_text().startswith("#!")
+    )
     return {
         "examples/demo.yaml yamllint!skip  # a manifest may have several documents",
         "plugins/action/in_process.py action-plugin-docs  # it serves many modules",
@@ -41,8 +44,8 @@ def test_the_list_is_the_same_for_every_ansible(minor: int) -> None:
 
 
 def test_there_is_no_other_list() -> None:
-    found = {re.sub(r"\D+", "", path.stem[7:]) for path in SANITY.iterdir()}
-    assert found == {f"2{minor}" for minor in range(OLDEST, NEWEST + 1)}
+    versions = {re.sub(r"\D+", "", path.stem[7:]) for path in SANITY.iterdir()}
+    assert versions == {f"2{minor}" for minor in range(OLDEST, NEWEST + 1)}
 
 
 def test_unused_values_have_a_name_that_ansible_allows() -> None:

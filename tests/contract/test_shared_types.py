@@ -18,6 +18,8 @@ from orchestrator.shared import gate_facts, removal_arguments
 from tests.contract.paths import ROOT
 from tests.contract.test_modules import taken
 
+# (Shared type, module, parameter). The type describes the suboptions of that parameter, or with ""
+# the module's own options. A type in `SOME_OPTIONS` has only some of them.
 ALL_OPTIONS = [
     (removal_arguments.RetirementOrder, "ceph_retirement", "orders"),
     (removal_arguments.ReplacedOsd, "ceph_kubernetes_replacement", "osds"),
@@ -29,6 +31,7 @@ SOME_OPTIONS = [(removal_arguments.DaemonRemoval, "ceph_systemd_daemon", "daemon
 
 
 def options_of(module, parameter, monkeypatch):
+    """Return the argument spec of a module, or the suboptions of one of its parameters."""
     spec = taken(module, monkeypatch)["argument_spec"]
     return spec[parameter]["options"] if parameter else spec
 

@@ -1,4 +1,9 @@
-"""Commands in the documentation exist. Those that need no hosts are run here."""
+"""Commands in the documentation exist. Those that need no hosts are run here.
+
+A `Block` is a code block of commands. Its `run` comes from the comment `<!-- run: ... -->` above
+it: `here` (no hosts needed), `lab`, `nodes` (Kubernetes) or `no, REASON`. `Command.prints` is the
+documented output, in which `…` is any text. `missing` returns the first line that was not printed.
+"""
 
 import re
 import shlex
@@ -64,15 +69,17 @@ def test_options_of_the_orchestrator_exist(command: Command) -> None:
     for word in takewhile(lambda word: not word.startswith("-"), words):
         parser = parser.commands[word] if isinstance(parser, click.Group) else parser
     context = click.Context(parser, **cli.context_settings)
-    known = {option for one in parser.get_params(context) for option in one.opts}
+    known = {option for parameter in parser.get_params(context) for option in parameter.opts}
     assert {word for word in words if word.startswith("-")} <= known
 
 
 def test_targets_of_make_exist() -> None:
     targets = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
-    told = {one.text.split()[1] for one in COMMANDS if one.text.startswith("make ")}
-    assert "demo" in told
-    assert told <= targets
+    mentioned_targets = {
+        command.text.split()[1] for command in COMMANDS if command.text.startswith("make ")
+    }
+    assert "demo" in mentioned_targets
+    assert mentioned_targets <= targets
 
 
 PAGE = """\

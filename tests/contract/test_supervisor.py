@@ -1,4 +1,8 @@
-"""In the collection, each thing about a supervisor is known in one place."""
+"""In the collection, each thing about a supervisor is known in one place.
+
+A supervisor is what starts and stops the daemons. Each `knowledge` is a regular expression for
+such a thing, followed by the only roles or files that may match it.
+"""
 
 import re
 

@@ -1,4 +1,8 @@
-"""No test falls between the tiers: it is in a job of CI, or in exactly one long part."""
+"""No test falls between the tiers: it is in a job of CI, or in exactly one long part.
+
+The tiers `table.fast`, `first` and `more` are lists of jobs. A "part" is a group of files for
+`make test-long`. With `only`, a part runs just the tests whose ids match that expression.
+"""
 
 import ast
 import re
@@ -15,12 +19,15 @@ JOBS = (*table.first(), *table.more())
 
 
 def has_short_tests(text):
+    """Return whether the source of a test file has a test that is not marked `long`."""
     body = ast.parse(text).body
     marks = (ast.unparse(node) for node in body if isinstance(node, ast.Assign))
     if any(line.startswith("pytestmark") and "mark.long" in line for line in marks):
         return False
-    tests = (one for one in body if isinstance(one, ast.FunctionDef) and one.name[:5] == "test_")
-    return any("pytest.mark.long" not in map(ast.unparse, one.decorator_list) for one in tests)
+    tests = (
+        node for node in body if isinstance(node, ast.FunctionDef) and node.name[:5] == "test_"
+    )
+    return any("pytest.mark.long" not in map(ast.unparse, test.decorator_list) for test in tests)
 
 
 def test_each_file_with_short_tests_is_in_a_job_of_ci():
@@ -44,16 +51,16 @@ def test_a_job_needs_only_jobs_of_its_tier(tier):
 
 
 def test_each_file_with_real_or_long_tests_is_in_a_part():
-    wanted = {
+    expected_files = {
         name
         for name, text in FILES.items()
         if name.startswith(("tests/e2e/", "tests/kubernetes/"))
         or re.search(r"mark\.long\b[^\"]", text)
     }
-    assert set(chain(*(part.files for part in parts.PARTS.values()))) == wanted
+    assert set(chain(*(part.files for part in parts.PARTS.values()))) == expected_files
     whole = [name for part in parts.PARTS.values() if not part.only for name in part.files]
     split = {name for part in parts.PARTS.values() if part.only for name in part.files}
-    assert sorted([*whole, *split]) == sorted(wanted)
+    assert sorted([*whole, *split]) == sorted(expected_files)
 
 
 @pytest.mark.parametrize(

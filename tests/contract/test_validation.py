@@ -1,4 +1,8 @@
-"""`validate` knows of each reason code, and finds no mistake in the manifests of the manual."""
+"""`validate` knows of each reason code, and finds no mistake in the manifests of the manual.
+
+`of_source()` returns all reason codes. `validate` can report those in `codes.NEEDS` and
+`codes.OF_REFERENCES` without hosts. It makes `DOUBTFUL` ones warnings, and `GRAVE` ones errors.
+"""
 
 import pytest
 import yaml
@@ -24,6 +28,7 @@ def test_each_code_says_whether_it_needs_facts():
 
 
 def mistakes(documents, platform):
+    """Return the errors that `validate` finds in the documents, beside a sample CephCluster."""
     objects = new_clusters.objects(new_clusters.cluster(), *documents, platform=platform)
     return [why.message for why in reasons.validate(objects, platform, None).mistakes]
 

@@ -6,12 +6,14 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[2] / "orchestrator"
+# The attributes that hold text for people.
 TEXTS = {"message", "reason", "subject", "risk"}
 PARSERS = {"startswith", "endswith", "removeprefix", "removesuffix", "find", "index", "count"}
 PARSERS |= {"split", "rsplit", "partition", "rpartition", "match", "fullmatch", "search", "findall"}
 
 
 def is_text(node, names=TEXTS):
+    """Return whether the expression is such a text, also inside an f-string or `str()`."""
     if isinstance(node, ast.JoinedStr):
         return any(is_text(getattr(part, "value", None), names) for part in node.values)
     if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "str":
@@ -20,6 +22,7 @@ def is_text(node, names=TEXTS):
 
 
 def reads(node):
+    """Return whether the node parses, searches or compares a text. Subjects may be compared."""
     match node:
         case ast.Call(args=[ast.Constant(value="\n"), *_]):  # layout, such as the first line
             return False
@@ -33,6 +36,7 @@ def reads(node):
 
 
 def readings(source):
+    """Return the source of each expression that `reads` a text."""
     return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if reads(node)]
 
 

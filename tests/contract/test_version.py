@@ -33,6 +33,6 @@ def test_pypi_and_galaxy_accept_the_version() -> None:
 
 def test_the_oldest_ansible_is_the_same_for_package_and_collection() -> None:
     dependencies = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["dependencies"]
-    (core,) = (one for one in dependencies if one.startswith("ansible-core"))
+    (core,) = (dependency for dependency in dependencies if dependency.startswith("ansible-core"))
     required = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["requires_ansible"]
     assert core.removeprefix("ansible-core") == required

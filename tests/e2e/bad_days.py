@@ -8,6 +8,7 @@ from tests.e2e import cuts
 from tests.e2e.site import BIN, Site, call, checked
 
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
+# Shell commands that take a host's mon away: stopped, without data, or with no or an empty store.
 STOP = "systemctl stop 'ceph-mon@*'"
 REMOVE = f"{STOP}; rm -rf /var/lib/ceph/mon/*"
 NO_STORE = f"{STOP}; rm -r /var/lib/ceph/mon/ceph-*/store.db"
@@ -15,7 +16,7 @@ EMPTY = f"{STOP}; rm /var/lib/ceph/mon/ceph-*/store.db/*"
 
 
 def back_up(site: Site, folder: Path) -> tuple[str, ...]:
-    """Return the options with which `recover` uses the backup."""
+    """Make a backup in the folder. Return the options with which `recover` uses it."""
     key, file = folder / "key", folder / "backup.age"
     checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(key)]))
     checked(site.orchestrator("backup", "-o", str(file), "-r", f"{key}.pub"))
@@ -23,23 +24,26 @@ def back_up(site: Site, folder: Path) -> tuple[str, ...]:
 
 
 def recover(site: Site, *words: str, killed_at: tuple[tuple[str, float], ...] = ()) -> str:
-    """Kill the command some seconds after each of these steps begins. Then let it end."""
+    """Run `recover` until it succeeds, and return all output.
+
+    Before that, one run for each (step, seconds) is killed that long after the step begins.
+    """
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
     command = [str(BIN / "orchestrator"), "recover", *files, "--yes", *words]
-    said = ""
+    killed_output = ""
     for step, seconds in killed_at:
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         with subprocess.Popen(command, env=site.environment(), text=True, **pipes) as run:
             for line in run.stdout:
-                said += line
+                killed_output += line
                 if step in line and not line.startswith(" "):
                     time.sleep(seconds)
                     run.kill()
                     break
-        assert run.returncode < 0, said
+        assert run.returncode < 0, killed_output
         cuts.end_all(cuts.processes(site))
     done = site.orchestrator("recover", "--yes", *words)
     with (site.folder / "recoveries.log").open("a") as log:
-        log.write(said + done.text)
-    assert done.code == 0, said + done.text
-    return said + done.text
+        log.write(killed_output + done.text)
+    assert done.code == 0, killed_output + done.text
+    return killed_output + done.text

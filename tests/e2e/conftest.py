@@ -1,4 +1,7 @@
-"""One lab and one cluster for each release of Ceph, shared by every test of that release."""
+"""One lab and one cluster for each release of Ceph, shared by every test of that release.
+
+`thrown_away` creates a temporary lab. `sharing.shared` checks the cluster after each test file.
+"""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -35,8 +38,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture(scope="session", params=RELEASES, ids=lambda major: f"ceph{major}")
 def site(request: pytest.FixtureRequest) -> Iterator[Site]:
     """Three hosts with two disks each, empty."""
-    with thrown_away(request.param, "--hosts", "3", ceph=request.param) as found:
-        yield found
+    with thrown_away(request.param, "--hosts", "3", ceph=request.param) as lab:
+        yield lab
 
 
 @pytest.fixture(scope="session")

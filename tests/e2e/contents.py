@@ -18,6 +18,7 @@ Writer = Callable[[Path], None]
 
 
 def at(path: Path, offset: int, data: bytes) -> None:
+    """Write the data into the file at this offset."""
     with path.open("r+b") as file:
         file.seek(offset)
         file.write(data)
@@ -204,6 +205,7 @@ def unreadable(path: Path) -> None:
 
 
 def text(value: str) -> bytes:
+    """Encode a string as Ceph does: its length in 32 bits, then its bytes."""
     return struct.pack("<I", len(value)) + value.encode()
 
 
@@ -216,6 +218,7 @@ AT_THE_END: dict[str, Writer] = {
 }
 """Writers that leave the start of the disk empty. The keys use the names from libblkid."""
 
+# Writers for disks that are not empty or cannot be read, by what they hold.
 HELD: dict[str, Writer] = {
     "filesystem": filesystem,
     "partition table": partition_table,

@@ -34,6 +34,7 @@ class Process:
 
 
 def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subprocess.Popen[str]:
+    """Start `orchestrator run` with the manifest `wanted`, and return without waiting."""
     command = [str(BIN / "orchestrator"), "run", "-f", str(wanted), "-i", str(site.inventory)]
     return subprocess.Popen(
         [*command, *words],
@@ -48,7 +49,7 @@ def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subpro
 def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
     """Return the local processes of the site's runs, except open ssh connections."""
     home = f"XDG_STATE_HOME={site.folder / state}\0".encode()
-    found = []
+    matching = []
     for path in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
             environment = (path / "environ").read_bytes()
@@ -56,8 +57,8 @@ def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
             ours = b"CEPH_ORCHESTRATOR_RUN=" in environment and home in environment
             started = _started(int(path.name))
             if ours and started and "[mux]" not in command:
-                found.append(Process(int(path.name), started, command))
-    return tuple(found)
+                matching.append(Process(int(path.name), started, command))
+    return tuple(matching)
 
 
 def _started(pid: int) -> int:
@@ -71,14 +72,17 @@ def _started(pid: int) -> int:
 
 def end_all(found: Iterable[Process]) -> None:
     """Kill all processes of a killed run, as if its workstation had lost power."""
-    for one in found:
+    for process in found:
         with suppress(ProcessLookupError):
-            os.kill(one.pid, signal.SIGKILL)
+            os.kill(process.pid, signal.SIGKILL)
 
 
 @dataclass(slots=True)
 class Cutter:
-    """Kills runs one after the other, and checks what each leaves behind."""
+    """Kills runs one after the other, and checks what each leaves behind.
+
+    `cuts` describes each kill so far. `left` has the processes that outlived the last one.
+    """
 
     site: Site
     chance: Random
@@ -95,19 +99,20 @@ class Cutter:
             turn += 1
 
     def _cut(self, wanted: Path, lines: int) -> bool:
-        number = self.chance.choice(SIGNALS)
+        """Start a run, and signal it after this many lines. Return False if it succeeded."""
+        chosen_signal = self.chance.choice(SIGNALS)
         run = begin(self.site, wanted, "--output", "json")
         text = self._read(run, lines)
         time.sleep(self.chance.uniform(0.0, 0.4))  # into what that line begins
         if run.poll() is None:
-            run.send_signal(number)
+            run.send_signal(chosen_signal)
         text += run.communicate(timeout=HUNG_SECONDS)[0]
         if run.returncode == 0:
             return False
         # A run that has finished its work no longer handles the signal, so the signal ends it.
-        assert run.returncode in (128 + number, -number), text
-        self._look(wanted, number)
-        self.cuts.append(f"{number.name} after {lines} lines of {wanted.stem}")
+        assert run.returncode in (128 + chosen_signal, -chosen_signal), text
+        self._look(wanted, chosen_signal)
+        self.cuts.append(f"{chosen_signal.name} after {lines} lines of {wanted.stem}")
         return True
 
     def _read(self, run: subprocess.Popen[str], lines: int) -> str:
@@ -120,22 +125,23 @@ class Cutter:
         for count in range(lines):
             line = run.stdout.readline()
             if count == 0:
-                assert not [one for one in self.left if one.alive], self.left
+                assert not [process for process in self.left if process.alive], self.left
             if not line:
                 break
             text += line
         return text
 
     def _look(self, wanted: Path, number: signal.Signals) -> None:
+        """Check that only SIGKILL leaves processes, and that the status shows no running work."""
         self.left = processes(self.site)
         if number is not signal.SIGKILL:
             assert self.left == (), number
         # Without -i, `status` shows the stored state and does not contact the hosts.
         command = [str(BIN / "orchestrator"), "status", "-f", str(wanted), "-o", "json"]
-        told = call(command, env=self.site.environment())
-        if told.code:  # killed before it knew anything
-            assert "nothing is known about" in told.err, told.text
+        status = call(command, env=self.site.environment())
+        if status.code:  # killed before it knew anything
+            assert "nothing is known about" in status.err, status.text
             return
-        for one in json.loads(told.out)["status"]["conditions"]:
-            working = one["type"] == "Progressing" and one["status"] == "True"
-            assert not (working and one["message"].startswith("Configuring")), told.out
+        for condition in json.loads(status.out)["status"]["conditions"]:
+            working = condition["type"] == "Progressing" and condition["status"] == "True"
+            assert not (working and condition["message"].startswith("Configuring")), status.out

@@ -33,6 +33,7 @@ class TwoGateways:
 
     @property
     def with_tls(self) -> dict[str, Any]:
+        """The fields of `gateway` that add HTTPS on port 9443, with the certificate at `PEM`."""
         frontends = f"beast port={self.port} ssl_port=9443 ssl_certificate={PEM}"
         return {"rgwCommandFlags": {"rgw_frontends": frontends}}
 

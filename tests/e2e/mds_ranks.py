@@ -11,7 +11,10 @@ WARNING = "MDS_CACHE_OVERSIZED"
 
 
 def change_beside_a_warning(site: Site, manifest: Path) -> None:
+    """Check that a rank is added despite the warning, but removed only after it is muted."""
+
     def ask(verb: str, active_count: int) -> Done:
+        """Run `orchestrator VERB` with this number of active MDS in the manifest."""
         documents = [document for document in yaml.safe_load_all(manifest.read_text()) if document]
         (files,) = (document for document in documents if document["kind"] == "CephFilesystem")
         files["spec"]["metadataServer"]["activeCount"] = active_count

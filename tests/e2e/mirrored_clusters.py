@@ -1,4 +1,8 @@
-"""Sets up the two clusters of docs/mirroring.md, and reads their state of replication."""
+"""Sets up the two clusters of docs/mirroring.md, and reads their state of replication.
+
+`east` sends and `west` receives. `RECEIVING` and `SENDING` are their manifests. `SENDING_BACK` is
+for `west` after the switch. `Data(cluster)` reads and writes the mirrored image and directory.
+"""
 
 import json
 from collections.abc import Iterator
@@ -29,6 +33,7 @@ RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
 SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
 SENDING_BACK = [*DAEMONS, POOL, NAMESPACE, deepcopy(SENDING_FILESYSTEM)]
 SENDING_BACK[-1]["spec"]["mirroring"]["peers"]["secretNames"] = ["east-projects"]
+# The subjects of the two entries in `status.replication`.
 VMS, WORK = "pool vms", "directory /work of filesystem projects"
 DELETED = (
     "CephRBDMirror/rbd-mirror",
@@ -60,14 +65,14 @@ def _turn_on(cluster: SmallCluster) -> None:
 
 def _remove(*clusters: SmallCluster) -> None:
     """Remove the mirrored resources. The filesystem that has a peer is removed first."""
-    for one in clusters:
-        one.write_inventory()
-        one.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
-    for one in clusters:
-        checked(one.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes"))
-        left = one.ssh("ceph config-key ls")
-        assert "intents/mirroring" not in left
-        assert "mirror/peer/" not in left
+    for cluster in clusters:
+        cluster.write_inventory()
+        cluster.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
+    for cluster in clusters:
+        checked(cluster.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes"))
+        config_keys = cluster.ssh("ceph config-key ls")
+        assert "intents/mirroring" not in config_keys
+        assert "mirror/peer/" not in config_keys
 
 
 def send_the_directory_back(east: SmallCluster, west: SmallCluster) -> None:
@@ -87,6 +92,7 @@ def status_when(cluster: SmallCluster, documents: Documents, words: dict[str, st
         return json.loads(printed)["status"]
 
     def lines(seen: Any) -> dict[str, str]:
+        """Return `HEALTH: MESSAGE` for each subject in a status."""
         entries = seen.get("replication", ())
         return {entry["subject"]: f"{entry['health']}: {entry.get('message')}" for entry in entries}
 

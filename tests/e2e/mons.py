@@ -8,6 +8,7 @@ from tests.waiting import eventually
 
 
 def manifest(site: Site, count: int, **values: Any) -> Path:
+    """Write a manifest for IPv6 with `count` mons, one mgr and one OSD. `values` go into `spec`."""
     disk = {"name": "/dev/disk/by-id/lab-disk-a"}
     storage = {"useAllNodes": False, "nodes": [{"name": "ceph-1", "devices": [disk]}]}
     network = {"ipFamily": "IPv6", "connections": values.pop("connections", {})}
@@ -21,13 +22,16 @@ def mons(site: Site) -> dict[str, dict[str, str]]:
     dump = site.ceph("mon", "dump")
     assert len(dump["quorum"]) == len(dump["mons"]), dump
     return {
-        mon["name"]: {one["type"]: one["addr"] for one in mon["public_addrs"]["addrvec"]}
+        mon["name"]: {
+            address["type"]: address["addr"] for address in mon["public_addrs"]["addrvec"]
+        }
         for mon in dump["mons"]
     }
 
 
 def hosts_of(site: Site) -> dict[str, str]:
-    return {one["name"]: one["hostname"] for one in site.ceph("mon", "metadata")}
+    """Return the host of each mon, by the mon's name."""
+    return {mon["name"]: mon["hostname"] for mon in site.ceph("mon", "metadata")}
 
 
 def converged(site: Site, path: Path) -> None:

@@ -17,12 +17,13 @@ DISK = "/dev/disk/by-id/lab-disk-"
 
 
 def ask(site: Site, command: str) -> Done:
+    """Run `orchestrator COMMAND` with the site's manifest and inventory."""
     files = ["-f", str(site.manifest), "-i", str(site.inventory)]
     return site.cli(*command.split(), *files)
 
 
 def osds(site: Site) -> dict[int, dict[str, Any]]:
-    return {one["osd"]: one for one in site.ceph("osd", "dump")["osds"]}
+    return {osd["osd"]: osd for osd in site.ceph("osd", "dump")["osds"]}
 
 
 def osd_on(site: Site, host: str) -> int:
@@ -30,20 +31,26 @@ def osd_on(site: Site, host: str) -> int:
 
 
 def verdict(site: Site, host: str, letter: str) -> dict[str, Any]:
+    """Return the row of `orchestrator devices` for the lab disk with this letter."""
     listed = json.loads(checked(site.orchestrator("devices", "-o", "json")))["devices"]
-    return next(one for one in listed if (one["host"], one["device"]) == (host, DISK + letter))
+    return next(
+        device for device in listed if (device["host"], device["device"]) == (host, DISK + letter)
+    )
 
 
 def wait_until_clean(site: Site) -> None:
     def is_clean(pgmap: dict[str, Any]) -> bool:
-        return {one["state_name"] for one in pgmap["pgs_by_state"]} == {"active+clean"}
+        return {state["state_name"] for state in pgmap["pgs_by_state"]} == {"active+clean"}
 
     eventually(lambda: site.ceph("status")["pgmap"], 300, good=is_clean, pause=2)
 
 
 def set_pace(site, **pace):
+    """Replace the cluster's annotations with `ceph-orchestrator/move-KEY` for each keyword."""
     cluster, *others = yaml.safe_load_all(site.manifest.read_text())
-    cluster["metadata"]["annotations"] = {f"ceph-orchestrator/move-{x}": pace[x] for x in pace}
+    cluster["metadata"]["annotations"] = {
+        f"ceph-orchestrator/move-{key}": pace[key] for key in pace
+    }
     site.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
 
 
@@ -66,7 +73,11 @@ def sampled(ask_once, pause=1):
 
 
 def firmware(site, *names):
-    """A container ends when it reboots. Start these again, and list which were down together."""
+    """Return a context that restarts these hosts when they are down, as firmware would.
+
+    A lab host is a container, which ends when it reboots. The context yields a growing list with
+    the hosts that were down at each check.
+    """
 
     def start():
         states = hosts.states(Lab.at(site.folder))

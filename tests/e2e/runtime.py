@@ -8,6 +8,7 @@ import os
 import re
 
 PODMAN = os.environ.get("LAB_PODMAN") == "true"
+# Pairs of a regular expression for a name with packages, and its replacement with containers.
 _NAMES = (
     (
         r"ls /var/lib/ceph/(mon|mgr|osd)(?![\w/])",
@@ -31,10 +32,11 @@ _NAMES = (
 
 
 def in_packages_terms(run, script):
+    """Call `run` with cephadm's names in the script. Translate unit names in its output back."""
     if not any(re.search(old, script) for old, _ in _NAMES):
         return run(script)
     fsid = run("ls /var/lib/ceph | grep -m1 '^.\\{36\\}$' || true").strip()
     for old, new in _NAMES:
         script = re.sub(old, new.format(fsid=fsid), script)
-    said = run(script).replace(f"ceph-{fsid}@rgw.", "ceph-radosgw@rgw.")
-    return re.sub(rf"ceph-{fsid}@(mon|mgr|osd|mds|nfs)\.", r"ceph-\1@", said)
+    output = run(script).replace(f"ceph-{fsid}@rgw.", "ceph-radosgw@rgw.")
+    return re.sub(rf"ceph-{fsid}@(mon|mgr|osd|mds|nfs)\.", r"ceph-\1@", output)

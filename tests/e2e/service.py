@@ -55,9 +55,9 @@ def install(site: Site, host: str) -> None:
 def configure(site: Site, host: str, manifest: Path) -> None:
     """Write the manifest, the inventory and an SSH key to the places that the unit uses."""
     lab = yaml.safe_load(site.inventory.read_text())["all"]
-    kept = {name: value for name, value in lab["vars"].items() if "ssh" not in name}
-    kept = {name: value for name, value in kept.items() if "control" not in name}
-    inventory = yaml.safe_dump({"all": {**lab, "vars": kept}})
+    variables = {name: value for name, value in lab["vars"].items() if "ssh" not in name}
+    variables = {name: value for name, value in variables.items() if "control" not in name}
+    inventory = yaml.safe_dump({"all": {**lab, "vars": variables}})
     write(site, host, "/etc/orchestrator/demo/inventory", inventory)
     write(site, host, "/etc/orchestrator/demo/cluster.yaml", manifest.read_text())
     for name in ("id_ed25519", "known_hosts"):
@@ -72,6 +72,7 @@ def write(site: Site, host: str, path: str, text: str) -> None:
 
 
 def said(site: Site, host: str) -> str:
+    """Return the journal of the service."""
     return site.ssh(host, f"journalctl --unit={UNIT} --output=cat --no-pager")
 
 

@@ -22,6 +22,7 @@ from tests.waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(sys.executable).parent
+# The exit code of `orchestrator` if the plan is blocked.
 BLOCKED = 3
 LONGEST_COMMAND = 600.0
 
@@ -58,9 +59,11 @@ class Site:
 
     @property
     def home(self) -> Path:
+        """The orchestrator's state folder for the cluster `demo`."""
         return self.state / "orchestrator" / "rook-ceph" / "demo"
 
     def lab(self, *words: str) -> str:
+        """Run a command of `python -m lab`, such as `kill HOST`."""
         command = [sys.executable, "-m", "lab", "--dir", str(self.folder), *words]
         return checked(call(command, cwd=ROOT))
 
@@ -84,10 +87,12 @@ class Site:
         return self.cli(*words, login, f"--ssh-common-args={shlex.join(options)}")
 
     def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
+        """Run `orchestrator VERB` with the site's manifest and inventory. It may fail."""
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]
         return self.cli(verb, *files, *words)
 
     def cli(self, *words: str) -> Done:
+        """Run `orchestrator` with exactly these arguments. It may fail."""
         command = [str(BIN / "orchestrator"), *words]
         return call(command, env=self.environment(), seconds=self.longest_command)
 
@@ -121,6 +126,7 @@ class Site:
         )
 
     def assert_sound(self) -> None:
+        """Check that Ceph becomes healthy and that the plan is empty."""
         self.healthy()
         checked(self.settled_plan())
 
@@ -151,6 +157,7 @@ class Site:
 
 
 def lab_of(name: str, *, ceph: str) -> Site:
+    """Return the site for the lab of this name, without creating the lab."""
     folder = lab_folders.of(name)
     return Site(folder=folder, ceph_major=ceph, manifest=ROOT / "examples" / "cluster.yaml")
 
@@ -205,5 +212,6 @@ def call(
 
 
 def checked(done: Done) -> str:
+    """Fail unless the command has succeeded, and return its stdout."""
     assert done.code == 0, done.text
     return done.out

@@ -12,33 +12,40 @@ from tests import shown
 from tests.e2e.site import ROOT
 from tests.waiting import eventually
 
+# The three blocks of commands in the guide.
 LOOK, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-cephadm.md")
 
 
 class Cluster:
+    """A lab whose cluster cephadm has built. `manifest` is the file that the adoption writes."""
+
     def __init__(self, site):
         self.site, self.cephadm = site, Cephadm(Lab.at(site.folder))
         self.manifest = site.folder / "adopted/cluster.yaml"
         whole = yaml.safe_load(site.inventory.read_text())["all"]
-        one = {"vars": whole["vars"], "hosts": {FIRST: whole["hosts"][FIRST]}}
-        (site.folder / "hosts.yml").write_text(yaml.safe_dump({"all": one}))
+        first_host_only = {"vars": whole["vars"], "hosts": {FIRST: whole["hosts"][FIRST]}}
+        (site.folder / "hosts.yml").write_text(yaml.safe_dump({"all": first_host_only}))
 
     def follow(self, block):
+        """Run a block of the guide's commands, and check their output."""
         shown.run([block], self.site.folder, XDG_STATE_HOME=str(self.site.state))
 
     def __call__(self, *words):
+        """Run `orchestrator` with the manifest and the inventory of the adoption."""
         files = ("-f", str(self.manifest), "-i", str(self.manifest.with_name("inventory.yml")))
         return self.site.cli(*words, *files)
 
     def processes(self):
         """Return the id of each daemon's container. Any restart changes it."""
-        said = self.cephadm.everywhere(
+        outputs = self.cephadm.everywhere(
             self.cephadm.engine + " ps --filter name=^ceph- --format '{{.Names}} {{.ID}}'"
         )
-        return dict(line[42:].split() for line in "".join(said).splitlines())
+        # Each name begins with `ceph-FSID-`, which has 42 characters.
+        return dict(line[42:].split() for line in "".join(outputs).splitlines())
 
     @contextmanager
     def client(self):
+        """Start a container with Ceph's clients. Yield a function that runs a script in it."""
         engine, image = self.cephadm.engine, self.cephadm.image
         options = "--detach --init --name client --net=host --volume /etc/ceph:/etc/ceph"
         self.site.ssh(FIRST, f"{engine} rm --force client; {engine} run {options} {image} sleep 1d")
@@ -49,23 +56,29 @@ class Cluster:
 
     @contextmanager
     def edited(self):
+        """Yield the manifest's documents, and write them back after the block."""
         documents = list(yaml.safe_load_all(self.manifest.read_text()))
         yield documents
         self.manifest.write_text(yaml.safe_dump_all(documents))
 
     def check_cephadm_has_it(self, before):
-        """After two more looks at the hosts, cephadm has had a whole turn to act."""
+        """Check that cephadm manages the daemons again, and has restarted none but Prometheus.
+
+        `before` is an earlier result of `processes`. After two more refreshes of its list of
+        daemons, cephadm has had a whole turn to act.
+        """
         assert not self.cephadm.ask("orch status")["paused"]
         for _ in range(2):
-            last = max(one["last_refresh"] for one in self.cephadm.ask("orch ps --refresh"))
+            last = max(daemon["last_refresh"] for daemon in self.cephadm.ask("orch ps --refresh"))
             eventually(
                 lambda last=last: (
-                    min(one["last_refresh"] for one in self.cephadm.ask("orch ps --refresh")) > last
+                    min(daemon["last_refresh"] for daemon in self.cephadm.ask("orch ps --refresh"))
+                    > last
                 ),
                 600,
                 pause=5,
             )
-        known = {one["daemon_name"].replace(".", "-") for one in self.cephadm.ask("orch ps")}
+        known = {daemon["daemon_name"].replace(".", "-") for daemon in self.cephadm.ask("orch ps")}
         assert known == before.keys()
         # cephadm restarts its monitoring when a mgr has changed.
         assert {

@@ -33,7 +33,11 @@ def addresses(site: Site) -> dict[str, str]:
 
 
 def first_host(site: Site, conf: str, osd: str) -> str:
-    """Make a mon, a mgr and an OSD on ceph-1. Returns the fsid."""
+    """Make a mon, a mgr and an OSD on ceph-1, and return the fsid.
+
+    `conf` and `osd` name functions of build.sh. Its `habits` adds what an admin would have set
+    up by hand: a rack, a weight, an option, a pool and a user.
+    """
     fsid, address = str(uuid.uuid4()), addresses(site)["ceph-1"]
     for words in ((conf, fsid, address), ("mon", fsid, address), ("mgr",), (osd,)):
         build(site, "ceph-1", *words)
@@ -68,12 +72,13 @@ def osds_return(site: Site, host: str = "ceph-1") -> Iterator[None]:
     """After the block, wait until every OSD has started again. `host` has the admin's key."""
 
     def starts() -> list[int]:
+        """Return the epoch in which each OSD came up, or 0 if it is down."""
         dump = json.loads(site.ssh(host, "ceph osd dump --format json"))
         return [osd["up_from"] * osd["up"] for osd in dump["osds"]]
 
     last = max(starts())
     yield
-    eventually(starts, 600, good=lambda found: min(found) > last, pause=5)
+    eventually(starts, 600, good=lambda epochs: min(epochs) > last, pause=5)
 
 
 def reboot(site: Site, *hosts: str) -> None:
@@ -84,7 +89,10 @@ def reboot(site: Site, *hosts: str) -> None:
 
 
 def options(site: Site) -> dict[str, str]:
-    return {f"{one['section']}/{one['name']}": one["value"] for one in site.ceph("config", "dump")}
+    return {
+        f"{option['section']}/{option['name']}": option["value"]
+        for option in site.ceph("config", "dump")
+    }
 
 
 def files(site: Site) -> list[str]:
@@ -101,23 +109,27 @@ def processes(site: Site) -> list[str]:
 
 
 def _lines(site: Site, command: str) -> list[str]:
-    found = {host: site.ssh(host, command).splitlines() for host in addresses(site)}
-    return sorted(f"{host}: {line}" for host, lines in found.items() for line in lines)
+    lines_by_host = {host: site.ssh(host, command).splitlines() for host in addresses(site)}
+    return sorted(f"{host}: {line}" for host, lines in lines_by_host.items() for line in lines)
 
 
 def settings(site: Site) -> dict[str, Any]:
     """Return the Ceph settings that an adoption must never change."""
     monmap, mgrs = site.ceph("mon", "dump"), site.ceph("mgr", "dump")
     users = site.ceph("auth", "ls")["auth_dump"]
-    filesystems = [one["mdsmap"] for one in site.ceph("fs", "dump")["filesystems"]]
+    filesystems = [filesystem["mdsmap"] for filesystem in site.ceph("fs", "dump")["filesystems"]]
     return {
         "mons": (monmap["fsid"], monmap["mons"]),
         "mgrs": (mgrs["active_name"], mgrs["modules"], mgrs["services"]),
-        "users": [one for one in users if one["entity"] not in {"client.crash", "client.witness"}],
+        "users": [
+            user for user in users if user["entity"] not in {"client.crash", "client.witness"}
+        ],
         "crush": site.ceph("osd", "crush", "dump"),
         "pools": [
-            (one["pool_name"], one["size"], one["crush_rule"], one["options"])
-            for one in site.ceph("osd", "dump")["pools"]
+            (pool["pool_name"], pool["size"], pool["crush_rule"], pool["options"])
+            for pool in site.ceph("osd", "dump")["pools"]
         ],
-        "filesystems": [(one["fs_name"], one["max_mds"], one["flags"]) for one in filesystems],
+        "filesystems": [
+            (mdsmap["fs_name"], mdsmap["max_mds"], mdsmap["flags"]) for mdsmap in filesystems
+        ],
     }

@@ -6,6 +6,7 @@ from handbook.shown import blocks
 from tests import shown
 from tests.e2e.site import ROOT, Site
 
+# The three blocks of commands in the guide. `shown.run` runs blocks and checks their output.
 DESCRIBE, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-ceph-ansible.md")
 
 
@@ -21,7 +22,7 @@ def release(site: Site) -> None:
 def _write_ini_inventory(site: Site) -> None:
     """Write the inventory as `hosts.ini`, the file that the guide uses."""
     whole = yaml.safe_load(site.inventory.read_text())["all"]
-    lines = [f"{name} ansible_host={one['ansible_host']}" for name, one in whole["hosts"].items()]
+    lines = [f"{name} ansible_host={host['ansible_host']}" for name, host in whole["hosts"].items()]
     for name, group in whole.get("children", {}).items():
         lines += [f"[{name}]", *group["hosts"]]
     lines += ["[all:vars]", *(f"{name}={value!r}" for name, value in whole["vars"].items())]

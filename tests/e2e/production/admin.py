@@ -15,6 +15,8 @@ DEMO = {one["kind"]: one for one in yaml.safe_load_all((ROOT / "examples/demo.ya
 
 @dataclass(frozen=True)
 class Admin:
+    """Runs `orchestrator` and edits its files. `admin("run")` must succeed, and returns stdout."""
+
     site: Site
 
     @property
@@ -25,9 +27,11 @@ class Admin:
         return yaml.safe_load(self.site.inventory.read_text())["all"]["hosts"][host]["ansible_host"]
 
     def free_address(self, last: int) -> str:
+        """Return the address in the lab's network that ends in the number `last`."""
         return f"{self.address('ceph-1').rpartition('.')[0]}.{last}"
 
     def holder(self, address: str) -> str:
+        """Return the host of `EDGE` that has this virtual address now."""
         (host,) = (host for host in EDGE if f"{address}/" in self.site.ssh(host, "ip address"))
         return host
 
@@ -40,12 +44,14 @@ class Admin:
         return self.site.cli("init", *words, *login, "--user=root", "--allow-loop-devices")
 
     def tries(self, line: str) -> Done:
+        """Run `orchestrator LINE`, which may fail. Return its exit code and output."""
         return call([str(BIN / "orchestrator"), *line.split()], **self._place)
 
     def __call__(self, line: str) -> str:
         return checked(self.tries(line))
 
     def start(self, line: str, **streams) -> subprocess.Popen:
+        """Start `orchestrator LINE` without waiting for it."""
         streams = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, **streams}
         return subprocess.Popen([BIN / "orchestrator", *line.split()], **streams, **self._place)
 
@@ -54,10 +60,12 @@ class Admin:
         return {"env": self.site.environment(), "cwd": self.folder}
 
     def assert_sound(self) -> None:
+        """Check that Ceph is healthy and that the plan is empty."""
         self.site.healthy()
         self("plan")
 
     def daemons(self) -> dict[str, dict]:
+        """Return the rows of `orchestrator daemons` by name."""
         return {row["name"]: row for row in json.loads(self("daemons -o json"))["daemons"]}
 
     def edit(self, file: str, patch: dict) -> None:
@@ -68,9 +76,11 @@ class Admin:
         path.write_text(yaml.safe_dump(_merged(old, patch)))
 
     def change(self, name: str, **spec) -> None:
+        """Merge these fields into the `spec` of manifests/NAME.yaml."""
         self.edit(f"manifests/{name}.yaml", {"spec": spec})
 
     def ask(self, name: str, **wishes) -> None:
+        """Annotate a manifest: `a_b="x"` sets `ceph-orchestrator/a-b`, and None removes it."""
         annotations = {f"ceph-orchestrator/{key.replace('_', '-')}": wishes[key] for key in wishes}
         self.edit(f"manifests/{name}.yaml", {"metadata": {"annotations": annotations}})
 

@@ -1,4 +1,8 @@
-"""With LAB_KEEP=1, the lab stays for the next run."""
+"""Fixtures for a lab of five hosts, whose cluster is set up with `orchestrator init`.
+
+With LAB_KEEP=1, the lab stays for the next run. `admin.edit` patches a file, `admin.change` a
+manifest's spec, and `admin.give` provides a Secret. `DEMO` has examples/demo.yaml by kind.
+"""
 
 import pytest
 
@@ -12,12 +16,13 @@ SHAPE = ("--hosts", "5", "--disks", "1")
 
 @pytest.fixture(scope="package")
 def admin():
+    """An `Admin` with a running cluster on the three `CORE` hosts."""
     with thrown_away("production", *SHAPE) as site:
         site.lab("up", *SHAPE)
         admin = Admin(site)
         if not admin.folder.exists():
             *hosts, last = map(admin.address, CORE)
-            said = checked(
+            init_output = checked(
                 admin.init(
                     *hosts,
                     f"{last}:22",
@@ -25,7 +30,7 @@ def admin():
                     *["--runtime=podman"] * runtime.PODMAN,
                 )
             )
-            (admin.folder / "init.log").write_text(said)
+            (admin.folder / "init.log").write_text(init_output)
             for_labs = DEMO["CephCluster"]["spec"]
             admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
             admin("run")
@@ -35,6 +40,7 @@ def admin():
 
 @pytest.fixture(scope="package")
 def edge(admin):
+    """Add the two `EDGE` hosts to the inventory, for RGW and NFS."""
     hosts = {name: {"ansible_host": admin.address(name)} for name in EDGE}
     admin.edit("inventory.yml", {"rgws": {"hosts": hosts}, "nfss": {"hosts": hosts}})
     core = {"hosts": {name: {} for name in CORE}}
@@ -43,6 +49,7 @@ def edge(admin):
 
 @pytest.fixture(scope="package")
 def store(admin, edge):
+    """Create an object store with two gateways, the user alice, and a certificate for 5 days."""
     if not (admin.folder / "manifests/store.yaml").exists():
         admin.edit("manifests/store.yaml", DEMO["CephObjectStore"])
         admin.edit("manifests/alice.yaml", DEMO["CephObjectStoreUser"])
@@ -54,7 +61,7 @@ def store(admin, edge):
 
 @pytest.fixture(scope="package")
 def shares(admin, edge):
-    """It only writes the manifests."""
+    """Write the manifests of a filesystem and its NFS export. The next run creates them."""
     admin.edit("manifests/files.yaml", DEMO["CephFilesystem"])
     spec = {
         "server": {"active": 2},

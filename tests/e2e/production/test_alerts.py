@@ -1,4 +1,9 @@
-"""What stops serving reaches a real webhook within three minutes, while no orchestrator runs."""
+"""What stops serving reaches a real webhook within three minutes, while no orchestrator runs.
+
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
+`admin.ask` sets annotations of a manifest, and None removes one.
+`admin.give` provides a Secret. `pem.secret(60)` is a certificate with 60 days left.
+"""
 
 import json
 import re
@@ -47,13 +52,16 @@ def wait_for_alerts(admin, expected, began):
 
     def missing():
         labels = [alert["labels"] for alert in delivered_alerts(admin)]
-        return expected - {(each["alertname"], value) for each in labels for value in each.values()}
+        return expected - {
+            (label_set["alertname"], value) for label_set in labels for value in label_set.values()
+        }
 
     eventually(missing, began + 180 - time.monotonic(), good=lambda names: not names, pause=3)
     print(f"{sorted(expected)} arrived after {time.monotonic() - began:.0f} s")  # noqa: T201
 
 
 def wait_for_count(admin, series, count):
+    """Wait until the PromQL expression `series` has exactly `count` results."""
     eventually(
         lambda: query(admin, f"count({series})"),
         120,

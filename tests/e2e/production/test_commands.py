@@ -1,4 +1,8 @@
-"""The commands of every day, without -f and -i."""
+"""The commands of every day, without -f and -i.
+
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail, and
+`admin.start` does not wait. `admin.daemons()` has the rows of `orchestrator daemons` by name.
+"""
 
 import json
 import os
@@ -32,6 +36,7 @@ def test_cephs_programs_get_input_and_give_their_exit_code(admin):
         put.communicate(content)
     with admin.start("rados -- --pool images get it's;$HOME -") as get:
         assert get.communicate()[0] == content
+    # 22 is EINVAL, Ceph's exit code for an unknown command.
     assert admin.tries("ceph -- osd nonsense").code == 22
 
 
@@ -48,7 +53,7 @@ def test_a_bundle_has_no_secret(admin, tmp_path):
     keys.append(admin.site.ssh("ceph-1", "ceph auth print-key mon."))
     assert json.loads(admin(f"bundle {tmp_path}/b.tgz --tail -1 -o json"))["missing"] == {}
     with tarfile.open(tmp_path / "b.tgz") as archive:
-        texts = {one.name: archive.extractfile(one).read().decode() for one in archive}
+        texts = {member.name: archive.extractfile(member).read().decode() for member in archive}
     assert "HEALTH_" in texts["ceph-bundle/ceph/health-detail.txt"]
     assert "config-key set ****" in "".join(texts.values())
     assert "starting handler: beast" in texts["ceph-bundle/logs/rgw.objects.a.log"]

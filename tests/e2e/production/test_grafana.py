@@ -1,4 +1,8 @@
-"""The manual's recipe for Grafana. A web server stands in for it, and serves Ceph's dashboards."""
+"""The manual's recipe for Grafana. A web server stands in for it, and serves Ceph's dashboards.
+
+`admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
+sets its annotations, and `admin.give` provides a Secret.
+"""
 
 import json
 import re
@@ -30,6 +34,7 @@ http.server.HTTPServer(("", 3000), Grafana).serve_forever()
 
 
 def recipe_document(key):
+    """Return the first YAML block of the recipe that has this top-level key."""
     blocks = re.findall(r"```yaml\n(.*?)```", RECIPE, re.DOTALL)
     return next(document for document in map(yaml.safe_load, blocks) if key in document)
 

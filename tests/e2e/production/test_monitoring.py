@@ -1,4 +1,8 @@
-"""Prometheus and Alertmanager from the distribution's packages."""
+"""Prometheus and Alertmanager from the distribution's packages.
+
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
+`admin.ask` sets annotations of a manifest, and None removes one.
+"""
 
 import json
 import shlex
@@ -21,6 +25,7 @@ http.server.HTTPServer(("127.0.0.1", 5001), Hook).serve_forever()
 
 
 def give_routes(admin, url):
+    """Provide the Secret with Alertmanager's configuration, which sends all alerts to `url`."""
     receiver = {"name": "hook", "webhook_configs": [{"url": url}]}
     route = {"receiver": "hook", "group_by": ["alertname"], "group_wait": "1s"}
     admin.give(
@@ -30,6 +35,7 @@ def give_routes(admin, url):
 
 
 def query(admin, text):
+    """Ask Prometheus on ceph-1. Each line of the answer is `SERIES => VALUE @[TIME]`."""
     return admin.site.ssh(
         "ceph-1", f"promtool query instant http://localhost:9095 '{text}'"
     ).strip()
@@ -37,6 +43,7 @@ def query(admin, text):
 
 @pytest.fixture(scope="module", autouse=True)
 def monitored(admin):
+    """Start a webhook, Prometheus and Alertmanager on ceph-1."""
     admin.site.ssh("ceph-1", f"> /run/alerts; systemd-run python3 -c {shlex.quote(WEBHOOK)}")
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
     admin.ask("cluster", prometheus_hosts="ceph-1")
@@ -60,7 +67,10 @@ def test_the_alert_of_a_killed_osd_arrives(admin):
 @pytest.mark.long
 @pytest.mark.usefixtures("store")
 def test_targets_follow_the_cluster_and_are_printed(admin):
-    printed = [one for group in json.loads(admin("monitoring targets")) for one in group["targets"]]
+    printed = [
+        target for group in json.loads(admin("monitoring targets")) for target in group["targets"]
+    ]
+    # Five node exporters and two mgrs.
     assert len(printed) == 7
     eventually(
         lambda: query(admin, 'count(up{job=~"node|ceph-mgr"})'),
@@ -78,15 +88,16 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
 @pytest.mark.long
 def test_wrong_routes_leave_the_old_ones(admin):
     give_routes(admin, "http://wrong host/token-of-the-hook")
-    said = admin.tries("run").text
-    assert ("was left as it is" in said, "token-of" in said) == (True, False), said
-    assert "in host name" in said
+    output = admin.tries("run").text
+    assert ("was left as it is" in output, "token-of" in output) == (True, False), output
+    assert "in host name" in output
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
     admin("plan")
 
 
 @pytest.mark.long
 def test_all_is_repaired_and_goes_with_the_annotation(admin):
+    """A run repairs damaged monitoring. Without the annotation, a run removes it."""
     admin.site.ssh(
         "ceph-1", "systemctl stop 'ceph-orchestrator-prom*'; rm /etc/ceph-orchestrator/*/*"
     )

@@ -1,4 +1,9 @@
-"""`ceph orch`, and the dashboard with a certificate of the admin."""
+"""`ceph orch`, and the dashboard with a certificate of the admin.
+
+`admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
+sets its annotations (None removes one), and `admin.give` provides a Secret.
+`pem.secret(days)` is a certificate with that many days left.
+"""
 
 import shutil
 import ssl
@@ -15,20 +20,22 @@ CERTIFICATE = "rook-ceph-dashboard-certificate"
 
 @pytest.fixture(scope="module", autouse=True)
 def backend(admin):
+    """Turn on the mgr module that answers `ceph orch`."""
     admin.ask("cluster", orch_backend="true")
     admin("run")
 
 
 def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
+    """Its lists work. A command that would change something fails, and says what to use."""
     ceph = admin.site.ceph
     assert set(CORE) <= {host["hostname"] for host in ceph("orch host ls")}
     known_to_ceph = {name for name in admin.daemons() if not name.startswith("probe.")}
-    assert {one["daemon_name"] for one in ceph("orch ps")} == known_to_ceph
+    assert {daemon["daemon_name"] for daemon in ceph("orch ps")} == known_to_ceph
     assert ceph("orch ls mon")[0]["status"]["running"] == 3
     tables = "set -e; for list in ps ls 'device ls' 'host ls'; do ceph orch $list; done"
     assert admin.site.ssh("ceph-1", tables).count(" ago") >= 14
-    for words, way in (("apply mon 5", "spec.mon.count"), ("restart mgr", "orchestrator restart")):
-        assert way in admin.site.ssh("ceph-1", f"! ceph orch {words} 2>&1")
+    for words, hint in (("apply mon 5", "spec.mon.count"), ("restart mgr", "orchestrator restart")):
+        assert hint in admin.site.ssh("ceph-1", f"! ceph orch {words} 2>&1")
     url = f"{ceph('mgr services')['prometheus']}metrics"
     fetch = f"import urllib.request as r; print(r.urlopen('{url}').read())"
     eventually(

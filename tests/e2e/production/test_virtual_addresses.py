@@ -1,4 +1,11 @@
-"""One address for the gateways of an object store."""
+"""One address for the gateways of an object store.
+
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
+`admin.ask` sets annotations of a manifest, and None removes one.
+`admin.give` provides a Secret, and `pem.secret(days)` is a certificate with that many days left.
+`admin.free_address(100)` is the virtual address. `admin.holder` returns the host that has it.
+`writing` uploads objects during its block, and yields the times of the writes and the errors.
+"""
 
 import json
 import shlex
@@ -15,6 +22,7 @@ from tests.e2e.site import BLOCKED
 
 @pytest.fixture(scope="module")
 def login(admin, store):
+    """Give the store its virtual address. Return the endpoint and keys of the user alice."""
     admin.ask("store", virtual_address=admin.free_address(100))
     admin("run")
     return json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
@@ -26,7 +34,7 @@ def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login
     with writing(login) as (_, errors):
         admin("run")
     assert errors == []
-    for place in ((admin.free_address(100), 443), *((admin.address(one), 8443) for one in EDGE)):
+    for place in ((admin.free_address(100), 443), *((admin.address(host), 8443) for host in EDGE)):
         assert ssl.get_server_certificate(place) == renewed["tls.crt"]
     ask = "printf 'GET / HTTP/1.0\\r\\n\\r\\n' | openssl s_client -quiet"
     assert "ListAllMyBuckets" in admin.site.ssh(

@@ -1,4 +1,8 @@
-"""One address for NFS. The kernel's client holds a lock, and writes through every failover."""
+"""One address for NFS. The kernel's client holds a lock, and writes through every failover.
+
+`admin("ARGS")` runs `orchestrator ARGS`, and `admin.ask` sets annotations of a manifest.
+`EDGE` are the two hosts of the NFS servers. `admin.holder` returns the one that has the address.
+"""
 
 import json
 import shlex
@@ -26,13 +30,17 @@ for count in itertools.count(1):
 
 
 def hosts_with_sessions(admin):
+    """Return the hosts whose NFS server has a session with the MDS."""
     sessions = json.loads(admin.site.ssh("ceph-1", "ceph tell mds.files:0 session ls 2>/dev/null"))
     clients = (session["client_metadata"] for session in sessions)
-    return sorted(one["hostname"] for one in clients if one["entity_id"].startswith("nfs."))
+    return sorted(
+        metadata["hostname"] for metadata in clients if metadata["entity_id"].startswith("nfs.")
+    )
 
 
 @pytest.fixture(scope="module")
 def address(admin, shares):
+    """Give the NFS servers a virtual address, and return it."""
     admin.ask("nfs", virtual_address=admin.free_address(101))
     admin("run")
     assert hosts_with_sessions(admin) == [admin.holder(admin.free_address(101))]
@@ -42,6 +50,7 @@ def address(admin, shares):
 
 @pytest.fixture(scope="module")
 def client(address):
+    """Mount the export in a second lab and start `WRITER`. Yield a shell of that host."""
     with thrown_away("nfs-client", "--own-kernel", "--hosts", "1", "--disks", "0") as lab:
         shell = partial(lab.ssh, "ceph-1")
         shell(f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt && echo 0 >/run/count")
@@ -82,6 +91,7 @@ def test_a_client_goes_on_after_a_restart(admin, client):
 
 
 def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client):
+    # Wrong MAC addresses cut the two hosts off from each other, so both take the address.
     for host, other in (EDGE, EDGE[::-1]):
         admin.site.ssh(
             host, f"ip neighbour replace {admin.address(other)} dev eth0 lladdr 2:0:0:0:0:1"

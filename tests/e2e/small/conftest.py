@@ -1,4 +1,8 @@
-"""The clusters `east` and `west`. Each is built when the first test asks for it."""
+"""The clusters `east` and `west`. Each is built when the first test asks for it.
+
+Each has one host of a temporary lab. `sharing.shared` checks after each test file that the
+cluster is healthy and that its plan is empty.
+"""
 
 from collections.abc import Iterator
 

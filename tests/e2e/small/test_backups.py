@@ -1,4 +1,7 @@
-"""A backup of a real cluster: opened with age and tar alone, and put back with Ceph's commands."""
+"""A backup of a real cluster: opened with age and tar alone, and put back with Ceph's commands.
+
+`east` is a cluster on one host. `checked` asserts that a command succeeded, and returns stdout.
+"""
 
 import base64
 import json
@@ -19,6 +22,7 @@ DISK_KEY = "c2Vzb3JpZ2h0c2VjcmV0"
 
 
 def verify(cluster, file):
+    """Run `orchestrator backup verify`. It exits with 10 if the backup is outdated."""
     target = ("-f", str(cluster.write_manifest()), "-i", str(cluster.inventory))
     words = ("backup", "verify", str(file), "--identity", str(file.with_name("key")), *target)
     state = {**os.environ, "XDG_STATE_HOME": str(cluster.state)}
@@ -26,12 +30,16 @@ def verify(cluster, file):
 
 
 def save(cluster, file):
+    """Write a backup to `file`, encrypted for the key `key.pub` beside it."""
     return cluster.orchestrator("backup", "-o", str(file), "-r", str(file.with_name("key.pub")))
 
 
 @pytest.fixture(scope="module")
 def file(east, tmp_path_factory):
-    """A backup. Its name would be a template for Ansible."""
+    """A backup, with its key and its unpacked files beside it.
+
+    Its name looks like a Jinja template, which Ansible must not expand.
+    """
     file = tmp_path_factory.mktemp("backup") / "east {{ 1 }}.age"
     checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(file.with_name("key"))]))
     luks = f"dm-crypt/osd/{east.ceph('osd', 'dump')['osds'][0]['uuid']}/luks"
@@ -48,6 +56,7 @@ def file(east, tmp_path_factory):
 
 
 def piped(file: Path, command: str) -> str:
+    """Return a shell line that feeds the content of a local file to a command on a host."""
     return (
         f"echo {shlex.quote(base64.b64encode(file.read_bytes()).decode())} | base64 -d | {command}"
     )
@@ -60,9 +69,9 @@ def test_a_client_gets_its_old_key_back_from_a_backup(east, file):
     assert "removed  user client.saved" in outdated.out
     east.ssh(piped(file.with_name("keyring"), "ceph auth import -i -"))
     fsid = east.ssh("ceph --id saved --keyring /root/saved.keyring fsid").strip()
-    said = checked(verify(east, file))
-    assert f"cluster {fsid}" in said
-    assert "1 passphrase" in said
+    output = checked(verify(east, file))
+    assert f"cluster {fsid}" in output
+    assert "1 passphrase" in output
 
 
 def test_maps_and_binary_values_are_whole(east, file):
@@ -78,12 +87,14 @@ def test_maps_and_binary_values_are_whole(east, file):
 
 
 def test_the_workstation_learns_the_time_and_no_secret(east, file):
-    made = json.loads(file.with_name("backup.json").read_text())["made"]
-    assert f"{made} (" in east.orchestrator("status").out
+    backup_time = json.loads(file.with_name("backup.json").read_text())["made"]
+    assert f"{backup_time} (" in east.orchestrator("status").out
     users = json.loads(file.with_name("users.json").read_text())["auth_dump"]
-    kept = b"".join(path.read_bytes() for path in (file, *east.state.rglob("*")) if path.is_file())
+    stored_bytes = b"".join(
+        path.read_bytes() for path in (file, *east.state.rglob("*")) if path.is_file()
+    )
     secrets = (DISK_KEY, *(user["key"] for user in users))
-    assert [secret for secret in secrets if secret.encode() in kept] == []
+    assert [secret for secret in secrets if secret.encode() in stored_bytes] == []
 
 
 @pytest.mark.long
@@ -99,6 +110,7 @@ def test_the_last_host_is_tried_first_unless_it_has_left_the_inventory(east, fil
     (hint,) = east.state.rglob("hints.json")
 
     def playbooks(name):
+        """Make a backup, and return the playbooks that ran for it."""
         before = set(hint.parent.glob("runs/*"))
         checked(save(east, file.with_name(name)))
         new = set(hint.parent.glob("runs/*")) - before
@@ -136,6 +148,7 @@ def test_a_watch_keeps_a_backup_of_each_change_and_outlives_a_failure(east, file
         watch = subprocess.Popen([BIN / "orchestrator", *words], env=environment, stdout=output)
 
     def files_after_a_run():
+        """Trigger a pass with SIGHUP, wait for it, and return the backups in the folder."""
         before = log.read_text().count('"watch"')
         watch.send_signal(signal.SIGHUP)
         eventually(lambda: log.read_text().count('"watch"') > before, 300)

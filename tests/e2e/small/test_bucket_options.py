@@ -1,4 +1,8 @@
-"""An S3 client shows placement, versioning and object lock of claims. The cases run in order."""
+"""An S3 client shows placement, versioning and object lock of claims. The cases run in order.
+
+`application(cluster, "NAMESPACE/CLAIM")` is an S3 client with that claim's variables.
+`delete` deletes claims and returns the output. `buckets.refusal` returns an S3 error code.
+"""
 
 import json
 from collections.abc import Iterator
@@ -59,6 +63,7 @@ ZONE = [f"--rgw-{part}=options" for part in ("realm", "zonegroup", "zone")]
 
 
 def manifests(**edits: dict[str, str]) -> list[dict[str, Any]]:
+    """Return all manifests. A keyword replaces the `additionalConfig` of the claim of its name."""
     claims = (
         claim(name, "options", bucketName=name, additionalConfig=config)
         for name, config in (CLAIMS | edits).items()
@@ -67,11 +72,15 @@ def manifests(**edits: dict[str, str]) -> list[dict[str, Any]]:
 
 
 def admin(cluster: SmallCluster, *words: str) -> Any:
+    """Run `radosgw-admin` for the store, and return its parsed output."""
     return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE) or "null")
 
 
 def versions(app: Application) -> list[str]:
-    return [one["VersionId"] for one in app.s3.list_object_versions(Bucket=app.bucket)["Versions"]]
+    return [
+        version["VersionId"]
+        for version in app.s3.list_object_versions(Bucket=app.bucket)["Versions"]
+    ]
 
 
 def lock_of(app: Application) -> Any:
@@ -79,6 +88,7 @@ def lock_of(app: Application) -> Any:
 
 
 def assert_locked(app: Application) -> None:
+    """Check that the object `ledger` cannot be deleted, even when bypassing governance."""
     (version,) = versions(app)
     named = {"Bucket": app.bucket, "Key": "ledger", "VersionId": version}
     refused = buckets.refusal(app.s3.delete_object, **named, BypassGovernanceRetention=True)
@@ -87,6 +97,7 @@ def assert_locked(app: Application) -> None:
 
 @pytest.fixture(scope="module")
 def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    """The cluster `east` with the store and the claims, which are removed afterwards."""
     east.run(manifests())
     yield east
     for name in admin(east, "bucket", "list"):
@@ -123,7 +134,8 @@ def test_an_overwritten_object_keeps_its_first_version(cluster):
     for body in (b"first", b"second"):
         app.put("letter", body)
     read = (
-        app.s3.get_object(Bucket=app.bucket, Key="letter", VersionId=one) for one in versions(app)
+        app.s3.get_object(Bucket=app.bucket, Key="letter", VersionId=version)
+        for version in versions(app)
     )
     assert [answer["Body"].read() for answer in read] == [b"second", b"first"]
 
@@ -139,8 +151,8 @@ def test_a_new_version_is_locked(cluster):
 def test_nothing_is_left_to_do_and_a_bucket_does_not_move(cluster):
     checked(cluster.orchestrator("plan", documents=manifests()))
     moved = manifests(placed={"bucketPlacement": "default-placement"})
-    told = " ".join(cluster.orchestrator("plan", documents=moved).text.split())
-    assert "but bucket placed has archive, and Ceph cannot change that" in told
+    output = " ".join(cluster.orchestrator("plan", documents=moved).text.split())
+    assert "but bucket placed has archive, and Ceph cannot change that" in output
 
 
 def test_versioning_comes_back_and_the_retention_follows_the_claim(cluster):
@@ -164,9 +176,9 @@ def test_a_bucket_that_exists_gets_object_lock(cluster):
 
 
 def test_locked_versions_outlive_their_claim(cluster):
-    told = " ".join(delete(cluster, "versioned", "locked", "empty").split())
-    assert "bucket versioned is deleted with all its objects and their versions" in told
-    assert "bucket locked has object lock, so it stays unless it is empty" in told
+    output = " ".join(delete(cluster, "versioned", "locked", "empty").split())
+    assert "bucket versioned is deleted with all its objects and their versions" in output
+    assert "bucket locked has object lock, so it stays unless it is empty" in output
     assert sorted(admin(cluster, "bucket", "list")) == ["locked", "own", "placed"]
     cluster.run([*BASE, claim("again", "options", bucketName="locked")])
     assert_locked(application(cluster, "default/again"))

@@ -1,4 +1,7 @@
-"""Tests bucket claims on hosts. The boto3 client gets only the claim's seven variables."""
+"""Tests bucket claims on hosts. The boto3 client gets only the claim's seven variables.
+
+`buckets.refusal` sends a request that must fail, and returns its S3 error code.
+"""
 
 import json
 import stat
@@ -13,22 +16,28 @@ from tests.applications.buckets import Application, claim, storage_class
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 
+# `CLASS` and `SHARED` are StorageClasses. `PHOTOS` claims a new bucket. `GUEST` claims access to
+# the existing bucket `archive`, which `SHARED` names.
 STORE, CLASS, PHOTOS, SHARED, GUEST = guides.manifests("buckets.md")
 RETAINING = storage_class(CLASS, "retaining", reclaimPolicy="Retain")
 ARCHIVE = claim("archive", "retaining", "shop", bucketName="archive")
+# The manifests that the tests begin with.
 FIRST = [STORE, CLASS, RETAINING, SHARED, ARCHIVE, PHOTOS, GUEST]
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
 
 
 def admin(cluster: SmallCluster, *words: str) -> Any:
+    """Run `radosgw-admin` for the store, and return its parsed output."""
     return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE) or "null")
 
 
 def application(cluster: SmallCluster, name: str) -> Application:
+    """Return an S3 client with the variables of the claim `NAMESPACE/NAME`."""
     return Application(buckets.variables(cluster.ssh("cat", f"/etc/ceph/buckets/{name}.env")))
 
 
 def delete(cluster: SmallCluster, *names: str) -> str:
+    """Delete these claims, and return the command's output."""
     done = cluster.orchestrator("delete", "--yes", *(f"obc/{name}" for name in names))
     checked(done)
     return done.text
@@ -36,6 +45,7 @@ def delete(cluster: SmallCluster, *names: str) -> str:
 
 @pytest.fixture(scope="module")
 def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    """The cluster `east` with the manifests `FIRST`. Store and claims are removed afterwards."""
     east.run(FIRST)
     yield east
     for name in admin(east, "bucket", "list"):
@@ -60,7 +70,7 @@ def test_an_application_needs_only_the_file_of_its_claim(cluster):
     assert buckets.refusal(photos.s3.list_objects, Bucket="archive") == "AccessDenied"
     secret = photos.variables["AWS_SECRET_ACCESS_KEY"].encode()
     assert not [
-        one for one in cluster.state.rglob("*") if one.is_file() and secret in one.read_bytes()
+        path for path in cluster.state.rglob("*") if path.is_file() and secret in path.read_bytes()
     ]
 
 
@@ -122,8 +132,8 @@ def test_settings_come_and_go_and_a_refused_claim_holds_up_no_other(cluster):
     cluster.run(FIRST)
     owner.put("big", bytes(2 << 20))
     assert "{{ x }}" not in owner.s3.get_bucket_policy(Bucket="archive")["Policy"]
-    asked = owner.s3.get_bucket_lifecycle_configuration
-    assert buckets.refusal(asked, Bucket="archive") == "NoSuchLifecycleConfiguration"
+    get_lifecycle = owner.s3.get_bucket_lifecycle_configuration
+    assert buckets.refusal(get_lifecycle, Bucket="archive") == "NoSuchLifecycleConfiguration"
     refused = cluster.orchestrator("delete", "--yes", "CephObjectStore/buckets")
     assert "is needed by ObjectBucketClaim/default/guest" in " ".join(refused.text.split())
     delete(cluster, "owned")
@@ -131,14 +141,16 @@ def test_settings_come_and_go_and_a_refused_claim_holds_up_no_other(cluster):
 
 
 def test_each_class_decides_what_a_deleted_claim_leaves(cluster):
-    old = [
+    applications = [
         application(cluster, name) for name in ("default/photos", "default/guest", "shop/archive")
     ]
-    old[2].put("kept", b"it stays")
-    told = delete(cluster, "photos", "guest", "shop/archive")
-    assert f"bucket {old[0].bucket} is deleted with all its objects" in " ".join(told.split())
+    applications[2].put("kept", b"it stays")
+    output = delete(cluster, "photos", "guest", "shop/archive")
+    assert f"bucket {applications[0].bucket} is deleted with all its objects" in " ".join(
+        output.split()
+    )
     assert admin(cluster, "bucket", "list") == ["archive"]
-    assert {buckets.refusal(one.get, key="kept") for one in old} == {"InvalidAccessKeyId"}
+    assert {buckets.refusal(app.get, key="kept") for app in applications} == {"InvalidAccessKeyId"}
     assert cluster.ssh("find", "/etc/ceph/buckets/shop", "-type", "f") == ""
 
 

@@ -14,6 +14,7 @@ from tests.laws.rows.object_stores import POOL
 
 pytestmark = pytest.mark.long
 
+# Each value has a character that is special in ceph.conf.
 OPTIONS = {
     "rgw_keystone_admin_project": "ab;cd",
     "rgw_ldap_searchfilter": "(memberOf=cn=s3#eu,dc=x)",
@@ -39,6 +40,7 @@ def manifests(options: dict[str, str]) -> list[dict[str, Any]]:
 
 @pytest.fixture(scope="module")
 def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    """The cluster `east` with a store whose `rgwConfig` is `OPTIONS`."""
     east.run(manifests(OPTIONS))
     yield east
     checked(east.orchestrator("delete", "--yes", "CephObjectStore/texts"))
@@ -65,5 +67,6 @@ def test_a_new_password_leaves_no_digest_in_the_plan_or_the_files_of_runs(cluste
 def test_a_line_break_is_refused_before_any_host_is_asked(cluster):
     edited = manifests({"rgw_ldap_uri": "a\n[global]\nfsid = b"})
     refused = cluster.orchestrator("run", documents=edited)
+    # 2 is the exit code for an invalid manifest.
     assert refused.code == 2
     assert "spec.gateway.rgwConfig.rgw_ldap_uri" in refused.text

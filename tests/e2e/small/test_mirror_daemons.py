@@ -1,4 +1,7 @@
-"""The daemons of docs/mirroring.md on a host."""
+"""The daemons of docs/mirroring.md on a host.
+
+`east` is a cluster on one host. `checked` asserts that a command succeeded, and returns stdout.
+"""
 
 import pytest
 
@@ -14,9 +17,10 @@ USERS = ("client.rbd-mirror.a", "client.fs-mirror")
 def test_a_deletion_leaves_no_user_and_no_process(east: SmallCluster) -> None:
     east.run(DAEMONS)
     names = ("CephRBDMirror/rbd-mirror", "CephFilesystemMirror/cephfs-mirror")
+    # This plan is for a manifest without the daemons, so it offers the command that deletes them.
     planned = checked(east.orchestrator("plan"))
     offered = planned.partition("`orchestrator delete ")[2].partition("`")[0].split()
     assert [name for name in names if name not in offered] == []
     checked(east.orchestrator("delete", *names, "--yes"))
-    left = east.ssh("ceph auth ls; cat /etc/ceph/ceph.conf; pgrep --list-name mirror; true")
-    assert [name for name in (*USERS, "cephfs-mirror") if name in left] == []
+    leftovers = east.ssh("ceph auth ls; cat /etc/ceph/ceph.conf; pgrep --list-name mirror; true")
+    assert [name for name in (*USERS, "cephfs-mirror") if name in leftovers] == []

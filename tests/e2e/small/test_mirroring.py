@@ -1,4 +1,9 @@
-"""Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended."""
+"""Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended.
+
+At first `east` has the manifests `SENDING`, and `west` receives. `Data(cluster)` reads and writes
+the mirrored image and directory. `from_guide` checks that the guide has a command, and returns it.
+`status_when` waits until the status of replication has the given words.
+"""
 
 import base64
 import json
@@ -37,18 +42,24 @@ pytestmark = pytest.mark.long
 
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+    """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
     with mirrored(east, west) as secrets:
         yield secrets
 
 
 def _schedules(cluster: SmallCluster) -> dict[str, list[str]]:
+    """Return the snapshot intervals of the pool `vms` by RADOS namespace. "-" is the pool's own."""
     listed = json.loads(cluster.ssh("rbd mirror snapshot schedule ls -p vms -R --format json"))
-    return {one["namespace"]: sorted(each["interval"] for each in one["items"]) for one in listed}
+    return {
+        entry["namespace"]: sorted(schedule["interval"] for schedule in entry["items"])
+        for entry in listed
+    }
 
 
 def _directory_schedules(cluster: SmallCluster) -> list[tuple[str, Any]]:
+    """Return the interval and the retention of each snapshot schedule of the directory."""
     listed = cluster.ceph("fs", "snap-schedule", "status", DIRECTORY, "--fs", "projects")
-    return [(one["schedule"], one["retention"]) for one in listed]
+    return [(entry["schedule"], entry["retention"]) for entry in listed]
 
 
 @pytest.mark.usefixtures("tokens")
@@ -72,11 +83,11 @@ def test_nothing_is_left_to_do_and_no_token_is_stored(
     planned = east.orchestrator("plan", "--output", "json", documents=SENDING)
 
     assert (planned.code, json.loads(planned.out)["steps"]) == (0, [])
-    stored = [one.read_bytes() for one in Path(east.state).rglob("*") if one.is_file()]
+    stored = [path.read_bytes() for path in Path(east.state).rglob("*") if path.is_file()]
     stored.append(east.ssh("cat /var/log/ceph/*.log").encode())
-    secrets = [one["token"] for one in tokens.values()]
-    secrets += [json.loads(base64.b64decode(one))["key"] for one in secrets]
-    assert not any(one.encode() in text for one in secrets for text in stored)
+    secrets = [secret["token"] for secret in tokens.values()]
+    secrets += [json.loads(base64.b64decode(token))["key"] for token in secrets]
+    assert not any(secret.encode() in text for secret in secrets for text in stored)
 
 
 @pytest.mark.usefixtures("tokens")
@@ -118,11 +129,13 @@ def _with(document: dict[str, Any], **section: Any) -> dict[str, Any]:
 
 
 def _info(cluster: SmallCluster, place: str) -> dict[str, Any]:
+    """Return `rbd mirror pool info` for a pool. Options may follow its name."""
     return dict(json.loads(cluster.ssh(f"rbd mirror pool info {place} --format json")))
 
 
 @pytest.mark.usefixtures("tokens")
 def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster) -> None:
+    """Schedules added by hand stay. A schedule and a peer that were removed by hand return."""
     east.ssh("rbd mirror snapshot schedule add -p vms 5h")
     east.ssh("rbd mirror snapshot schedule rm -p vms --namespace tenant 30m")
     east.ssh(f"rbd mirror pool peer remove vms {_info(east, 'vms')['peers'][0]['uuid']}")
@@ -139,7 +152,7 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
 
     assert _schedules(east) == {"-": ["1d", "5h"], "tenant": ["30m"]}
     assert _directory_schedules(east) == [("3d", {})]
-    assert [one["direction"] for one in _info(east, "vms")["peers"]] == ["rx-tx"]
+    assert [peer["direction"] for peer in _info(east, "vms")["peers"]] == ["rx-tx"]
 
 
 @pytest.mark.usefixtures("tokens")
@@ -152,6 +165,7 @@ def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -
 
 @pytest.mark.usefixtures("tokens")
 def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> None:
+    """A mode that was set by hand is not overwritten, and only `enabled: false` turns it off."""
     pool = {**POOL, "metadata": {**POOL["metadata"], "name": "by-hand"}}
     east.run([_with(pool)])
     east.ssh("rbd mirror pool enable by-hand pool")
@@ -159,14 +173,14 @@ def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> N
     refused = east.orchestrator("run", documents=[pool])
     east.run([_with(pool, mode="pool")])
     east.run([_with(pool)])
-    after_silence = _info(east, "by-hand")["mode"]
+    mode_without_section = _info(east, "by-hand")["mode"]
     east.run([_with(pool, mode="pool")])
     east.run([_with(pool, enabled=False, snapshotSchedules=[])])
     at_the_end = _info(east, "by-hand")["mode"]
     checked(east.orchestrator("delete", "CephBlockPool/by-hand", "--yes"))
 
     assert "somebody else has set it up" in " ".join(refused.text.split())
-    assert (after_silence, at_the_end) == ("pool", "disabled")
+    assert (mode_without_section, at_the_end) == ("pool", "disabled")
 
 
 def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(

@@ -1,4 +1,10 @@
-"""Mirroring between two real clusters when things go wrong. The tests follow each other."""
+"""Mirroring between two real clusters when things go wrong. The tests follow each other.
+
+At first `east` has the manifests `SENDING`, and `west` receives. `Data(cluster)` reads and writes
+the mirrored image and directory. `from_guide` checks that the guide has a command, and returns it.
+`status_when` waits until the status of replication has the given words.
+`VMS` and `WORK` are the subjects of the pool and of the directory in that status.
+"""
 
 import base64
 import json
@@ -42,15 +48,18 @@ RBD_MIRROR, FS_MIRROR = "ceph-rbd-mirror@rbd-mirror.a", "cephfs-mirror@fs-mirror
 
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+    """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
     with mirrored(east, west) as secrets:
         yield secrets
 
 
 def _last_copies(status: Any) -> list[str]:
+    """Return the times of the last copy of the pool and of the directory."""
     return [entry["lastCopy"] for entry in status["replication"] if entry["subject"] in {VMS, WORK}]
 
 
 def _follow(block: list[tuple[str, str]], *clusters: SmallCluster) -> None:
+    """Run a block of the guide's commands, each on the cluster that its comment names."""
     for command, name in block:
         next(cluster for cluster in clusters if cluster.name == name).ssh("timeout 200", command)
 
@@ -60,6 +69,7 @@ def _restart(cluster: SmallCluster, unit: str) -> None:
 
 
 def _changed(token: str, **fields: str) -> str:
+    """Return a peer token with these fields replaced."""
     text = json.dumps(json.loads(base64.b64decode(token)) | fields)
     return base64.b64encode(text.encode()).decode()
 
@@ -83,6 +93,7 @@ def test_the_status_has_the_time_of_the_last_copy(east: SmallCluster, west: Smal
 def test_what_stops_the_copying_at_the_peer_is_a_note(
     east: SmallCluster, west: SmallCluster
 ) -> None:
+    """A stopped daemon or a snapshot on the peer gives notices, and does not block the plan."""
     west.ssh(f"systemctl stop {RBD_MIRROR}")
     Data(west).snapshot("backup")
     try:
@@ -109,11 +120,11 @@ def test_refused_tokens_leave_the_peers_as_they_were(
         "west-projects": {"token": peer_token(east, "CephFilesystem/projects", SENDING)},
     }
     east.write_inventory(ceph_secrets=wrong)
-    said = " ".join(east.orchestrator("run", documents=SENDING).text.split())
+    output = " ".join(east.orchestrator("run", documents=SENDING).text.split())
     east.write_inventory(ceph_secrets=tokens)
 
-    assert "no peer was changed: the peer refuses the token" in said
-    assert "no peer was changed: the token is this filesystem's own" in said
+    assert "no peer was changed: the peer refuses the token" in output
+    assert "no peer was changed: the token is this filesystem's own" in output
     assert east.ssh(listing) == before
     assert "nothing to do" in checked(east.orchestrator("plan", documents=SENDING))
 
