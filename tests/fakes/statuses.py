@@ -18,6 +18,7 @@ SILENT = Reason(code="HostUnreachable", host="store-c", message="nothing is done
 
 
 def healthy(health="HEALTH_OK", **view):
+    """Return the facts of a running cluster. `view` replaces fields of what Ceph reports."""
     values = {
         "status": {"health": {"status": health, "checks": {}}},
         "versions": {"mon": {TENTACLE: 3}, "overall": {TENTACLE: 8}, "later": {TENTACLE: 1}},
@@ -27,9 +28,11 @@ def healthy(health="HEALTH_OK", **view):
 
 
 def summary(seen, condition=READY, previous=None, now=NOW, **spec):
+    """Return the CephCluster's status for the facts `seen` and the `previous` status."""
     wanted = cluster(**spec)
     return status.build_status(wanted, seen, condition, previous or {}, now)
 
 
 def condition(found, kind):
-    return next(one for one in found["conditions"] if one["type"] == kind)
+    """Return the condition of the type `kind` from the status `found`."""
+    return next(entry for entry in found["conditions"] if entry["type"] == kind)

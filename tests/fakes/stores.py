@@ -18,6 +18,8 @@ OWNER = Owner(name="root@here", id="ours")
 
 @dataclass(slots=True)
 class Specs:
+    """Holds the manifest of one cluster."""
+
     cluster: CephCluster
 
     def get(self, key: ClusterKey) -> CephCluster | None:
@@ -26,6 +28,8 @@ class Specs:
 
 @dataclass(slots=True)
 class Statuses:
+    """Holds the status of one cluster. `history` has every status that was written."""
+
     status: dict[str, Any] = field(default_factory=dict)
     history: list[dict[str, Any]] = field(default_factory=list)
 
@@ -45,6 +49,11 @@ class Statuses:
 
 @dataclass(slots=True)
 class Identities:
+    """Holds the fsid of one cluster.
+
+    `made` counts the generated fsids. An identity is `established` once the mons have had a quorum.
+    """
+
     stored: StoredIdentity | None = None
     made: int = 0
 
@@ -52,6 +61,7 @@ class Identities:
         return self.stored
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
+        """Return `fsid` if given, else that of an unfinished creation, else a new one."""
         if fsid is None and (self.stored is None or self.stored.established):
             self.made += 1
             number = f"{self.made:08x}-1111-4222-8333-444455556666"
@@ -67,6 +77,7 @@ class Identities:
 
 
 def world(cluster: CephCluster, machines: Machines) -> World:
+    """Return what a reconcile depends on: fake stores, a fixed clock and simulated hosts."""
     return World(
         specs=Specs(cluster),
         statuses=Statuses(),

@@ -1,4 +1,9 @@
-"""The cluster for the fault tests, and the checks that all fault tests share."""
+"""The cluster for the fault tests, and the checks that all fault tests share.
+
+A `Site` is a lab of hosts with its workstation. `checked` asserts that a command ended with exit
+code 0. `use.RESOURCES` is a file of manifests for the clients, and `witness.writing` runs a client
+that writes data and verifies it.
+"""
 
 import re
 from collections.abc import Iterator
@@ -42,7 +47,11 @@ def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -
     spec["cephConfig"].setdefault("mon", {})["osd_heartbeat_stale"] = "180"
     spec["healthCheck"]["daemonHealth"] = {"mon": {"timeout": mon_timeout}}
     del spec["storage"]["devices"][disks:]
-    others = (one for one in yaml.safe_load_all(use.RESOURCES.read_text()) if one["kind"] in kinds)
+    others = (
+        resource
+        for resource in yaml.safe_load_all(use.RESOURCES.read_text())
+        if resource["kind"] in kinds
+    )
     path = site.folder / f"{'-'.join(('faults', mon_timeout, *kinds))}.yaml"
     path.write_text(yaml.safe_dump_all([cluster, *others]))
     return path
@@ -62,6 +71,8 @@ def case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
 
     After the block, one run of the orchestrator must reach HEALTH_OK, and no data may be
     lost.
+
+    `wanted` is the manifest for that run. The result is stored under `name`.
     """
     with results.recorded(name) as result:
         with witness.writing(shell(site)) as client:
@@ -77,6 +88,7 @@ def codes(text: str) -> list[str]:
 
 
 def until_ceph_warns(site: Site, *checks: str) -> dict[str, Any]:
+    """Wait until Ceph raises all these health checks, and return all that it raises."""
     return eventually(
         lambda: site.ceph("health")["checks"],
         PATIENCE_SECONDS,

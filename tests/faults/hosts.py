@@ -23,6 +23,7 @@ def kill_daemon(site: Site, host: str, unit: str) -> None:
 
 @contextmanager
 def power_cut(site: Site, *names: str) -> Iterator[None]:
+    """Switch the hosts off without closing their connections, and start them afterwards."""
     for host in names:
         hosts.vanish(Lab.at(site.folder), host)
     try:
@@ -37,7 +38,9 @@ def power_cut(site: Site, *names: str) -> Iterator[None]:
 def partition(site: Site, host: str) -> Iterator[None]:
     """Disconnect the host from all other hosts. The workstation still reaches every host."""
     lab = Lab.at(site.folder)
-    others = " ".join(network.address(labs.subnet(lab), one) for one in lab.hosts() if one != host)
+    others = " ".join(
+        network.address(labs.subnet(lab), peer) for peer in lab.hosts() if peer != host
+    )
     routes = f"for peer in {others}; do ip route {{}} blackhole $peer; done"
     with _changed(site, host, routes.format("add"), routes.format("delete")):
         until_ceph_warns(site, "MON_DOWN", "OSD_DOWN")
@@ -53,6 +56,7 @@ def slow_link(site: Site, host: str) -> Iterator[None]:
     limit = "tc qdisc add dev eth0 root tbf rate 256kbit burst 4kb latency 500ms"
     with _changed(site, host, limit, "tc qdisc delete dev eth0 root"):
         yield
+        # The limit must have delayed some packets, or the test has proved nothing.
         assert "overlimits 0 " not in site.ssh(host, "tc -statistics qdisc show dev eth0")
 
 
@@ -95,6 +99,7 @@ def clock_ahead(site: Site, host: str) -> Iterator[None]:
 
 @contextmanager
 def _changed(site: Site, host: str, change: str, undo: str) -> Iterator[None]:
+    """Run the shell script `change` on the host before the block, and `undo` after it."""
     site.ssh(host, f"set -e; {change}")
     try:
         yield

@@ -62,11 +62,13 @@ class Killer:
         if not point or run.returncode != -signal.SIGKILL:
             return Done(run.returncode, "".join(lines), "")
         self.points.append(point)
+        # Every second kill also ends the processes that the orchestrator has started.
         if len(self.points) % 2:  # the workstation loses power; else Ansible outlives its parent
             cuts.end_all(cuts.processes(self.site))
         return None
 
     def _is_due(self, point: str) -> bool:
+        """Remember the point if it is new, and return whether to kill there."""
         if point in self._passed or len(self.points) >= self.most:
             return False
         self._passed.add(point)
@@ -92,6 +94,7 @@ def kill_points(lines: Iterable[str]) -> Iterator[str]:
 
 
 def _copied(lines: Iterable[str], copy: list[str]) -> Iterator[str]:
+    """Yield the lines, and append each to `copy`."""
     for line in lines:
         copy.append(line)
         yield line

@@ -18,6 +18,9 @@ class Result:
 
     `told` is what the orchestrator reported during the fault. `kills` lists the kill
     points.
+
+    `acknowledged` counts the test client's confirmed writes, and `lost` those that it did not find
+    again. `longest_pause` is its longest wait, in seconds.
     """
 
     passed: bool = False
@@ -50,4 +53,5 @@ def recorded(case: str, folder: Path = FOLDER) -> Iterator[Result]:
 
 
 def stored(folder: Path = FOLDER) -> dict[str, Result]:
+    """Return the stored results by the name of their case."""
     return {path.stem: Result(**json.loads(path.read_text())) for path in folder.glob("*.json")}

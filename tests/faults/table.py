@@ -1,4 +1,8 @@
-"""Writes the stored results into docs/speed.md: `python -m tests.faults.table`."""
+"""Writes the stored results into docs/speed.md: `python -m tests.faults.table`.
+
+The column "a run names" has the reason codes and health checks that the orchestrator reported
+during the fault. A kill point is a moment at which a test killed the orchestrator.
+"""
 
 import re
 from collections.abc import Mapping
@@ -34,11 +38,12 @@ def table(results: Mapping[str, Result]) -> str:
     rows = [COLUMNS, ("---",) * len(COLUMNS)]
     rows += [(title, *_cells(results.get(name))) for name, title in CASES.items()]
     lines = "".join(f"| {' | '.join(row)} |\n" for row in rows)
-    kills = sum(len(one.kills) for one in results.values() if one.passed)
+    kills = sum(len(result.kills) for result in results.values() if result.passed)
     return f"{lines}\nThe cases that passed had {kills} kill points in all.\n"
 
 
 def _cells(result: Result | None) -> tuple[str, ...]:
+    """Return the cells of one row after its title. None means that the case did not run."""
     if result is None or not result.passed:
         return ("**failed**" if result else "not run", "", "", "", "", "")
     return (

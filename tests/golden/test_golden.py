@@ -49,6 +49,7 @@ def observed(raw):
 
 
 def known(raw):
+    """Return the facts for `raw`, the content of a case's facts.yaml."""
     members = [_member(member) for member in raw["members"]]
     stored = raw.get("identity")
     identity = StoredIdentity(**stored) if stored else None
@@ -56,6 +57,7 @@ def known(raw):
 
 
 def _member(raw):
+    """Return the inventory host for one entry of `members` in facts.yaml."""
     return Member(**{**raw, "taints": taints({"ceph_taints": raw.get("taints")})})
 
 
@@ -64,14 +66,14 @@ def runs(plan, facts):
 
     All steps use the same facts, as if the earlier steps had changed nothing.
     """
-    found = [variables.for_step(step, facts, step.fsid or NEW_FSID) for step in plan.steps]
+    step_variables = [variables.for_step(step, facts, step.fsid or NEW_FSID) for step in plan.steps]
     return [
         {
-            "playbook": one.playbook,
-            "extra": dict(one.extra),
-            "inventory": inventory.step_inventory(one),
+            "playbook": run.playbook,
+            "extra": dict(run.extra),
+            "inventory": inventory.step_inventory(run),
         }
-        for one in found
+        for run in step_variables
     ]
 
 
@@ -84,30 +86,31 @@ def _plan_text(cluster, plan, facts):
 
 
 def outputs(folder):
+    """Return the texts that the code produces for a case, by the name of their file."""
     cluster = parse_manifest((folder / "cluster.yaml").read_text(), source="cluster.yaml").cluster
     raw = yaml.safe_load((folder / "facts.yaml").read_text())
     facts = known(raw)
     plan = plan_for(cluster.spec, facts, deleting=cluster.deleting, annotations=cluster.annotations)
     condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
-    found = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
-    found = status.with_devices(found, plan.devices)
-    del found[status.WRITER_VERSION]  # it changes with each release
+    cluster_status = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
+    cluster_status = status.with_devices(cluster_status, plan.devices)
+    del cluster_status[status.WRITER_VERSION]  # it changes with each release
     return {
         "plan.txt": _plan_text(cluster, plan, facts) + "\n",
         "variables.yaml": dumps(runs(plan, facts), "yaml") + "\n",
-        "status.yaml": dumps(found, "yaml") + "\n",
+        "status.yaml": dumps(cluster_status, "yaml") + "\n",
     }
 
 
 @pytest.mark.parametrize("case", CASES)
 def test_the_outcome_is_as_reviewed(case):
     folder = HERE / case
-    found = outputs(folder)
+    texts_by_file = outputs(folder)
 
     if os.environ.get("UPDATE_GOLDEN"):
-        for name, text in found.items():
+        for name, text in texts_by_file.items():
             (folder / name).write_text(text)
-    assert {name: (folder / name).read_text() for name in found} == found
+    assert {name: (folder / name).read_text() for name in texts_by_file} == texts_by_file
 
 
 def test_every_case_is_here():

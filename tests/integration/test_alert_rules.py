@@ -22,7 +22,11 @@ HAPROXY = "ceph-orchestrator-haproxy.rgw.s3.service"
 
 @dataclass(frozen=True)
 class Case:
-    """Series by name, with a constant or a value per minute, and the alerts after some minutes."""
+    """Series by name, with a constant or a value per minute, and the alerts after some minutes.
+
+    `firing` is the only alert that must fire then, or "" for none. Values in a text use promtool's
+    notation: "0+60x10" starts at 0 and adds 60 ten times, and "_" is a missing sample.
+    """
 
     series: dict[str, int | str]
     minutes: int
@@ -30,6 +34,7 @@ class Case:
 
 
 def daemons(daemon_type, *values):
+    """Return one series for each daemon of a service. 1 means that it serves, and 0 not."""
     labels = f'type="{daemon_type}",service="{daemon_type}.x"'
     return {
         f'daemon_serves{{{labels},daemon="{number}"}}': value for number, value in enumerate(values)
@@ -37,6 +42,7 @@ def daemons(daemon_type, *values):
 
 
 def unit(name, value):
+    """Return the series that says whether a unit is active (1) or not (0)."""
     return {f'node_systemd_unit_state{{instance="a",state="active",name="{name}"}}': value}
 
 
@@ -45,6 +51,7 @@ def up(job, value):
 
 
 def address(*values):
+    """Return one series for each exporter that probes a virtual address. 1 means reached."""
     return {
         f'address_serves{{service="nfs.x",address="a",instance="{number}"}}': value
         for number, value in enumerate(values)
@@ -120,6 +127,7 @@ CASES = {
 
 
 def input_series(name, values, minutes):
+    """Return a series for promtool, with the cluster's label and the prefix of our metrics."""
     metric, _, labels = name.removesuffix("}").partition("{")
     is_ours = not metric.startswith(("up", "node_", "ceph_", "prometheus_", "alertmanager_"))
     return {

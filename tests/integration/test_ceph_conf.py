@@ -1,6 +1,10 @@
 """Ceph's own `ceph-conf` reads from our ceph.conf what the manifest says.
 
 Each value takes the way of `tests/properties/foreign_text`, from the manifest to the file's text.
+
+A `Slot` is a place in a manifest where a text can stand. `TEXTS` are awkward test values, and
+`PLAIN` is a harmless one. The markers `HEAD` and `TAIL` let a test find such a value in the output.
+`READER` runs `ceph-conf` in a container.
 """
 
 import json
@@ -32,6 +36,10 @@ print(json.dumps([ask(*question) for question in json.load(open("/questions.json
 
 
 def confs(kind: str, slot: Slot, value: str) -> list[tuple[str, dict[str, dict[str, str]]]]:
+    """Put the value into a manifest, and return each resulting ceph.conf.
+
+    Each is a pair of the file's text and the intended options by section.
+    """
     odd = verdicts.odd_object(kind, slot, value)
     return journey.travel(odd, kind, Platform.HOSTS).sent.confs
 

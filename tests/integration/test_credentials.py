@@ -1,4 +1,8 @@
-"""The real Ansible reads a key from a fake librados, and must leave no copy of the key behind."""
+"""The real Ansible reads a key from a fake librados, and must leave no copy of the key behind.
+
+The key is `START + END`. `TALKATIVE` has the settings with which Ansible logs and keeps the most.
+`private.TMPFS` is the folder for the secret files of a run.
+"""
 
 import sys
 from pathlib import Path
@@ -55,11 +59,11 @@ def test_a_key_is_read_and_is_in_no_file_afterwards(
 ) -> None:
     for name, value in settings.items():
         monkeypatch.setenv(name, value)
-    said: list[object] = []
+    progress_events: list[object] = []
     runner = Runner(
         inventories=(place / "hosts",),
         artifacts=place / "runs",
-        on_progress=said.append,
+        on_progress=progress_events.append,
         canceled=lambda: False,
         environment={
             "CEPH_CONF": str(place / "ceph.conf"),
@@ -67,12 +71,14 @@ def test_a_key_is_read_and_is_in_no_file_afterwards(
             "ANSIBLE_LOG_PATH": str(place / "ansible.log"),
         },
     )
-    outcome, found = runner.credentials(HostName("here"), {"credentials_users": ["client.app"]})
+    outcome, credentials = runner.credentials(
+        HostName("here"), {"credentials_users": ["client.app"]}
+    )
 
     assert outcome.ok, outcome.failures
-    assert found == {"client.app": {"key": START + END}}
+    assert credentials == {"client.app": {"key": START + END}}
     written = [path for path in place.rglob("*") if path.is_file()]
     assert {"ansible.log", "stdout", "command"} <= {path.name for path in written}
     assert not [path for path in written if END.encode() in path.read_bytes()]
-    assert END not in str(said)
+    assert END not in str(progress_events)
     assert list((place / "private").iterdir()) == []

@@ -25,6 +25,10 @@ PYTHONS = {
 
 
 def test_each_odd_host_is_unknown_and_the_others_are_read(tmp_path: Path) -> None:
+    """A host whose Python gives no valid facts is unreachable, with an error of limited size.
+
+    Extra text around a valid answer ("noise") does no harm.
+    """
     hosts = {}
     for number, (name, script) in enumerate(PYTHONS.items(), 1):
         (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
@@ -40,11 +44,13 @@ def test_each_odd_host_is_unknown_and_the_others_are_read(tmp_path: Path) -> Non
     )
 
     outcome = runner.observe()
-    seen = dict(zip(PYTHONS, build_facts(runner.members(), outcome).hosts.values(), strict=True))
+    host_facts = dict(
+        zip(PYTHONS, build_facts(runner.members(), outcome).hosts.values(), strict=True)
+    )
 
-    assert [name for name, host in seen.items() if host.reachable] == ["noise"]
+    assert [name for name, host in host_facts.items() if host.reachable] == ["noise"]
     assert all(
-        20 < len(host.error.encode()) < 2100 for name, host in seen.items() if name != "noise"
+        20 < len(host.error.encode()) < 2100 for name, host in host_facts.items() if name != "noise"
     )
 
 

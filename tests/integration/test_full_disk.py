@@ -1,6 +1,10 @@
 """If the workstation's disk is full, the user gets one message with the file name.
 
 No traceback is printed.
+
+A look (`observe`) is a run of Ansible that only gathers facts. `private.TMPFS` is the folder for
+the secret files of a run. Exit code 1 means that a run failed, 2 wrong usage or input, and 3 that
+the run is blocked.
 """
 
 import subprocess
@@ -38,6 +42,7 @@ def disk(tmp_path: Path) -> Iterator[Path]:
 
 
 def fill(disk: Path) -> None:
+    """Write to the file `ballast` until the disk is full."""
     with suppress(OSError), (disk / "ballast").open("ab", buffering=0) as file:
         while True:
             file.write(b"x" * 4096)
@@ -47,7 +52,7 @@ def test_a_look_works_on_a_full_disk(disk: Path, tmp_path: Path) -> None:
     inventory = tmp_path / "hosts.yml"
     inventory.write_text(HERE.format(python=sys.executable))
     troubles: list[str] = []
-    one = Runner(
+    runner = Runner(
         inventories=(inventory,),
         artifacts=disk / "runs",
         on_progress=lambda _: None,
@@ -55,7 +60,7 @@ def test_a_look_works_on_a_full_disk(disk: Path, tmp_path: Path) -> None:
         on_trouble=troubles.append,
     )
     fill(disk)
-    outcome = one.observe()
+    outcome = runner.observe()
 
     assert outcome.ok, outcome.failures
     assert set(outcome.reports) == {"127.0.0.1", "127.0.0.2"}
@@ -70,14 +75,14 @@ def test_without_space_for_its_files_a_run_fails_with_one_message(
     monkeypatch.setattr(private, "TMPFS", disk)
     inventory = tmp_path / "hosts.yml"
     inventory.write_text(HERE.format(python=sys.executable))
-    one = Runner(
+    runner = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
         on_progress=lambda _: None,
         canceled=lambda: False,
     )
     fill(disk)
-    outcome = one.observe()
+    outcome = runner.observe()
 
     (failure,) = outcome.failures
     assert str(failure).startswith(f"localhost: cannot write {disk}")
@@ -86,12 +91,17 @@ def test_without_space_for_its_files_a_run_fails_with_one_message(
 
 @pytest.fixture
 def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
-    found = type("Fake", (FakeRunner,), {"machines": room(3, 1)})
-    monkeypatch.setattr(on_hosts, "Runner", found)
-    return found
+    """Replace Ansible with three simulated hosts of one disk each, and return the class.
+
+    Its `machines.runs` lists the playbooks that ran, and hosts in `machines.broken` fail.
+    """
+    runner_class = type("Fake", (FakeRunner,), {"machines": room(3, 1)})
+    monkeypatch.setattr(on_hosts, "Runner", runner_class)
+    return runner_class
 
 
 def orchestrator(disk: Path, command: str, *words: str) -> Result:
+    """Run a command whose state folder is on `disk`."""
     manifest, inventory = disk.parent / "cluster.yaml", disk.parent / "hosts.yml"
     manifest.write_text(MANIFEST)
     inventory.write_text("")

@@ -1,4 +1,10 @@
-"""Ansible starts before the command has read its manifest, and lists the inventory in the look."""
+"""Ansible starts before the command has read its manifest, and lists the inventory in the look.
+
+The look (`observe`) is the run of Ansible that gathers facts. `early` is such a run that was
+started ahead. It pauses before its first task until a runner asks for the same facts. `early.token`
+is in the environment of its processes. The file `touched` gets a line whenever the host's Python
+starts.
+"""
 
 import os
 import signal
@@ -44,10 +50,13 @@ def runner(inventory, early=None):
 
 
 def until_held(early):
+    """Wait until the early run has reached its first task, where it pauses."""
     eventually(lambda: "playbook_on_task_start" in str(early._early_events))
 
 
 def processes_with(text):
+    """Return the pids of the processes that have this text in their environment."""
+
     def has_it(path):
         try:
             return os.fsencode(text) in path.read_bytes()
@@ -66,12 +75,12 @@ def test_the_look_that_has_started_is_used_and_lists_the_inventory(
     monkeypatch.setenv("ANSIBLE_INVENTORY_EXPORT", "True")
     monkeypatch.delattr(launch, "list_inventory")
     with head_start.start_gathering_facts([inventory], thorough=False) as early:
-        one = runner(inventory, early)
-        outcome = one.observe()
+        ansible = runner(inventory, early)
+        outcome = ansible.observe()
         assert list((tmp_path / "private").iterdir()) == []
     assert (outcome.ok, outcome.run, list(outcome.reports)) == (True, early.name, ["one"])
-    assert [(host.name, host.allow_loop_devices) for host in one.members()] == [("one", True)]
-    assert one.variables["one"]["ansible_connection"] == "local"
+    assert [(host.name, host.allow_loop_devices) for host in ansible.members()] == [("one", True)]
+    assert ansible.variables["one"]["ansible_connection"] == "local"
 
 
 def test_a_look_that_nobody_asks_for_touches_no_host_and_leaves_nothing(inventory, tmp_path):
@@ -95,9 +104,9 @@ def test_a_broken_inventory_is_named_by_the_look(inventory, monkeypatch):
         runner(inventory).members()
     monkeypatch.delattr(launch, "list_inventory")
     with head_start.start_gathering_facts([inventory], thorough=False) as early:
-        (one := runner(inventory, early)).observe()
+        (ansible := runner(inventory, early)).observe()
     with pytest.raises(InventoryError) as within:
-        one.members()
+        ansible.members()
     assert str(within.value) == str(alone.value)
     assert str(inventory) in str(within.value)
 
@@ -109,10 +118,10 @@ def test_ansible_ends_with_a_command_that_is_killed_while_it_loads(inventory, tm
     with subprocess.Popen(command) as plan:
         mark = f"CEPH_ORCHESTRATOR_HOLDER={plan.pid}:"
         try:
-            environment = eventually(lambda: processes_with(mark))
-            said = Path(f"/proc/{environment[0]}/environ").read_text()
+            pids = eventually(lambda: processes_with(mark))
+            environment_text = Path(f"/proc/{pids[0]}/environ").read_text()
         finally:
             plan.send_signal(signal.SIGKILL)
-    folder = Path(said.partition(mark)[2].partition("\0")[0])
+    folder = Path(environment_text.partition(mark)[2].partition("\0")[0])
     eventually(lambda: not processes_with(mark))
     assert (folder.exists(), (tmp_path / "touched").exists()) == (False, False)

@@ -1,4 +1,8 @@
-"""A module gives the same result in Ansible's own process as in a separate process."""
+"""A module gives the same result in Ansible's own process as in a separate process.
+
+The environment variable `IN_PROCESS` makes our modules run in Ansible's process. All `TASKS` fail,
+because there is no cluster.
+"""
 
 import json
 import sys
@@ -52,11 +56,16 @@ def played(
 
 
 def results(run: Path) -> list:
+    """Return the comparable fields of each failed task's result, from a run's artifacts."""
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
-    ended = [one["event_data"] for one in events if one["event"].startswith("runner_on_fail")]
-    told = {one["task"]: one["res"] for one in ended}
+    failed = [
+        event["event_data"] for event in events if event["event"].startswith("runner_on_fail")
+    ]
+    results_by_task = {event_data["task"]: event_data["res"] for event_data in failed}
     kept = ("msg", "changed", "errno", "censored")
-    return [{name: told[task].get(name) for name in kept} for task in sorted(told)]
+    return [
+        {name: results_by_task[task].get(name) for name in kept} for task in sorted(results_by_task)
+    ]
 
 
 def test_results_are_the_same_and_secrets_stay_hidden(
@@ -67,8 +76,8 @@ def test_results_are_the_same_and_secrets_stay_hidden(
     assert together == apart
     assert "argument 'wait' is of type" in apart[1]["msg"]
     assert "hidden" in apart[2]["censored"]
-    said = [path.read_text() for path in (tmp_path / "runs").rglob("*") if path.is_file()]
-    assert not [text for text in said if KEYRING["key"] in text]
+    artifact_texts = [path.read_text() for path in (tmp_path / "runs").rglob("*") if path.is_file()]
+    assert not [text for text in artifact_texts if KEYRING["key"] in text]
 
 
 def test_a_client_is_imported_once_for_all_workers(

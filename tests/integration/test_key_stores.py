@@ -1,4 +1,9 @@
-"""Tests the key store clients of encrypted OSD pods with a real Vault and a real KMIP server."""
+"""Tests the key store clients of encrypted OSD pods with a real Vault and a real KMIP server.
+
+`program` and `stores` are the code that runs in those pods. `Secrets` is a fake of Kubernetes
+Secrets, with their data in `held`. `NAME` names the OSD's key and its Secret. With KMIP, that
+Secret refers to the key on the server.
+"""
 
 import pytest
 
@@ -23,6 +28,7 @@ def kmip(tmp_path_factory):
 
 
 def in_vault(vault, token, **details):
+    """Return a client for the Vault that uses this token and these connection details."""
     secrets = Secrets(token={"token": token}, authority={"cert": vault.authority})
     details = {"VAULT_ADDR": vault.url, "VAULT_CACERT": "authority", **details}
     return stores.InVault(secrets, NAME, {"details": details, "secret": "token"})
@@ -40,8 +46,8 @@ def test_a_key_is_where_rook_looks_for_it(vault, version, path, stored_at):
     program.save(store, "first")
     program.save(store, "second")
 
-    found = vault.ask(f"{stored_at}/{NAME}")["data"]
-    assert found.get("data", found) == {NAME: "second"}
+    stored = vault.ask(f"{stored_at}/{NAME}")["data"]
+    assert stored.get("data", stored) == {NAME: "second"}
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,9 @@
-"""The shell plugin `quick_sh`, in a real run of Ansible."""
+"""The shell plugin `quick_sh`, in a real run of Ansible.
+
+The plugin caches the bytecode of zipped modules under /run, but only on hosts that have
+/var/lib/ceph-orchestrator. `PROBE` is a module that reports how many compilations a cache has
+saved.
+"""
 
 import json
 import subprocess
@@ -31,18 +36,18 @@ module.exit_json()
 
 
 def test_a_module_is_compiled_once(tmp_path, monkeypatch):
-    playbook, inventory, told = (tmp_path / name for name in ("play.yml", "hosts", "told"))
+    playbook, inventory, result_file = (tmp_path / name for name in ("play.yml", "hosts", "told"))
     playbook.write_text(PLAYBOOK)
     inventory.write_text(f"a ansible_connection=local ansible_python_interpreter={sys.executable}")
     (tmp_path / "library").mkdir()
     (tmp_path / "library" / "probe.py").write_text(PROBE)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
 
-    order = PlaybookRequest(playbook="play.yml", extra={"place": str(told)}, forks=1)
+    order = PlaybookRequest(playbook="play.yml", extra={"place": str(result_file)}, forks=1)
     outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
 
     assert outcome.ok, outcome.failures
-    assert json.loads(told.read_text())["saved"] > 10
+    assert json.loads(result_file.read_text())["saved"] > 10
 
 
 def imported(root, source):
@@ -62,6 +67,7 @@ def imported(root, source):
 
 @pytest.fixture
 def ours(tmp_path):
+    """Return the root folder of a fake host that the orchestrator manages."""
     (tmp_path / "var/lib/ceph-orchestrator").mkdir(parents=True)
     return tmp_path
 
@@ -72,9 +78,9 @@ def test_a_host_that_is_not_ours_keeps_nothing(tmp_path):
 
 
 def test_our_host_compiles_only_a_source_that_is_new(ours):
-    said = [imported(ours, f"print({number})") for number in (1, 1, 2)]
+    outputs = [imported(ours, f"print({number})") for number in (1, 1, 2)]
 
-    assert said == [["compiled", "1"], ["1"], ["compiled", "2"]]
+    assert outputs == [["compiled", "1"], ["1"], ["compiled", "2"]]
     assert (ours / "run/ceph-orchestrator-code").stat().st_mode & 0o777 == 0o700
 
 

@@ -2,6 +2,13 @@
 
 A helper page shows the report in a frame as wide as a phone, and writes its
 measurements into its own document. Chromium prints that document and exits.
+
+`MEASURES` computes these fields. `overflow` is how many pixels the page is too wide. `outside`
+lists the elements beyond its right edge, and `squeezed` the texts that are too narrow to read.
+`smallest` is the smallest font size, and `ground` the background color. `stacked` is the CSS
+`display` of a table cell, `label` the text before it, and `split` lists the cells with several
+children. `barred` counts the bars of the timeline, and `bars` those that are too thin to see.
+`fills` has the fill level that each OSD's gauge shows.
 """
 
 import html
@@ -129,6 +136,7 @@ def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str
 
 
 def fills(count, word):
+    """Return `count` OSDs with varied fill levels. `word` begins the names of their hosts."""
     each = 10 if count > 10 else 2
     return tuple(
         OsdFill(
@@ -144,30 +152,32 @@ def fills(count, word):
 
 
 def written(home: Path, file: str, names: list[str], word: str) -> None:
+    """Write the report FILE.html for hosts with these names, with `word` in its texts."""
     record = replace(reports.full(names, word), fills=fills(1000 if file == "large" else 6, word))
     artifacts = home / f"{file}-runs"
     for run in record.runs:
         reports.write_events(artifacts, run.run, reports.events(names, word))
-    found = {run.run: tasks.read(artifacts, run.run, run.playbook) for run in record.runs}
+    tasks_by_run = {run.run: tasks.read(artifacts, run.run, run.playbook) for run in record.runs}
     made = datetime(2030, 1, 2, 4, tzinfo=UTC)
-    text = page(record, found, reports.status(names, word), made)
+    text = page(record, tasks_by_run, reports.status(names, word), made)
     (home / f"{file}.html").write_text(text, encoding="utf-8")
 
 
 def look(browser: Any, path: Path, *options: str) -> dict[str, Any]:
+    """Open the helper page in the browser, and return the measurements of each frame."""
     printed = browser(path, "--dump-dom", "--virtual-time-budget=10000", *options)
-    (found,) = re.findall(r'<pre id="measured">(.*?)</pre>', printed, re.DOTALL)
-    measures: dict[str, Any] = json.loads(html.unescape(found))
+    (escaped_json,) = re.findall(r'<pre id="measured">(.*?)</pre>', printed, re.DOTALL)
+    measures: dict[str, Any] = json.loads(html.unescape(escaped_json))
     return measures
 
 
 @pytest.mark.parametrize("place", ["desk", "1000 OSDs", "phone", "small phone, hostile"])
 def test_everything_fits_and_can_be_read(measured: dict[str, Any], place: str) -> None:
-    found = measured[place]
-    assert (found["overflow"], found["outside"], found["squeezed"]) == (0, [], [])
-    assert found["smallest"] >= 11
-    assert found["barred"] > 20
-    assert found["bars"] == 0
+    measures = measured[place]
+    assert (measures["overflow"], measures["outside"], measures["squeezed"]) == (0, [], [])
+    assert measures["smallest"] >= 11
+    assert measures["barred"] > 20
+    assert measures["bars"] == 0
 
 
 def test_tables_become_blocks_on_a_phone(measured: dict[str, Any]) -> None:
@@ -187,10 +197,10 @@ def test_the_page_is_dark_where_the_reader_wants_it_dark(measured: dict[str, Any
 
 
 def test_hostile_names_do_nothing(measured: dict[str, Any]) -> None:
-    found = measured["small phone, hostile"]
-    assert (found["scripts"], found["images"]) == (0, 0)
-    assert found["title"].startswith("rook-ceph/test: failed")
-    assert "<script>document.title='owned'</script>" in found["words"]
+    measures = measured["small phone, hostile"]
+    assert (measures["scripts"], measures["images"]) == (0, 0)
+    assert measures["title"].startswith("rook-ceph/test: failed")
+    assert "<script>document.title='owned'</script>" in measures["words"]
 
 
 def test_it_prints(browser: Any, tmp_path: Path) -> None:

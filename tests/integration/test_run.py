@@ -1,6 +1,10 @@
 """Runs the real ansible-runner and Ansible against this machine, under three host names.
 
 The tests change nothing on this machine.
+
+A look (`observe`) is a run that only gathers facts. `members()` returns the hosts of the inventory.
+The `Outcome` of a run has `reports`, the raw facts by host, and `run`, the name of its folder of
+artifacts. Tests patch `content.playbook` to run a playbook of their own.
 """
 
 import json
@@ -48,6 +52,7 @@ def inventory(tmp_path: Path) -> Path:
 
 @pytest.fixture(autouse=True)
 def no_remains(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return the folder for the secret files of runs, which must be empty after each run."""
     folder = tmp_path / "private"
     folder.mkdir()
     monkeypatch.setattr(private, "TMPFS", folder)
@@ -57,6 +62,7 @@ def no_remains(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def runner(
     inventory: Path, tmp_path: Path, seen: list[Progress], cancel: threading.Event
 ) -> Runner:
+    """Return a runner that appends its progress to `seen`, and stops when `cancel` is set."""
     return Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
@@ -68,26 +74,30 @@ def runner(
 def test_a_look_reports_every_host_and_leaves_only_artifacts(
     inventory: Path, tmp_path: Path, no_remains: Path
 ) -> None:
-    seen: list[Progress] = []
+    progress_events: list[Progress] = []
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
-    one = runner(inventory, tmp_path, seen, threading.Event())
-    outcome = one.observe()
-    facts = build_facts(one.members(), outcome)
+    ansible = runner(inventory, tmp_path, progress_events, threading.Event())
+    outcome = ansible.observe()
+    facts = build_facts(ansible.members(), outcome)
     assert outcome.ok, outcome.failures
     assert (outcome.changed, outcome.canceled) == (0, False)
     assert list(facts.hosts) == ["127.0.0.1", "127.0.0.2", "127.0.0.10"]
     assert all(host.reachable and host.hostname for host in facts.hosts.values())
     assert facts.hosts["127.0.0.1"].groups == ("mons",)  # type: ignore[index]
     assert facts.cluster is None
-    assert {progress.host for progress in seen if progress.kind == "ok"} == set(facts.hosts)
+    assert {progress.host for progress in progress_events if progress.kind == "ok"} == set(
+        facts.hosts
+    )
     assert (signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)) == before
     assert list(no_remains.iterdir()) == []
-    noted = json.loads((tmp_path / "runs" / outcome.run / "command").read_text())
-    assert set(noted) == {"command", "cwd"}
-    told = tasks.read(tmp_path / "runs", outcome.run, "facts.yml")
-    assert {(one.host, one.role) for one in told} == {(host, "facts") for host in facts.hosts}
-    assert all(one.state is tasks.TaskState.OK and 0 < one.seconds < 300 for one in told)
-    assert all(abs(one.start - time.time()) < 600 for one in told)
+    command_record = json.loads((tmp_path / "runs" / outcome.run / "command").read_text())
+    assert set(command_record) == {"command", "cwd"}
+    task_records = tasks.read(tmp_path / "runs", outcome.run, "facts.yml")
+    assert {(task.host, task.role) for task in task_records} == {
+        (host, "facts") for host in facts.hosts
+    }
+    assert all(task.state is tasks.TaskState.OK and 0 < task.seconds < 300 for task in task_records)
+    assert all(abs(task.start - time.time()) < 600 for task in task_records)
     kept = (path for path in (tmp_path / "runs").rglob("*") if path.is_file())
     assert not [path for path in kept if "a-password-of" in path.read_text(errors="replace")]
 
@@ -112,8 +122,8 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
     (tmp_path / "ansible.cfg").write_text(OF_ANOTHER_PROJECT)
     inventory = tmp_path / "hosts.ini"
     inventory.write_text("127.0.0.1 ansible_connection=local\n")
-    one = runner(inventory, tmp_path, [], threading.Event())
-    facts = build_facts(one.members(), outcome := one.observe())
+    ansible = runner(inventory, tmp_path, [], threading.Event())
+    facts = build_facts(ansible.members(), outcome := ansible.observe())
     assert outcome.ok, outcome.failures
     assert [host.reachable for host in facts.hosts.values()] == [True]
 
@@ -122,17 +132,21 @@ def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))  # there is no cluster
-    seen: list[Progress] = []
+    progress_events: list[Progress] = []
     extra = {"object_roles": ["pools", "facts"], "pools_wanted": [{"name": "images"}]}
     order = PlaybookRequest(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
-    outcome = runner(inventory, tmp_path, seen, threading.Event()).run(order)
+    outcome = runner(inventory, tmp_path, progress_events, threading.Event()).run(order)
 
-    ends = [(one.kind, one.task) for one in seen if one.kind in {"ok", "failed"}]
-    failed = next(index for index, one in enumerate(ends) if one[0] == "failed")
+    ends = [
+        (progress.kind, progress.task)
+        for progress in progress_events
+        if progress.kind in {"ok", "failed"}
+    ]
+    failed = next(index for index, task_end in enumerate(ends) if task_end[0] == "failed")
     assert "Keep the pools" in ends[failed][1]
     assert any(end == "ok" and "Gather facts" in task for end, task in ends[failed:])
     assert not outcome.ok
-    assert [one.task for one in outcome.failures] == ["Report what could not be made"]
+    assert [failure.task for failure in outcome.failures] == ["Report what could not be made"]
 
 
 def test_a_canceled_run_says_so_and_leaves_no_process(
@@ -169,14 +183,14 @@ def test_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
         if progress.kind == "start":
             cancel.set()
 
-    one = Runner(
+    ansible = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
         on_progress=begun,
         canceled=lambda: cancel.is_set() and running_now(sleeping),
     )
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
-    outcome = one.observe()
+    outcome = ansible.observe()
     assert (outcome.ok, outcome.canceled, outcome.failures) == (False, True, ())
     assert gone_within(10.0, number)
     assert (signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)) == before
@@ -184,6 +198,7 @@ def test_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
 
 
 def running_now(words: str) -> bool:
+    """Return whether any process has these words in its command line."""
     return any(words in command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline"))
 
 
@@ -207,21 +222,22 @@ def test_a_key_is_nowhere_but_in_the_run_itself(
     playbook = tmp_path / "loop.yml"
     playbook.write_text(LOOPING.format())
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
-    seen: list[str] = []
-    told: list[Progress] = []
+    command_lines: list[str] = []
+    progress_events: list[Progress] = []
 
     def watching() -> bool:
-        seen.extend(command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline"))
+        """Record all command lines whenever the runner asks whether to cancel."""
+        command_lines.extend(command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline"))
         return False
 
-    one = Runner(
+    ansible = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
-        on_progress=told.append,
+        on_progress=progress_events.append,
         canceled=watching,
     )
     hosts = ("127.0.0.1", "127.0.0.2", "127.0.0.10")
-    outcome = one.apply(
+    outcome = ansible.apply(
         Variables(
             playbook="loop.yml",
             targets=(),
@@ -230,9 +246,9 @@ def test_a_key_is_nowhere_but_in_the_run_itself(
         )
     )
     assert [failure.host for failure in outcome.failures] == ["127.0.0.2"]
-    assert seen
-    assert not [line for line in seen if MARKER in line]
-    assert MARKER not in str(told) + str(outcome)
+    assert command_lines
+    assert not [line for line in command_lines if MARKER in line]
+    assert MARKER not in str(progress_events) + str(outcome)
     kept = [path for path in (tmp_path / "runs").rglob("*") if path.is_file()]
     assert not [path for path in kept if MARKER in path.read_text(errors="replace")]
     assert list(no_remains.iterdir()) == []
@@ -261,20 +277,20 @@ def test_variables_of_another_project_do_not_reach_our_roles(
     for place in ("host_vars/127.0.0.1.yml", "group_vars/mons.yml", "group_vars/all.yml"):
         (tmp_path / place).parent.mkdir(exist_ok=True)
         (tmp_path / place).write_text(theirs)
-    told = tmp_path / "told"
-    told.mkdir()
-    one = runner(inventory, tmp_path, [], threading.Event())
-    one.members()
-    outcome = one.apply(
+    output_folder = tmp_path / "told"
+    output_folder.mkdir()
+    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible.members()
+    outcome = ansible.apply(
         Variables(
             playbook="touch.yml",
             targets=(),
             hosts={HostName("127.0.0.1"): {"osd_crush_location": "host=a"}},
-            extra={"place": str(told)},
+            extra={"place": str(output_folder)},
         )
     )
     assert outcome.ok, outcome.failures
-    assert [path.name for path in told.iterdir()] == ["127.0.0.1 host=a []"]
+    assert [path.name for path in output_folder.iterdir()] == ["127.0.0.1 host=a []"]
 
 
 CHOOSING = """\
@@ -308,12 +324,14 @@ def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     inventory = tmp_path / "hosts.yml"
     inventory.write_text(f"all: {{hosts: {{a: {{ansible_connection: local, {said}}}}}}}")
-    told = tmp_path / "told"
-    told.mkdir()
-    one = runner(inventory, tmp_path, [], threading.Event())
-    outcome = one.run(PlaybookRequest(playbook="choose.yml", extra={"place": str(told)}, forks=1))
+    output_folder = tmp_path / "told"
+    output_folder.mkdir()
+    ansible = runner(inventory, tmp_path, [], threading.Event())
+    outcome = ansible.run(
+        PlaybookRequest(playbook="choose.yml", extra={"place": str(output_folder)}, forks=1)
+    )
     assert outcome.ok, outcome.failures
-    assert [path.name for path in told.iterdir()] == [chosen]
+    assert [path.name for path in output_folder.iterdir()] == [chosen]
 
 
 ECHOING = """\
@@ -362,20 +380,20 @@ def test_the_second_run_uses_the_module_that_the_first_one_packed(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    one = runner(inventory, tmp_path, [], threading.Event())
+    ansible = runner(inventory, tmp_path, [], threading.Event())
     order = PlaybookRequest(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
-    assert one.run(order).ok
+    assert ansible.run(order).ok
     (packed,) = (tmp_path / "orchestrator/modules").glob("*/*ceph_host_info*")
     packed.write_text("no module")
-    assert not one.run(order).ok
+    assert not ansible.run(order).ok
 
 
 def test_old_runs_are_rotated_away(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(artifacts, "KEPT_RUNS", 2)
-    one = runner(inventory, tmp_path, [], threading.Event())
-    runs = [one.observe().run for _ in range(4)]
+    ansible = runner(inventory, tmp_path, [], threading.Event())
+    runs = [ansible.observe().run for _ in range(4)]
     left = sorted(path.name for path in (tmp_path / "runs").iterdir())
     assert runs[-1] in left
     assert len(left) <= 3
@@ -385,24 +403,25 @@ def test_other_runs_do_not_remove_the_artifacts_of_a_long_one(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(artifacts, "KEPT_RUNS", 1)
-    beside: list[str] = []
+    last_other_run: list[str] = []
 
     def meanwhile() -> bool:
-        if not beside:
-            beside.append("")
+        """Make two other runs when the runner first asks whether to cancel."""
+        if not last_other_run:
+            last_other_run.append("")
             for _ in range(2):
-                beside[0] = runner(inventory, tmp_path, [], threading.Event()).observe().run
+                last_other_run[0] = runner(inventory, tmp_path, [], threading.Event()).observe().run
         return False
 
-    one = Runner(
+    ansible = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
         on_progress=lambda _: None,
         canceled=meanwhile,
     )
-    outcome = one.observe()
+    outcome = ansible.observe()
     assert outcome.ok, outcome.failures
-    assert beside[0] > outcome.run
+    assert last_other_run[0] > outcome.run
     assert (tmp_path / "runs" / outcome.run / "rc").read_text() == "0"
     assert tasks.read(tmp_path / "runs", outcome.run, "facts.yml")
 
@@ -417,14 +436,14 @@ def test_an_inventory_that_ansible_refuses_is_named_with_its_reason(tmp_path: Pa
 def test_a_broken_inventory_file_is_not_skipped(inventory: Path, tmp_path: Path) -> None:
     broken = tmp_path / "more.yml"
     broken.write_text("all: [")
-    one = Runner(
+    ansible = Runner(
         inventories=(inventory, broken),
         artifacts=tmp_path / "runs",
         on_progress=lambda _: None,
         canceled=lambda: False,
     )
     with pytest.raises(InventoryError, match=r"more\.yml:2: is no inventory: YAML parsing failed"):
-        one.members()
+        ansible.members()
 
 
 TEMPLATES = r"""
@@ -450,7 +469,7 @@ def test_templates_that_are_compiled_once_give_each_host_its_own_text(
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     order = PlaybookRequest(playbook="templates.yml", extra={}, forks=1)
     outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
-    assert [one.message for one in outcome.failures] == [
+    assert [failure.message for failure in outcome.failures] == [
         "1 {{ inventory_hostname }}",
         "2 {{ inventory_hostname }}",
     ]
@@ -499,15 +518,17 @@ def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
 
 
 def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_path, monkeypatch):
-    one, asked = runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
+    """A question for Ceph goes to the host that answered last, and to all if that one does not."""
+    ansible, asked_hosts = runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
 
     def run(order):
-        asked.append("".join(order.limit or "ab"))
+        asked_hosts.append("".join(order.limit or "ab"))
         cluster = {"fsid": "x", "quorum_names": ["a"], "mons": [{"name": "a", "rank": 0}]}
-        reports = {speaker: {"cluster": cluster}} if speaker in asked[-1] else {}
+        reports = {speaker: {"cluster": cluster}} if speaker in asked_hosts[-1] else {}
         return Outcome(playbook=order.playbook, ok=True, run="", reports=reports)
 
-    monkeypatch.setattr(one, "run", run)
+    monkeypatch.setattr(ansible, "run", run)
+    # `speaker` is the only host that answers for Ceph: twice a, then twice b.
     for speaker in "aabb":
-        assert speaker in one.observe(FactsQuery(placement_question={"each": ["host"]})).reports
-    assert asked == ["ab", "a", "a", "ab", "b"]
+        assert speaker in ansible.observe(FactsQuery(placement_question={"each": ["host"]})).reports
+    assert asked_hosts == ["ab", "a", "a", "ab", "b"]

@@ -20,13 +20,15 @@ NUMBERS = count(1)
 
 @pytest.fixture(scope="session")
 def connection(control_plane: ControlPlane) -> Connection:
-    found = connect(control_plane.kubeconfig)
-    with_crd(found)
-    return found
+    """Return an admin's connection to the API server, with our CRDs installed."""
+    admin_connection = connect(control_plane.kubeconfig)
+    with_crd(admin_connection)
+    return admin_connection
 
 
 @pytest.fixture
 def site(connection: Connection, tmp_path: Path) -> Site:
+    """Create a new namespace for the test, and return its `Site`."""
     return Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).begin()
 
 

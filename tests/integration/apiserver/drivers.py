@@ -2,6 +2,9 @@
 
 The server drops undefined fields, so a test notices a wrong field name. As in the real
 CRDs, the RADOS namespace cannot be changed.
+
+`fields` builds the schema of an object from its properties. `made` creates an object unless it
+exists.
 """
 
 from typing import Any
@@ -49,6 +52,7 @@ SPECS = {
 
 
 def definition(kind: Kind, spec: dict[str, Any]) -> Object:
+    """Return the CRD of a kind whose `spec` has this schema."""
     group, _, version = kind.api_version.partition("/")
     singular = kind.name.lower()
     schema = {"type": "object", "properties": {"spec": spec}}

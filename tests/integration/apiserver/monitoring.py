@@ -19,6 +19,7 @@ STRINGS = {"type": "object", "additionalProperties": STRING}
 
 
 def fields(**properties: Any) -> dict[str, Any]:
+    """Return the OpenAPI schema of an object with these properties."""
     return {"type": "object", "properties": properties}
 
 

@@ -4,6 +4,9 @@
 
 While the file HOME/hold exists, each playbook waits. The Lease is a short one, unless the
 environment has USUAL_LEASE.
+
+`Runners` creates a fake Ansible runner (`Scripted`) for each cluster. Its playbooks wait while the
+file `gate` exists. `BRISK` is the timing of the short Lease.
 """
 
 import os

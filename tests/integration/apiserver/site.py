@@ -1,4 +1,9 @@
-"""A namespace of a real API server with an operator. Only its hosts are simulated."""
+"""A namespace of a real API server with an operator. Only its hosts are simulated.
+
+`Runners` holds a fake Ansible runner (`Scripted`) for each CephCluster. `BRISK` is a short timing
+of the Lease, in seconds. `eventually` repeats a call until its result is true, and returns that
+result.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -43,7 +48,7 @@ def with_crd(connection: Connection) -> None:
     for path in (ROOT / "deploy" / "crds").iterdir():
         made(connection, CRD, yaml.safe_load(path.read_text()))
     wanted = {Kind(kind.api_version, kind.name) for kind in KINDS}
-    eventually(lambda: all(one in connection.served(one.api_version) for one in wanted))
+    eventually(lambda: all(kind in connection.served(kind.api_version) for kind in wanted))
 
 
 def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
@@ -67,6 +72,7 @@ class Site:
     environment: dict[str, str] = field(default_factory=dict)
 
     def begin(self) -> "Site":
+        """Create the namespace unless it exists, and return this site."""
         made(
             self.connection,
             NAMESPACE,
@@ -75,6 +81,7 @@ class Site:
         return self
 
     def settings(self, **more: Any) -> operator.Settings:
+        """Return the operator's settings for this namespace, with `more` replacing fields."""
         values = {
             "home": files.Home(self.home),
             "operator_namespace": self.namespace,
@@ -99,6 +106,7 @@ class Site:
         manager = Manager(inputs)
         manager.start()
         try:
+            # Wait until the manager's watches have caught up with the API server.
             eventually(lambda: not manager.behind())
             yield manager
         finally:
@@ -119,6 +127,7 @@ class Site:
         return self.connection.create(CEPH_CLUSTER, body)
 
     def label(self, name: str, **labels: str | None) -> None:
+        """Set labels of a CephCluster. None removes a label."""
         meta = {"metadata": {"labels": labels}}
         self.connection.patch(CEPH_CLUSTER, self.namespace, name, meta)
 
@@ -126,8 +135,8 @@ class Site:
         """Write again after a conflict, because the health check writes at any time."""
 
         def write() -> Object:
-            found = self.get()
-            whole = found | {"status": found.get("status", {}) | fields}
+            cluster = self.get()
+            whole = cluster | {"status": cluster.get("status", {}) | fields}
             return self.connection.replace(CEPH_CLUSTER, whole, subresource="status")
 
         retry_on_conflict(write)
@@ -136,25 +145,29 @@ class Site:
         self.connection.delete(CEPH_CLUSTER, self.namespace, name)
 
     def get(self, name: str = "c1", namespace: str = "") -> Object:
+        """Return the CephCluster, or {} if it does not exist."""
         return self.connection.get(CEPH_CLUSTER, namespace or self.namespace, name) or {}
 
     def status(self, name: str = "c1", namespace: str = "") -> dict[str, Any]:
         return self.get(name, namespace).get("status") or {}
 
     def condition(self, kind: str, name: str = "c1") -> dict[str, Any]:
-        known = self.status(name).get("conditions") or ()
-        return next((one for one in known if one["type"] == kind), {})
+        """Return the CephCluster's condition of the type `kind`, or {}."""
+        conditions = self.status(name).get("conditions") or ()
+        return next((condition for condition in conditions if condition["type"] == kind), {})
 
     def ready(self, name: str = "c1", generation: int = 1, namespace: str = "") -> bool:
-        found = self.status(name, namespace)
-        return found.get("phase") == "Ready" and found["observedGeneration"] == generation
+        """Return whether the status has the phase Ready for this generation of the spec."""
+        status = self.status(name, namespace)
+        return status.get("phase") == "Ready" and status["observedGeneration"] == generation
 
     def events(self, name: str = "c1") -> list[tuple[str, str, str]]:
-        found = self.connection.list(EVENT, self.namespace)
+        """Return the type, reason and message of each Event about the object `name`."""
+        events = self.connection.list(EVENT, self.namespace)
         return [
-            (one["type"], one["reason"], one["message"])
-            for one in found
-            if one["involvedObject"]["name"] == name
+            (event["type"], event["reason"], event["message"])
+            for event in events
+            if event["involvedObject"]["name"] == name
         ]
 
     def runner(self, name: str = "c1", namespace: str = "") -> Scripted:
@@ -163,7 +176,10 @@ class Site:
         return eventually(lambda: self.runners.made.get(uid))  # type: ignore[return-value]
 
     def passes(self, result: str = "", name: str = "c1", namespace: str = "") -> int:
-        """Return the number of reconciles that have ended with this result."""
+        """Return the number of reconciles that have ended with this result.
+
+        An empty `result` counts all reconciles.
+        """
         return int(
             sum(
                 sample.value

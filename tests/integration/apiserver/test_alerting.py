@@ -1,4 +1,10 @@
-"""The operator keeps the rules, the probe exporter and its own metrics, with a real API server."""
+"""The operator keeps the rules, the probe exporter and its own metrics, with a real API server.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `OBJECTS` has the kind and name of each
+object that the operator creates for alerting. `PROBE` names those of the probe exporter.
+`DEFINITION` and `RULE_DEFINITION` are the CRDs of ServiceMonitor and PrometheusRule.
+"""
 
 import json
 from collections.abc import Iterator
@@ -51,6 +57,8 @@ def create(site: Site, kind: Kind, name: str, labels: dict[str, str], spec: Obje
 
 
 def test_the_objects_follow_the_cluster_and_leave_with_the_field(site: Site) -> None:
+    """The objects are repaired, follow the gateways, and go when monitoring is disabled."""
+
     def get(kind: Kind, name: str) -> Object:
         return site.connection.get(kind, site.namespace, name) or {}
 
@@ -67,31 +75,37 @@ def test_the_objects_follow_the_cluster_and_leave_with_the_field(site: Site) -> 
             labels={"monitoring": {"release": "mine"}},
         )
         eventually(lambda: all(get(*pair) for pair in OBJECTS))
-        ours, cephs = get(PROMETHEUS_RULE, OUR_RULES), get(PROMETHEUS_RULE, CEPH_RULES)
-        assert ours["spec"]["groups"][0]["rules"] == alerts.rules()
-        assert ours["metadata"]["labels"]["release"] == "mine"
-        assert cephs["spec"]["groups"][0]["rules"][0]["expr"] == 'up{job="rook-ceph-mgr"} == 0'
+        our_rules, ceph_rules = get(PROMETHEUS_RULE, OUR_RULES), get(PROMETHEUS_RULE, CEPH_RULES)
+        assert our_rules["spec"]["groups"][0]["rules"] == alerts.rules()
+        assert our_rules["metadata"]["labels"]["release"] == "mine"
+        assert ceph_rules["spec"]["groups"][0]["rules"][0]["expr"] == 'up{job="rook-ceph-mgr"} == 0'
         labels = {"namespace": site.namespace, "name": "c1"}
         eventually(lambda: site.metrics.registry.get_sample_value(alerts.LAST_GOOD_PASS, labels))
 
+        # An edited rule is restored, and the other objects are not written.
         before = versions()
         site.connection.patch(PROMETHEUS_RULE, site.namespace, OUR_RULES, {"spec": {"groups": []}})
-        eventually(lambda: get(PROMETHEUS_RULE, OUR_RULES)["spec"] == ours["spec"])
+        eventually(lambda: get(PROMETHEUS_RULE, OUR_RULES)["spec"] == our_rules["spec"])
         assert versions()[1:] == before[1:]
 
-        pods = {"app": "rook-ceph-rgw", "rook_object_store": "s3", "ceph_daemon_id": "s3"}
+        pod_labels = {"app": "rook-ceph-rgw", "rook_object_store": "s3", "ceph_daemon_id": "s3"}
         ports = [{"name": "http", "port": 80}]
-        service = create(site, SERVICE, "s3", pods, {"selector": pods, "ports": ports})
+        service = create(site, SERVICE, "s3", pod_labels, {"selector": pod_labels, "ports": ports})
         containers = [{"name": "rgw", "image": "ceph"}]
-        template = {"metadata": {"labels": pods}, "spec": {"containers": containers}}
+        template = {"metadata": {"labels": pod_labels}, "spec": {"containers": containers}}
         create(
-            site, DEPLOYMENT, "s3", pods, {"selector": {"matchLabels": pods}, "template": template}
+            site,
+            DEPLOYMENT,
+            "s3",
+            pod_labels,
+            {"selector": {"matchLabels": pod_labels}, "template": template},
         )
         site.connection.patch(DEPLOYMENT, site.namespace, "s3", {"spec": {"replicas": 0}})
         eventually(lambda: probed_urls() == [f"http://{service['spec']['clusterIP']}:80"])
         site.connection.delete(DEPLOYMENT, site.namespace, "s3")
         eventually(lambda: probed_urls() == [])
 
+        # If Ceph's rules are installed under this name, the operator removes its own copy.
         create(site, PROMETHEUS_RULE, "prometheus-ceph-rules", {}, {"groups": []})
         eventually(lambda: not get(PROMETHEUS_RULE, CEPH_RULES))
 

@@ -1,4 +1,11 @@
-"""Whatever is wrong with one object or one Secret, that object fails alone."""
+"""Whatever is wrong with one object or one Secret, that object fails alone.
+
+The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+CephCluster on simulated hosts. A test that requests it late creates its objects before the operator
+starts. `pools` has the helpers of test_pools.py. `CHILDREN` are all kinds besides CephCluster, and
+`TENANTS` those that may be in another namespace than their cluster. `VALID` has a valid spec for
+most kinds.
+"""
 
 import base64
 import threading
@@ -37,6 +44,7 @@ def api_kind(name):
 
 
 def sound_spec(site, kind):
+    """Return a valid spec for the kind with this name."""
     spec = VALID.get(kind, {"storageClassName": "a", "bucketName": "abc"})
     return {**spec, "objectStoreNamespace": site.namespace} if kind == TOPIC else spec
 
@@ -65,17 +73,21 @@ class Scene:
         return self.site.connection.get(api_kind(kind), self.site.namespace, name)
 
     def refusal(self, kind, name):
+        """Return why the object has failed or is not deleted yet, or "" if it does not say."""
         ready = condition_times.find_condition(self.get(kind, name).get("status", {}), "Ready")
         return ready["message"] if ready.get("reason") in {"ReconcileFailed", "Deleting"} else ""
 
     def expect(self, kind, name, words):
+        """Wait until the object's `refusal` contains these words."""
         eventually(partial(self.refusal, kind, name), good=lambda text: text and words in text)
 
     def serve_a_pool(self, name="good"):
+        """Create a valid pool and wait until it is ready, to show that the operator works."""
         pools.apply(self.site, name, replicated={"size": 3})
         eventually(lambda: pools.is_in(self.site, name, "Ready"))
 
     def clear(self):
+        """Delete all created objects, without waiting for their finalizers."""
         for kind, namespace, name in self.made:
             if self.site.connection.get(api_kind(kind), namespace, name):
                 free = {"metadata": {"finalizers": None}}
@@ -85,18 +97,20 @@ class Scene:
 
 @pytest.fixture
 def scene(site):
-    made = Scene(site)
-    yield made
-    made.clear()
+    new_scene = Scene(site)
+    yield new_scene
+    new_scene.clear()
 
 
 def kafka(field, name):
+    """Return the spec of a topic whose Kafka `field` refers to the Secret `name`."""
     refs = {f"{part}SecretRef": {"name": "sound", "key": "k"} for part in ("user", "password")}
     endpoint = {"uri": "kafka://a", "useSSL": True, **refs, field: {"name": name, "key": "k"}}
     return {"endpoint": {"kafka": endpoint}}
 
 
 def keys(field, name):
+    """Return the spec of a user whose key `field` refers to the Secret `name`."""
     refs = {f"{part}KeyRef": {"name": "sound", "key": "k"} for part in ("access", "secret")}
     return {"keys": [{**refs, field: {"name": name, "key": "k"}}]}
 
@@ -119,10 +133,11 @@ NO_NAMES = ("a" * 20_000, "a" * 254, "a/b", "..", "%2e%2e", "a?watch=1")
 
 @pytest.mark.long
 def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch):
-    names, send = [], Connection._send_request
+    """A reference with an invalid Kubernetes name causes no request for that name."""
+    requested_names, send = [], Connection._send_request
 
     def noted(connection, kind, verb, **arguments):
-        names.append(arguments.get("name") or "")
+        requested_names.append(arguments.get("name") or "")
         return send(connection, kind, verb, **arguments)
 
     monkeypatch.setattr(Connection, "_send_request", noted)
@@ -137,7 +152,7 @@ def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch
     for number, ((kind, _), _) in cases:
         eventually(lambda: scene.get(kind, f"bad-{number}").get("status"))  # noqa: B023
         assert scene.get(kind, f"bad-{number}")["status"]["phase"] not in {"Ready", "Bound"}
-    assert not [name for name in names if any(bad in name for bad in NO_NAMES)]
+    assert not [name for name in requested_names if any(bad in name for bad in NO_NAMES)]
 
 
 @pytest.mark.parametrize("text", [*NO_NAMES, "", "default#", "\0"], ids=lambda text: text[:12])
@@ -188,11 +203,11 @@ def test_a_secret_that_cannot_be_read_fails_only_the_objects_that_name_it(
 def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_listed(
     trouble, scene, request, monkeypatch
 ):
-    mended, send, lists = threading.Event(), Connection.list, []
+    mended, send, failed_lists = threading.Event(), Connection.list, []
 
     def troubled(connection, kind, *place, **labels):
         if kind.name == USER and not mended.is_set():
-            lists.append(kind)
+            failed_lists.append(kind)
             if trouble.startswith("500"):
                 raise StoreError(trouble)
             mended.wait()
@@ -213,7 +228,7 @@ def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_list
     site.connection.delete(pools.POOL, site.namespace, "good")
     eventually(lambda: not pools.get(site, "good"))
     assert "status" not in scene.get(USER, "tenant")
-    assert trouble.startswith("500") or len(lists) == 1  # no pass asks again in the meantime
+    assert trouble.startswith("500") or len(failed_lists) == 1  # no pass asks again in the meantime
 
     mended.set()
     scene.expect(store, "s3", "CephObjectStoreUsers: [tenant]")
@@ -255,10 +270,15 @@ STAGES = ("context", "check_context", "secrets", "called", "plan", "reported")
 
 @pytest.fixture
 def defective():
-    """Make each function of each kind raise for the object that has the function's name."""
+    """Make each function of each kind raise for the object that has the function's name.
+
+    `STAGES` names the functions that the operator calls for each object of a kind.
+    """
     before = [(kind, replace(kind)) for kind in CHILDREN]
 
     def for_one(stage, function):
+        """Wrap `function` so that it divides by zero for the object named after `stage`."""
+
         def raising(subject, *more):
             name = subject["metadata"]["name"] if stage == "context" else subject.key.name
             _ = 1 / (name != stage.replace("_", "-"))
@@ -267,6 +287,7 @@ def defective():
         return raising
 
     def planner(kind, wanted, facts):
+        """Divide by zero if an object is named "plan". Else plan only the pool "good"."""
         _ = 1 / (not wanted.named(kind.name, "plan"))
         pools_only = replace(wanted, children=tuple(wanted.named(pools.POOL.name, "good")))
         return kind.plan(pools_only, facts) if pools_only.of(kind.name) else ObjectPlan()

@@ -1,6 +1,12 @@
 """CSI drivers get the settings to reach a cluster and its parts.
 
 When the cluster or a part is deleted, its settings are removed.
+
+A part is a RADOS namespace or a subvolume group. `profiles.keep` creates or updates its
+ClientProfile, and returns "" or why drivers cannot use it yet. `profiles.drop` deletes it. `site`
+is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `imported` creates the Secret and
+ConfigMap of an external cluster, and `answering` makes that cluster report `ANSWER`.
 """
 
 import json
@@ -74,10 +80,12 @@ def keep(site: Site, control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatc
 
 
 def get(site: Site, kind: Kind, name: str = "") -> dict[str, Any]:
+    """Return an object, or {}. The default name is that of the whole cluster's objects."""
     return site.connection.get(kind, site.namespace, name or site.namespace) or {}
 
 
 def group(site: Site, name: str = "group-a", **more: str) -> ClientProfile:
+    """Return the wanted profile of a subvolume group. `chosen=` sets its clusterID."""
     return ids.for_subvolume_group(site.namespace, "myfs", name, **more)
 
 
@@ -85,9 +93,9 @@ def test_drivers_follow_the_mons(site: Site, keep: Any) -> None:
     name = site.namespace
     assert keep(MONS[:1]) == [f"create CephConnection {name}", f"create ClientProfile {name}"]
     assert keep(MONS, csi={"readAffinity": {"enabled": True}}) == [f"change CephConnection {name}"]
-    found = get(site, CEPH_CONNECTION)["spec"]
-    assert found["monitors"] == MONS
-    assert "kubernetes.io/hostname" in found["readAffinity"]["crushLocationLabels"]
+    connection_spec = get(site, CEPH_CONNECTION)["spec"]
+    assert connection_spec["monitors"] == MONS
+    assert "kubernetes.io/hostname" in connection_spec["readAffinity"]["crushLocationLabels"]
     assert keep(MONS, csi={"readAffinity": {"enabled": True}}) == []
 
 
@@ -96,9 +104,9 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
 ) -> None:
     wanted = ids.for_rados_namespace(site.namespace, "replicapool", "namespace-a")
     assert profiles.keep(site.namespace, wanted) == ""
-    made = get(site, CLIENT_PROFILE, wanted.cluster_id)
+    created = get(site, CLIENT_PROFILE, wanted.cluster_id)
     secret = {"name": "rook-csi-rbd-provisioner", "namespace": site.namespace}
-    assert made["spec"] == {
+    assert created["spec"] == {
         "cephConnectionRef": {"name": site.namespace},
         "rbd": {
             "cephCsiSecrets": {
@@ -109,10 +117,10 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
         },
     }
     profiles.keep(site.namespace, wanted)
-    assert get(site, CLIENT_PROFILE, wanted.cluster_id) == made
-    held = profiles.held(site.namespace) or {}
-    assert is_up_to_date(held, site.namespace, wanted)
-    assert not is_up_to_date(held, site.namespace, group(site))
+    assert get(site, CLIENT_PROFILE, wanted.cluster_id) == created
+    profiles_by_name = profiles.held(site.namespace) or {}
+    assert is_up_to_date(profiles_by_name, site.namespace, wanted)
+    assert not is_up_to_date(profiles_by_name, site.namespace, group(site))
 
 
 @pytest.mark.empty_strings
@@ -127,10 +135,13 @@ def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
 
     keep(csi={"cephfs": {"kernelMountOptions": "ms_mode=secure"}})
     profiles.keep(site.namespace, wanted)
-    found = get(site, CLIENT_PROFILE, wanted.cluster_id)["spec"]["cephFs"]
-    assert found["kernelMountOptions"] == {"ms_mode": "secure"}
-    assert (found["fuseMountOptions"], found["radosNamespace"]) == ({"debug": "true"}, "")
-    assert found["subVolumeGroup"] == "group-a"
+    cephfs_spec = get(site, CLIENT_PROFILE, wanted.cluster_id)["spec"]["cephFs"]
+    assert cephfs_spec["kernelMountOptions"] == {"ms_mode": "secure"}
+    assert (cephfs_spec["fuseMountOptions"], cephfs_spec["radosNamespace"]) == (
+        {"debug": "true"},
+        "",
+    )
+    assert cephfs_spec["subVolumeGroup"] == "group-a"
 
 
 def test_a_cluster_id_belongs_to_one_part(site: Site, profiles: ClientProfiles, keep: Any) -> None:
@@ -174,6 +185,7 @@ def test_a_profile_that_is_being_cleaned_up_is_waited_for(
 
 
 def cleaned(site: Site, name: str, finalizers: list[str] | None) -> None:
+    """Set the finalizers of a ClientProfile as the CSI operator would. None removes them."""
     body = {"metadata": {"finalizers": finalizers}}
     site.connection.patch(CLIENT_PROFILE, site.namespace, name, body)
 
@@ -210,9 +222,9 @@ def test_drivers_reach_an_external_cluster_until_it_is_deleted(site: Site) -> No
     with site.managed():
         site.apply(external={"enable": True}, csi={"readAffinity": {"enabled": True}})
         eventually(lambda: get(site, CLIENT_PROFILE))
-        found = get(site, CEPH_CONNECTION)["spec"]
-        assert found["monitors"] == ["10.9.0.1:3300"]
-        assert "kubernetes.io/hostname" in found["readAffinity"]["crushLocationLabels"]
+        connection_spec = get(site, CEPH_CONNECTION)["spec"]
+        assert connection_spec["monitors"] == ["10.9.0.1:3300"]
+        assert "kubernetes.io/hostname" in connection_spec["readAffinity"]["crushLocationLabels"]
         assert get(site, CLIENT_PROFILE)["spec"]["cephFs"]["kernelMountOptions"]
 
         mons = [{"name": "a", "rank": 0, "addrs": ["[v2:10.9.0.7:3300]"]}]
@@ -268,20 +280,22 @@ def test_a_part_of_an_external_cluster_is_only_told_to_drivers(site: Site) -> No
         site.connection.delete(TENANT, site.namespace, "blue")
         eventually(lambda: not get(site, TENANT, "blue"))
         assert not get(site, CLIENT_PROFILE, "blue")
-        there = {"port": 80, "externalRgwEndpoints": [{"ip": "192.0.2.7"}]}
-        child(site, STORE.name, "far", gateway=there)
+        external_gateway = {"port": 80, "externalRgwEndpoints": [{"ip": "192.0.2.7"}]}
+        child(site, STORE.name, "far", gateway=external_gateway)
         eventually(lambda: "info" in (get(site, STORE, "far").get("status") or {}))
         assert get(site, STORE, "far")["status"]["info"] == {"endpoint": "http://192.0.2.7:80"}
         assert site.runner().machines.runs == []
 
 
 def child(site: Site, kind: str, name: str, /, **spec: Any) -> None:
-    asked = Kind(TENANT.api_version, kind)
+    """Create an object of one of Rook's kinds in the test's namespace."""
+    api_kind = Kind(TENANT.api_version, kind)
     meta = {"name": name, "namespace": site.namespace}
-    body = {"apiVersion": asked.api_version, "kind": kind, "metadata": meta, "spec": spec}
-    site.connection.create(asked, body)
+    body = {"apiVersion": api_kind.api_version, "kind": kind, "metadata": meta, "spec": spec}
+    site.connection.create(api_kind, body)
 
 
 def cluster_id(site: Site, name: str) -> str:
+    """Return the clusterID in the status of a CephBlockPoolRadosNamespace, or ""."""
     status = get(site, TENANT, name).get("status") or {}
     return str((status.get("info") or {}).get("clusterID") or "")

@@ -2,6 +2,10 @@
 
 The operator creates the Ceph user. It removes the user when the last CephClient that
 describes the user is deleted.
+
+The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+CephCluster on simulated hosts. `site.runner().machines.caps` has the caps of each user in the
+simulated Ceph.
 """
 
 from typing import Any
@@ -20,14 +24,15 @@ USER = "client.app"
 
 
 def apply(site: Site, called: str, **spec: Any) -> None:
+    """Create the CephClient `called`. `name=` in the spec chooses another Ceph user."""
     meta = {"name": called, "namespace": site.namespace}
     body = {"apiVersion": CLIENT.api_version, "kind": CLIENT.name, "metadata": meta}
     site.connection.create(CLIENT, {**body, "spec": {"caps": {"mon": "allow r"}, **spec}})
 
 
 def phase(site: Site, name: str) -> str:
-    found = site.connection.get(CLIENT, site.namespace, name) or {}
-    return str((found.get("status") or {}).get("phase") or "")
+    client = site.connection.get(CLIENT, site.namespace, name) or {}
+    return str((client.get("status") or {}).get("phase") or "")
 
 
 @pytest.mark.usefixtures("built")

@@ -1,4 +1,8 @@
-"""Tests the validation rules and descriptions of the CRDs with a real API server and kubectl."""
+"""Tests the validation rules and descriptions of the CRDs with a real API server and kubectl.
+
+`site.apply(**spec)` creates or patches the CephCluster `c1` in the test's namespace. `MINOR` is the
+minor version of Kubernetes, and `DEFINED` is our description of the kind CephCluster.
+"""
 
 import json
 import re
@@ -33,14 +37,17 @@ MULTUS = {"provider": "multus", "selectors": {"public": "storage"}}
 
 
 def zones(count: int) -> Spec:
-    return {"zones": [{"name": f"z{one}", "arbiter": one == 0} for one in range(count)]}
+    """Return a list of `count` mon zones under its key. The first is the arbiter."""
+    return {"zones": [{"name": f"z{number}", "arbiter": number == 0} for number in range(count)]}
 
 
 def muted(code: str) -> Spec:
+    """Return a spec that mutes this health check."""
     return {"healthCheck": {"muteHealthWarning": {code: {"policy": "mute"}}}}
 
 
 def generation(keys: str, number: int | None) -> Spec:
+    """Return a spec that sets the `keyGeneration` of one group of CephX keys."""
     return {"security": {"cephx": {keys: {"keyGeneration": number}}}}
 
 
@@ -108,8 +115,14 @@ def test_server_and_parser_accept_the_same_specs(site: Site, spec: Spec):
     [
         ({}, {"dataDirHostPath": "/srv/rook"}, "cannot be changed"),
         ({"network": {"provider": "host"}}, {"network": MULTUS}, "cannot switch"),
-        *((generation(one, 3), generation(one, 2), "cannot be lowered") for one in KEYS),
-        *((generation(one, 3), generation(one, None), "must keep its") for one in KEYS),
+        *(
+            (generation(key_name, 3), generation(key_name, 2), "cannot be lowered")
+            for key_name in KEYS
+        ),
+        *(
+            (generation(key_name, 3), generation(key_name, None), "must keep its")
+            for key_name in KEYS
+        ),
     ],
 )
 def test_an_edit_is_refused(site: Site, before: Spec, edit: Spec, message: str):
@@ -123,7 +136,7 @@ def test_an_edit_is_refused(site: Site, before: Spec, edit: Spec, message: str):
     [
         [{"dataDirHostPath": path} for path in ("", "/srv/wrong", None, "/var/lib/rook")],
         [{"dataDirHostPath": path} for path in (None, "/var/lib/rook")],
-        [{"network": one} for one in (MULTUS, {"provider": ""}, {"provider": "host"})],
+        [{"network": network} for network in (MULTUS, {"provider": ""}, {"provider": "host"})],
         [{"network": {"provider": "host"}}, {"network": {"dualStack": True}}],
         [*(generation("csi", number) for number in (None, 2, 3)), {"mgr": {"count": 1}}],
     ],
@@ -155,6 +168,7 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
     }
 
     def rules_apply() -> bool:
+        """Return whether the server has begun to refuse a new cluster with the broken spec."""
         try:
             api.create(kind, manifest(broken, kind, name="probe", namespace=site.namespace))
         except StoreError as error:
@@ -182,27 +196,27 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
 @pytest.mark.empty_strings
 def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
     examples = [
-        {key: one[key] for key in ("apiVersion", "kind", "spec")}
-        | {"metadata": {"name": one["metadata"]["name"], "namespace": site.namespace}}
-        for one in (*rook_examples.clusters().values(), *rook_examples.STORED_CHILDREN)
-        if one["apiVersion"] == CEPH_CLUSTER.api_version
+        {key: example[key] for key in ("apiVersion", "kind", "spec")}
+        | {"metadata": {"name": example["metadata"]["name"], "namespace": site.namespace}}
+        for example in (*rook_examples.clusters().values(), *rook_examples.STORED_CHILDREN)
+        if example["apiVersion"] == CEPH_CLUSTER.api_version
     ]
     create = ("create", "--dry-run=server", "--filename", "-")
 
-    said = kubectl.run(control_plane.kubeconfig, *create, stdin=yaml.safe_dump_all(examples))
+    output = kubectl.run(control_plane.kubeconfig, *create, stdin=yaml.safe_dump_all(examples))
 
-    assert said.count("created (server dry run)") == len(examples) > 10
+    assert output.count("created (server dry run)") == len(examples) > 10
 
 
 def test_kubectl_validates_and_applies_the_definitions(site: Site, control_plane: ControlPlane):
     folder = ROOT / ("deploy" if MINOR >= 30 else "examples/kubernetes-1.20")
     made(site.connection, NAMESPACE, yaml.safe_load((ROOT / "deploy/namespace.yaml").read_text()))
 
-    said = kubectl.run(
+    output = kubectl.run(
         control_plane.kubeconfig, "apply", "--dry-run=server", "--kustomize", str(folder)
     )
 
-    assert "cephclusters.ceph.rook.io configured" in said
+    assert "cephclusters.ceph.rook.io configured" in output
 
 
 def test_kubectl_explains_a_section_and_its_fields(control_plane: ControlPlane):
@@ -212,7 +226,7 @@ def test_kubectl_explains_a_section_and_its_fields(control_plane: ControlPlane):
             return re.sub(r"\s+", " ", kubectl.run(control_plane.kubeconfig, *words))
         return ""
 
-    said = eventually(explain)
+    explanation = eventually(explain)
 
-    assert "The monitors (mons), which keep" in said
-    assert ("count <integer> The number of mons." in said) is (MINOR >= 27)
+    assert "The monitors (mons), which keep" in explanation
+    assert ("count <integer> The number of mons." in explanation) is (MINOR >= 27)

@@ -1,4 +1,13 @@
-"""Tests what blocks the deletion of a CephCluster, what it removes, and that it always ends."""
+"""Tests what blocks the deletion of a CephCluster, what it removes, and that it always ends.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.passes(result)` counts the
+reconciles that ended with that result. `site.runner()` is the fake Ansible runner of the cluster:
+its `machines` are the simulated hosts and Ceph, and `machines.runs` lists the playbooks that ran. A
+playbook pauses while the runner's event `held` is set, and the event `busy` is set during that
+pause. `canceled` counts the canceled runs. `site.runners.prepare` is called with each new cluster's
+runner. The label `nudged` only starts a reconcile.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -45,6 +54,7 @@ def a_crd(kind: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="session")
 def _children(connection: Connection) -> None:
+    """Make sure that the API server serves the kinds of pools and object stores."""
     for kind in (POOL, STORE):
         made(connection, CRD, a_crd(kind.name))
     eventually(lambda: {POOL, STORE} <= set(connection.served(POOL.api_version)))
@@ -52,6 +62,7 @@ def _children(connection: Connection) -> None:
 
 @pytest.fixture
 def built(site: Site) -> Iterator[Site]:
+    """Yield the site with a running operator, after its CephCluster has become ready."""
     with site.managed():
         site.apply()
         eventually(site.ready)
@@ -60,14 +71,15 @@ def built(site: Site) -> Iterator[Site]:
 
 
 def child(site: Site, kind: Kind, name: str) -> None:
+    """Create an object with an empty spec that depends on the cluster."""
     meta = {"name": name, "namespace": site.namespace}
     body = {"apiVersion": kind.api_version, "kind": kind.name, "metadata": meta, "spec": {}}
     site.connection.create(kind, body)
 
 
 def finalizers(site: Site, kind: Kind, name: str) -> list[str]:
-    found = site.connection.get(kind, site.namespace, name) or {"metadata": {}}
-    return list(found["metadata"].get("finalizers") or ())
+    live = site.connection.get(kind, site.namespace, name) or {"metadata": {}}
+    return list(live["metadata"].get("finalizers") or ())
 
 
 def test_a_deleted_clusters_daemons_go_and_then_the_object(built: Site) -> None:
@@ -111,6 +123,7 @@ def test_children_block_and_are_listed_and_nothing_is_touched(built: Site) -> No
 
 @pytest.mark.usefixtures("_children")
 def test_a_foreground_deletion_is_not_called_harmless(built: Site) -> None:
+    """Kubernetes then deletes the daemons despite the block, and the status must say so."""
     child(built, POOL, "replicapool")
     built.connection.delete(CEPH_CLUSTER, built.namespace, "c1", propagationPolicy="Foreground")
     eventually(lambda: "DaemonsRemoved" in [reason for _, reason, _ in built.events()])
@@ -131,9 +144,9 @@ def test_the_end_of_a_block_is_reported(built: Site) -> None:
     built.label("c1", nudged="true")
     eventually(runner.busy.is_set)
 
-    told = built.condition("DeletionIsBlocked")
-    assert (told["status"], told["reason"]) == ("False", "ObjectHasNoDependents")
-    assert told["message"] == (
+    condition = built.condition("DeletionIsBlocked")
+    assert (condition["status"], condition["reason"]) == ("False", "ObjectHasNoDependents")
+    assert condition["message"] == (
         f'CephCluster "{built.namespace}/c1" has no dependent custom resources blocking deletion'
     )
     runner.held.clear()
@@ -141,6 +154,7 @@ def test_the_end_of_a_block_is_reported(built: Site) -> None:
 
 
 def volume(site: Site, name: str, cluster: str, driver: str = "rook-ceph.rbd.csi.ceph.com") -> None:
+    """Create a PersistentVolume of a CSI driver, with `cluster` as its clusterID."""
     csi = {"driver": driver, "volumeHandle": name, "volumeAttributes": {"clusterID": cluster}}
     spec = {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "csi": csi}
     meta = {"name": f"{name}-{site.namespace}"}
@@ -199,6 +213,7 @@ def test_a_deletion_in_mid_run_cancels_it(site: Site) -> None:
 
 
 def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
+    """A CephCluster whose spec was invalid from the start can be deleted."""
     with site.managed():
         site.apply(network={"addressRanges": {"public": ["10.0.0.0/99"]}})
         eventually(lambda: site.passes("invalid"))

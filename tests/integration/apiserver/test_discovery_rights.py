@@ -1,4 +1,9 @@
-"""Without any admission policy, the discovery's account writes only the lists of disks."""
+"""Without any admission policy, the discovery's account writes only the lists of disks.
+
+The discovery publishes each node's disks in the ConfigMap `local-device-NODE`. The running operator
+allows it those names, with the RBAC rules from `rules_for(nodes)`. `STEERING` names ConfigMaps with
+settings, which it must not write. `plugged` is the name of the new node.
+"""
 
 import io
 import json
@@ -38,6 +43,7 @@ def test_the_discovery_writes_the_disks_of_a_new_node_and_no_setting(
     monkeypatch.setattr(api, "_client", lambda: connect(of_discovery).dynamic)
 
     def refusal(disks=(), name="local-device-plugged"):
+        """Publish the disks as the discovery does. Return the error, or "" if it worked."""
         body = discovery.config_map("plugged", site.namespace, disks)
         body["metadata"]["name"] = name
         monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(body)))

@@ -1,4 +1,12 @@
-"""The operator connects to an external cluster and shows its health, but never changes it."""
+"""The operator connects to an external cluster and shows its health, but never changes it.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.passes(result)` counts the
+reconciles that ended with that result. `site.runner()` is the fake Ansible runner of the cluster:
+its `machines` are the simulated hosts and Ceph, and `machines.runs` lists the playbooks that ran.
+Its `answer` is what the external cluster reports. `site.runners.prepare` is called with each new
+cluster's runner. An event is a tuple of type, reason and message.
+"""
 
 from typing import Any
 
@@ -33,6 +41,7 @@ def imported(site: Site) -> None:
 
 
 def answering(runner: Scripted) -> None:
+    """Make the simulated external cluster report `ANSWER`."""
     runner.answer = ANSWER
 
 
@@ -43,13 +52,13 @@ def test_it_is_connected_and_looked_at_and_nothing_is_deployed(site: Site) -> No
         site.apply(external={"enable": True})
         eventually(lambda: site.status().get("phase") == "Connected")
 
-        found = site.status()
-        assert found["state"] == "Connected"
-        assert found["message"] == "Cluster connected successfully"
-        assert found["ceph"]["health"] == "HEALTH_WARN"
-        assert found["ceph"]["fsid"] == FSID
-        assert found["version"]["version"] == "19.2.1-0"
-        assert found["observedGeneration"] == 1
+        status = site.status()
+        assert status["state"] == "Connected"
+        assert status["message"] == "Cluster connected successfully"
+        assert status["ceph"]["health"] == "HEALTH_WARN"
+        assert status["ceph"]["fsid"] == FSID
+        assert status["version"]["version"] == "19.2.1-0"
+        assert status["observedGeneration"] == 1
         assert site.condition("Connected")["reason"] == "ClusterConnected"
         assert site.condition("Connecting") == {}
         assert site.runner().machines.runs == []
@@ -61,13 +70,14 @@ MONITORED = {"enabled": True, "externalMgrEndpoints": [{"ip": "10.9.0.1"}], "int
 def metrics(site: Site) -> tuple[Any, Any]:
     """Return the ports of the external mgr's Service and the addresses of its Endpoints."""
     service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external")
-    found = site.connection.get(ENDPOINTS, site.namespace, "rook-ceph-mgr-external")
-    ports = [(one["name"], one["port"]) for one in service["spec"]["ports"]] if service else None
-    subsets = (found or {}).get("subsets") or ()
-    return ports, [one["ip"] for part in subsets for one in part["addresses"]]
+    endpoints = site.connection.get(ENDPOINTS, site.namespace, "rook-ceph-mgr-external")
+    ports = [(port["name"], port["port"]) for port in service["spec"]["ports"]] if service else None
+    subsets = (endpoints or {}).get("subsets") or ()
+    return ports, [address["ip"] for part in subsets for address in part["addresses"]]
 
 
 def passed(site: Site) -> None:
+    """Start a reconcile by changing a label, and wait until it has converged."""
     before = site.passes("converged")
     site.label("c1", again=str(before))
     eventually(lambda: site.passes("converged") > before)
@@ -86,7 +96,7 @@ def test_prometheus_finds_the_active_mgr(site: Site) -> None:
         assert service["metadata"]["ownerReferences"][0]["uid"] == site.get()["metadata"]["uid"]
         assert "selector" not in service["spec"]
         assert site.condition("Connected")["status"] == "True"
-        (warning,) = (one for one in site.events() if one[0] == "Warning")
+        (warning,) = (event for event in site.events() if event[0] == "Warning")
         assert warning[1] == "ServiceMonitorsNotServed"
 
         mgr = {"available": True, "active": "b", "address": "10.9.0.2"}

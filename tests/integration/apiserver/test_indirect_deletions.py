@@ -2,6 +2,11 @@
 
 The API server is this file's own, because the tests delete CRDs. It has no controllers, so the
 tests delete what the controllers of namespaces and of garbage would.
+
+An answer is the operator's decision about a deleted object, with its reason code. `AIMED` means
+that somebody deleted the object itself, so its data is removed. `INDIRECT` means that it went with
+its owner, namespace or CRD, so the operator waits. `made` creates an object unless it exists.
+Within `site.managed()` the operator runs, with simulated hosts.
 """
 
 import operator
@@ -93,6 +98,10 @@ class Scene:
         return self.api.get(asked(kind), self.namespace, "a") or {}
 
     def answers(self, api: Connection, cluster: str = "") -> set[tuple[DeletionIntent, str]]:
+        """Return the distinct decisions about all objects, made with the rights of `api`.
+
+        `cluster` is the namespace of their CephCluster, if it is not their own.
+        """
         objects, intents = [(kind, self.get(kind)) for kind in KINDS], DeletionIntents(api)
         answers = (intents.of(kind, raw, cluster or self.namespace) for kind, raw in objects)
         return {(answer.intent, answer.code) for answer in answers}
@@ -113,11 +122,13 @@ class Scene:
 
 
 def asked(kind: TableKind) -> Kind:
+    """Convert an entry of the table of kinds to the `Kind` that a connection takes."""
     return Kind(kind.api_version, kind.name)
 
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
+    """Start this file's API server, and yield a scene that has no namespace yet."""
     plane = ControlPlane(where=Where(folder=tmp_path_factory.mktemp("indirect")), bound=True)
     try:
         plane.up()
@@ -140,11 +151,13 @@ def accounts(server: Scene) -> list[Connection]:
 
 
 def expect(scene: Scene, accounts: list[Connection], answer: tuple[DeletionIntent, str]) -> None:
+    """Wait until each account gets this decision for the objects of all kinds."""
     for api in accounts:  # admission and discovery follow with a short delay
         eventually(partial(scene.answers, api), good=lambda answers: answers == {answer})
 
 
 def owner_in(scene: Scene) -> list[Object]:
+    """Create the ConfigMap `owner`, and return `ownerReferences` that point to it."""
     made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
     body = {"metadata": {"name": "owner", "namespace": scene.namespace}}
     uid = uid_of(scene.api.create(CONFIG_MAP, body))
@@ -153,6 +166,7 @@ def owner_in(scene: Scene) -> list[Object]:
 
 @pytest.mark.long
 def test_the_owner_and_the_namespace_decide_but_not_those_of_a_tenant(scene, accounts):
+    """A deleted owner makes a deletion indirect. A tenant's deleted namespace does not."""
     scene.create(ownerReferences=owner_in(scene))
     scene.delete()
     expect(scene, accounts, AIMED)
@@ -191,15 +205,21 @@ def test_without_rights_nothing_is_known_until_a_person_decides(scene):
 
 
 def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
+    """Protected PVCs and Secrets can be deleted, except along with their namespace."""
     made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    objects = [(kind, f"a{n}", x) for n, (kind, x) in enumerate(data_protection.PROTECTED * 2)]
+    # Two objects for each of the three protected selectors.
+    objects = [
+        (kind, f"a{n}", selector)
+        for n, (kind, selector) in enumerate(data_protection.PROTECTED * 2)
+    ]
     for kind, name, selector in objects:
         labels = dict([selector.partition("=")[::2]])
         body = {"metadata": {"name": name, "namespace": scene.namespace, "labels": labels}}
         scene.api.create(kind, body if kind is SECRET else body | {"spec": claim})
 
     def delete(some: list[tuple[Kind, str, str]]) -> list[bool]:
+        """Delete some objects, and return for each of the six whether it has our finalizer."""
         for kind, name, _ in some:
             scene.api.delete(kind, scene.namespace, name)
         data_protection.release_deleted(scene.api, scene.namespace)
@@ -235,6 +255,7 @@ def test_a_paused_cluster_gets_no_finalizer_and_a_key_goes_without_a_cluster(sce
 
 
 def refuses(scene: Scene, *words: str) -> bool:
+    """Return whether an admission policy refuses `kubectl delete WORDS`."""
     try:
         scene.kubectl("delete", "--dry-run=server", *words)
     except LabError as error:
@@ -247,6 +268,7 @@ def refuses(scene: Scene, *words: str) -> bool:
 @pytest.mark.long
 @pytest.mark.parametrize("example", ["deploy", "examples/all-namespaces", "examples/from-rook"])
 def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example):
+    """The admission policies of each installation refuse indirect deletions."""
     scene, tenant = replace(scene, namespace="rook-ceph"), scene
     if "validatingadmissionpolicies" not in scene.kubectl("api-resources"):
         pytest.skip("admission policies need Kubernetes 1.30")
@@ -284,6 +306,10 @@ def force_away_and_apply(scene: Scene, *names: str) -> None:
 
 
 def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
+    """While any CRD is being deleted, all kinds wait.
+
+    After it is forced away, only its own kind does.
+    """
     scene.create()
     bucket = {"metadata": {"name": "a", "finalizers": ["objectbucket.io/finalizer"]}}
     version = {"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucket"}
@@ -305,6 +331,7 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
 
 
 def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_path):
+    """After the CRDs are deleted, data and Secrets stay, and new objects adopt the Secrets."""
     site = Site(scene.api, scene.namespace, tmp_path).begin()
     site.apply("a")
     secrets = {kind.name: kind.name.lower() for kind in KINDS if not kind.cluster_namespace}
@@ -312,10 +339,12 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
     owning = [kind for kind in KINDS if kind.name in secrets]
 
     def owners() -> list[list[str]]:
+        """Return the uids of the owners of each Secret."""
         live = (scene.api.get(SECRET, scene.namespace, secrets[kind.name]) for kind in owning)
         return [[o["uid"] for o in raw["metadata"].get("ownerReferences", ())] for raw in live]
 
     def is_silent(kind: TableKind) -> bool:
+        """Return whether the object's status does not yet report the indirect deletion."""
         blocked = find_condition(scene.get(kind).get("status") or {}, DELETION_IS_BLOCKED)
         return blocked.get("reason") != "IndirectDeletion"
 
@@ -351,4 +380,4 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
         assert set(machines.runs[runs:]) <= {"facts.yml"}
         scene.create(finalizers=[])
         expected = [[uid_of(scene.get(kind))] for kind in owning]
-        eventually(owners, good=lambda found: found == expected)
+        eventually(owners, good=lambda owner_uids: owner_uids == expected)

@@ -1,4 +1,9 @@
-"""Objects of the largest size that Kubernetes stores leave the operator within its memory."""
+"""Objects of the largest size that Kubernetes stores leave the operator within its memory.
+
+A shape is one way to make an object large. The fixture `scene` creates objects (see
+test_bad_objects.py), and `scene.expect` waits for an error in an object's status. The fixture
+`built` starts the operator with a ready cluster. `Operator` runs it as a separate process.
+"""
 
 import base64
 import json
@@ -33,6 +38,7 @@ WIDE = "\N{GRINNING FACE}"
 
 
 def managed_fields(count):
+    """Return `metadata.managedFields` with `count` long field names."""
     fields = {"f:spec": {f"f:{number:060}": {} for number in range(count)}}
     entry = {"manager": "tenant", "operation": "Apply", "apiVersion": "ceph.rook.io/v1"}
     return [{**entry, "fieldsType": "FieldsV1", "fieldsV1": fields}]
@@ -65,6 +71,7 @@ operator pays for them only while it parses their page.
 
 
 def create(scene, name, shape):
+    """Create an object of this shape, with its status and, for a claim, its other objects."""
     kind, spec, meta, status = shape
     connection = scene.site.connection
     spec = {**spec, "clusterNamespace": scene.site.namespace} if kind == USER else spec
@@ -76,6 +83,7 @@ def create(scene, name, shape):
 
 
 def create_parts(connection, claim):
+    """Create the Secret and the ConfigMap of a bucket claim, with 1 MB of data each."""
     name, namespace, uid = (claim["metadata"][key] for key in ("name", "namespace", "uid"))
     meta = {
         "name": name,
@@ -122,14 +130,14 @@ def store_in_etcd(plane, site, name, shape):
 
 def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, request):
     site, cases = scene.site, list(enumerate(shapes(0.05)))
-    kinds, seen = {shape[0] for _, shape in cases}, []
+    kinds, event_sizes = {shape[0] for _, shape in cases}, []
     informers = [
         Informer(
             site.connection,
             Subject(
                 kind=api_kind(kind), view=cluster_view, namespace=site.namespace, metadata_only=True
             ),
-            lambda _news, raw: seen.append(len(json.dumps(raw))),
+            lambda _news, raw: event_sizes.append(len(json.dumps(raw))),
         )
         for kind in kinds
     ]
@@ -137,22 +145,26 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
         informer.start()
         request.addfinalizer(informer.stop)
     eventually(lambda: all(informer.synced.is_set() for informer in informers))
-    cut = [(number, shape) for number, shape in cases if number not in {1, 2}]
-    for number, shape in cut:
+    # At this share, shapes 1 and 2 are within the limits, so the operator would not cut them.
+    oversized = [(number, shape) for number, shape in cases if number not in {1, 2}]
+    for number, shape in oversized:
         create(scene, f"large-{number}", shape)
-    before = {number: scene.get(shape[0], f"large-{number}") for number, shape in cut}
+    before = {number: scene.get(shape[0], f"large-{number}") for number, shape in oversized}
 
     listed = [raw for kind in kinds for raw in site.connection.list(api_kind(kind), site.namespace)]
     listed += site.connection.list(SECRET, site.namespace, labels=PROVISIONER_LABEL)
-    eventually(lambda: len(seen) >= len(cut))
-    assert len(listed) == len(cut) + 1
+    eventually(lambda: len(event_sizes) >= len(oversized))
+    assert len(listed) == len(oversized) + 1
     assert (
-        max(*seen, *(len(json.dumps(raw)) for raw in listed if "labels" not in raw["metadata"]))
+        max(
+            *event_sizes,
+            *(len(json.dumps(raw)) for raw in listed if "labels" not in raw["metadata"]),
+        )
         < 2000
     )
 
     request.getfixturevalue("built")
-    for number, (kind, _, _, status) in cut:
+    for number, (kind, _, _, status) in oversized:
         eventually(lambda: scene.get(kind, f"large-{number}").get("status", {}).get("phase"))  # noqa: B023
         after = scene.get(kind, f"large-{number}")
         assert after["spec"] == before[number]["spec"]
@@ -162,6 +174,7 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
 
 
 def peak_mib(status: str) -> int:
+    """Return the peak resident memory in MiB from the text of /proc/PID/status."""
     return int(re.search(r"VmHWM:\s+(\d+)", status)[1]) // 1024
 
 

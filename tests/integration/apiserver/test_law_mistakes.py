@@ -1,4 +1,10 @@
-"""The laws in Kubernetes take an error of the API server for a refusal only if it is theirs."""
+"""The laws in Kubernetes take an error of the API server for a refusal only if it is theirs.
+
+The laws (tests/laws) are checks that every kind must pass. Each of `ROWS` has a valid `manifest` of
+one kind, and `mistakes`: edits of its `spec` that must be refused. `only` limits a row or a mistake
+to one platform. `names_mistake` returns whether an error of the API server is only about fields
+that the mistake edits.
+"""
 
 import pytest
 import yaml
@@ -13,6 +19,8 @@ from tests.laws.rows import ROWS
 
 @pytest.fixture
 def error_of(site, control_plane):
+    """Return a function that creates an edited manifest in a dry run, and returns the error."""
+
     def ask(manifest, spec):
         is_cluster = manifest["kind"] == "CephCluster"
         whole = yaml.safe_load(demo.EXAMPLE.read_text()) if is_cluster else manifest

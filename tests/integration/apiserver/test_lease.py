@@ -1,4 +1,9 @@
-"""Only the operator that holds the Lease does any work, even after its machine was suspended."""
+"""Only the operator that holds the Lease does any work, even after its machine was suspended.
+
+`confirm()` takes or renews the Lease, and returns whether this operator holds it. `Times` are in
+seconds after the last renewal: the holder stops at `deadline`, and another may take over after
+`duration`. `BRISK` has a duration of 6 seconds. `site` is the test's namespace.
+"""
 
 from dataclasses import dataclass
 
@@ -14,6 +19,8 @@ LONG = Times(duration=600, deadline=500, retry=2)
 
 @dataclass
 class Clock:
+    """A clock that only the test advances."""
+
     now: float = 1000.0
 
     def __call__(self) -> float:
@@ -70,14 +77,14 @@ def test_a_holder_that_slept_too_long_has_lost_it(site: Site) -> None:
 
 def test_a_holder_that_cannot_renew_it_keeps_it_until_the_deadline(site: Site) -> None:
     clock = Clock()
-    one = lease(site, "a", clock, Times(duration=30, deadline=20, retry=2))
-    one.confirm()
-    one._election.election_config.lock.api_instance = Away()
+    holder = lease(site, "a", clock, Times(duration=30, deadline=20, retry=2))
+    holder.confirm()
+    holder._election.election_config.lock.api_instance = Away()
     clock.now += 19
-    assert one.confirm()
+    assert holder.confirm()
     clock.now += 2
-    assert not one.confirm()
-    assert not one.held
+    assert not holder.confirm()
+    assert not holder.held
 
 
 class Away:
@@ -89,21 +96,21 @@ class Away:
 
 def test_a_holder_that_is_renewed_goes_on_holding_it(site: Site) -> None:
     clock = Clock()
-    one = lease(site, "a", clock)
-    one.confirm()
+    holder = lease(site, "a", clock)
+    holder.confirm()
     clock.now += 400
-    assert one.confirm()
+    assert holder.confirm()
     clock.now += 400
 
-    assert one.held
+    assert holder.held
 
 
 @pytest.mark.parametrize("identity", ["pod-1", "host_3f2"])
 def test_the_lease_is_one_that_kubectl_understands(site: Site, identity: str) -> None:
     lease(site, identity).confirm()
-    found = site.connection.get(LEASE, site.namespace, NAME)
+    stored_lease = site.connection.get(LEASE, site.namespace, NAME)
 
-    assert found is not None
-    assert found["spec"]["holderIdentity"] == identity
-    assert found["spec"]["leaseDurationSeconds"] == 600
-    assert found["spec"]["renewTime"]
+    assert stored_lease is not None
+    assert stored_lease["spec"]["holderIdentity"] == identity
+    assert stored_lease["spec"]["leaseDurationSeconds"] == 600
+    assert stored_lease["spec"]["renewTime"]

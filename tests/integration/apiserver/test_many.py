@@ -1,4 +1,13 @@
-"""Tests the operator with many clusters, many unrelated objects, and an API server restart."""
+"""Tests the operator with many clusters, many unrelated objects, and an API server restart.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `managed(namespace="")` watches all
+namespaces. `site.passes(result)` counts the reconciles that ended with that result. `site.runner()`
+is the cluster's fake Ansible runner. `site.runners.prepare` is called with each new cluster's
+runner. A playbook pauses while the runner's event `held` is set, and the event `busy` is set during
+that pause. `canceled` counts the canceled runs. `manager.trouble()` is empty while the operator is
+healthy.
+"""
 
 import gc
 import signal
@@ -32,22 +41,23 @@ def test_ten_clusters_at_once_and_one_that_hangs_holds_up_none(site: Site, ten: 
     )
     with site.managed(namespace=""):
         with ThreadPoolExecutor(10) as pool:
-            list(pool.map(lambda one: one.apply(), ten))
+            list(pool.map(lambda cluster_site: cluster_site.apply(), ten))
         hung = ten[0].runner()
-        for one in ten[1:]:
-            eventually(one.ready)
+        for cluster_site in ten[1:]:
+            eventually(cluster_site.ready)
 
         assert not ten[0].ready()
         hung.held.clear()
         eventually(ten[0].ready)
-        fsids = {one.status()["ceph"]["fsid"] for one in ten}
+        fsids = {cluster_site.status()["ceph"]["fsid"] for cluster_site in ten}
         assert len(fsids) == 10
-        for one in ten:
-            assert one.runner().canceled == 0
+        for cluster_site in ten:
+            assert cluster_site.runner().canceled == 0
 
 
 def test_a_thousand_objects_of_others_make_no_pass(site: Site) -> None:
     def noise(number: int) -> None:
+        """Create an unrelated ConfigMap or Secret. Some are also edited or deleted."""
         kind = (CONFIG_MAP, SECRET)[number % 2]
         meta = {"name": f"noise-{number}", "namespace": site.namespace}
         labels = {"labels": {"rook_cluster": site.namespace}} if number % 4 == 0 else {}

@@ -1,6 +1,10 @@
 """The answer to "will the next pod start?" equals what a real API server and scheduler then do.
 
 The nodes are only objects. The question is asked with the operator's own rights.
+
+Each entry of `CASES` and `WITHOUT_KUBELET` has the fields of the daemon's pod, a function that then
+changes the scene (`s`), and a part of the expected message. An empty message means that the next
+pod can start.
 """
 
 import copy
@@ -70,6 +74,7 @@ class Scene:
         return body
 
     def add_node(self, name):
+        """Create a ready node with 2 CPUs, 4 GiB and room for 3 pods, in a zone of its own."""
         status = {
             "allocatable": {"cpu": "2", "memory": "4Gi", "pods": "3"},
             "conditions": [{"type": "Ready", "status": "True"}],
@@ -90,6 +95,7 @@ class Scene:
         self.connection.replace(NODE, node, subresource="status")
 
     def run_daemon(self, *, pinned=True, **fields):
+        """Create the Deployment and its running pod `old`. `pinned` adds a selector for n1."""
         selector = {"nodeSelector": {HOSTNAME_LABEL: "n1"}} if pinned else {}
         template = {"metadata": {"labels": LABELS}, "spec": pod_spec(**selector, **fields)}
         spec = {"selector": {"matchLabels": LABELS}, "template": template}
@@ -100,6 +106,7 @@ class Scene:
         self.create("Pod", "old", labels=LABELS, spec=placed, status=status)
 
     def edit(self, **fields):
+        """Change the pod template in our copy of the Deployment, not on the server."""
         self.deployment["spec"]["template"]["spec"] |= fields
 
     def neighbour(self, name="web", node="n1", labels=None, cpu="", **fields):
@@ -117,6 +124,7 @@ class Scene:
         self.connection.delete(api_kind, self.namespace, name, gracePeriodSeconds=0)
 
     def obstacle(self):
+        """Return the prediction under test: why the next pod cannot start, or None."""
         return next_pod.NextPods(api.Api(self.namespace)).obstacle(self.deployment)
 
     def is_next_pod_scheduled(self):
@@ -131,6 +139,7 @@ class Scene:
             return False
 
         def decided():
+            """Return the new pod once the scheduler has placed or refused it."""
             pod = self.connection.get(POD, self.namespace, "new")
             is_refused = pending_pods.why_unscheduled(pod)
             return (pod["spec"].get("nodeName") or is_refused) and pod
@@ -139,12 +148,14 @@ class Scene:
         return bool(pod["spec"].get("nodeName") or pending_pods.is_preempting(pod))
 
     def _await_rivals(self):
+        """If the pending pod `rival` exists, wait until it has got a node."""
         if self.connection.get(POD, "default", "rival"):
             eventually(lambda: self.connection.get(POD, "default", "rival")["spec"].get("nodeName"))
 
 
 @pytest.fixture(scope="module")
 def plane(tmp_path_factory):
+    """Start an API server with a scheduler, and the operator's ClusterRole."""
     where = Where(folder=tmp_path_factory.mktemp("scheduler"))
     plane = ControlPlane(where=where, programs=(*API, "kube-scheduler"), bound=True)
     try:
@@ -183,6 +194,7 @@ def affinity(name, labels, **term):
 
 
 def spread(**fields):
+    """Return `topologySpreadConstraints` that spread the mons over the zones."""
     constraint = {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}
     return [{**constraint, "labelSelector": {"matchLabels": {"app": "mon"}}, **fields}]
 
@@ -193,10 +205,12 @@ def node_affinity(operator):
 
 
 def second_mon(scene):
+    """Put the pod of another mon on n1."""
     scene.create("Pod", "b", labels={"app": "mon"}, spec=pod_spec("", nodeName="n1"))
 
 
 def bind_claim(scene, zone):
+    """Give the daemon a PVC that is bound to a local volume in this zone."""
     rule = {"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}
     size, name = {"storage": "1Gi"}, scene.namespace
     volume = {
@@ -214,6 +228,7 @@ def bind_claim(scene, zone):
 
 
 def pending_rival(scene):
+    """Create a pod that waits for the CPU which the daemon's pod uses on n1."""
     scene.neighbour("rival", node="", cpu="1500m", nodeSelector={"zone": "n1"})
     eventually(lambda: pending_pods.why_unscheduled(scene.connection.get(POD, "default", "rival")))
 
@@ -226,6 +241,7 @@ def enforce_baseline(scene):
 
 
 def pods_of(scene):
+    """Return an admission rule and a namespace selector for new pods in the scene."""
     rule = {
         "apiGroups": [""],
         "apiVersions": ["v1"],
@@ -236,6 +252,7 @@ def pods_of(scene):
 
 
 def add_policy(scene, expression="false"):
+    """Add an admission policy that refuses new pods for which `expression` is false."""
     rule, selector = pods_of(scene)
     policy = {
         "matchConstraints": {"resourceRules": [rule], "namespaceSelector": selector},
@@ -409,6 +426,7 @@ TOLERANT = {"tolerations": [{"operator": "Exists"}]}
 
 
 def mounting(**source):
+    """Return the fields of a pod that mounts a volume from this source."""
     return {"container": {"volumeMounts": [KEYRING]}, "volumes": [{"name": "keyring", **source}]}
 
 
@@ -499,12 +517,14 @@ def test_an_edit_that_tolerates_the_taint_may_replace_the_pod(scene):
 
 
 def ask(scene, *edited):
+    """Return the obstacles by daemon, if the plan edits these settings of mon.a."""
     spec = {"cephVersion": {"image": "ceph:2"}}
     cluster = {"metadata": {"name": "ceph", "namespace": scene.namespace}, "spec": spec}
     return next_pods.answer({"cluster": cluster, "daemons": {"mon.a": edited}})["obstacles"]
 
 
 def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
+    """An obstacle does not block an edit that may remove it, such as a new toleration."""
     scene.run_daemon()
     add_policy(scene, "object.spec.containers[0].image == 'ceph:1'")
     assert "pods are frozen" in eventually(lambda: ask(scene, "image.0"), 15)["mon.a"]["message"]

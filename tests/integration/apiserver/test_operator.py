@@ -1,6 +1,15 @@
 """Tests the controller with a real API server.
 
 The tests check what triggers a reconcile, what stops it, and what it reports.
+
+A pass is one reconcile. `site` is the test's namespace. Within `site.managed()` the operator runs,
+with simulated hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`.
+`site.passes(result)` counts the reconciles that ended with that result. `site.runner()` is the fake
+Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs`
+lists the playbooks that ran. A playbook pauses while the runner's event `held` is set, and the
+event `busy` is set during that pause. `canceled` counts the canceled runs. `site.runners.prepare`
+is called with each new cluster's runner. An event is a tuple of type, reason and message. The label
+`again` only starts a pass. `CREATION` lists the playbooks that create a cluster.
 """
 
 import threading
@@ -41,12 +50,12 @@ def test_a_cluster_is_made_and_its_status_says_so(site: Site) -> None:
         eventually(lambda: (site.status().get("ceph") or {}).get("health"))
         eventually(lambda: site.passes("converged"))
 
-        found = site.get()
+        cluster = site.get()
         assert site.runner().machines.runs == CREATION
-        assert found["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
-        assert found["status"]["state"] == "Created"
-        assert found["status"]["ceph"]["health"] == "HEALTH_OK"
-        assert found["status"]["observedGeneration"] == 1
+        assert cluster["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
+        assert cluster["status"]["state"] == "Created"
+        assert cluster["status"]["ceph"]["health"] == "HEALTH_OK"
+        assert cluster["status"]["observedGeneration"] == 1
         assert site.condition("Ready")["message"] == "Cluster created successfully"
         assert site.events() == [
             (
@@ -73,6 +82,7 @@ def test_the_operators_own_writes_start_no_pass(site: Site) -> None:
 
 def test_missing_service_monitors_give_an_event_and_no_failure(site: Site) -> None:
     def room(runner: Scripted) -> None:
+        """Make each host report that the ServiceMonitor CRD is not installed."""
         for machine in runner.machines.machines.values():
             machine.services.append({"name": "monitors", "installed": False})
 
@@ -94,18 +104,20 @@ def test_the_status_says_when_an_image_is_asked(site: Site) -> None:
     key = ClusterKey(site.namespace, "c1")
     operator._report_version_detection(StatusSubresource(site.connection, meta["uid"]), key)
 
-    found = site.condition("Progressing")
-    assert (found["status"], found["reason"]) == ("True", "ClusterProgressing")
-    assert found["message"] == site.status()["message"] == "Detecting Ceph version"
+    condition = site.condition("Progressing")
+    assert (condition["status"], condition["reason"]) == ("True", "ClusterProgressing")
+    assert condition["message"] == site.status()["message"] == "Detecting Ceph version"
 
 
 def test_the_status_counts_refusals_of_all_restarts(site: Site) -> None:
+    """If Ceph refuses to let any OSD stop, the status says since when, and what comes next."""
     with site.managed():
         site.apply(continueUpgradeAfterChecksEvenIfNotHealthy=True)
         eventually(lambda: site.passes("converged"))
         machines = site.runner().machines
         machines.refusals = dict.fromkeys(range(3), "pg 11.3 would become inactive")
         for _machine, unit in machines.units("osd"):
+            # The recorded config hash is now outdated, so the OSD needs a restart.
             unit.record = "0000.net"
         site.label("c1", again="x")
         eventually(lambda: (site.status().get("storage") or {}).get("restartsRefusedSince"))
@@ -173,6 +185,7 @@ def test_an_invalid_spec_is_reported_and_a_corrected_one_is_applied(site: Site) 
 
 def test_a_failed_run_is_tried_again_without_any_edit(site: Site) -> None:
     def cut(runner: Scripted) -> None:
+        """Make the next run fail after its first operation."""
         runner.machines.cut_after = 1
 
     site.runners.prepare = cut
@@ -181,7 +194,7 @@ def test_a_failed_run_is_tried_again_without_any_edit(site: Site) -> None:
         eventually(site.ready)
 
         assert site.passes("failed") == 1
-        assert ("Warning", "ReconcileFailed") in [one[:2] for one in site.events()]
+        assert ("Warning", "ReconcileFailed") in [event[:2] for event in site.events()]
         assert len(site.runner().machines.fsids) == 1
 
 
@@ -205,7 +218,7 @@ def test_the_label_do_not_reconcile_stops_all_passes(site: Site) -> None:
         eventually(lambda: site.passes("skipped") == 2)
 
         assert site.runner().machines.runs == runs
-        assert ("Normal", "ReconcileSkipped") in [one[:2] for one in site.events()]
+        assert ("Normal", "ReconcileSkipped") in [event[:2] for event in site.events()]
 
         site.label("c1", **{"ceph.rook.io/do-not-reconcile": None})
         eventually(lambda: site.ready(generation=2))
@@ -272,12 +285,12 @@ def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -
     with site.managed():
         site.apply()
         eventually(lambda: site.passes("converged"))
-        found = site.get()["metadata"]
+        cluster_metadata = site.get()["metadata"]
         meta = {
             "name": "beside",
             "namespace": site.namespace,
             "labels": {"rook_cluster": site.namespace},
-            "ownerReferences": [ownership.reference(found)],
+            "ownerReferences": [ownership.reference(cluster_metadata)],
         }
         version = site.connection.resource(kind).group_version
         body = {"apiVersion": version, "kind": kind.name, "metadata": meta, **BESIDE[kind]}
@@ -322,12 +335,13 @@ def test_a_new_operator_changes_nothing_and_watches_health_at_once(site: Site) -
     runs = list(runner.machines.runs)
     runner.machines.store.config[("global", "x")] = "y"
     with site.managed():
-        again = eventually(lambda: site.runner() is not runner and site.runner())
-        eventually(lambda: again.asked)
+        new_runner = eventually(lambda: site.runner() is not runner and site.runner())
+        # `asked` counts the health checks.
+        eventually(lambda: new_runner.asked)
         eventually(lambda: site.passes("converged") >= 2)
 
-        assert again.machines.runs == [*runs, "facts.yml"]
-        assert len(again.machines.fsids) == 1
+        assert new_runner.machines.runs == [*runs, "facts.yml"]
+        assert len(new_runner.machines.fsids) == 1
 
 
 def test_health_is_updated_during_a_run_and_nothing_else_is(site: Site) -> None:
@@ -339,17 +353,20 @@ def test_health_is_updated_during_a_run_and_nothing_else_is(site: Site) -> None:
         runner.held.set()
         site.apply(mgr={"count": 1})
         eventually(runner.busy.is_set)
-        phase = eventually(lambda: site.status()["phase"] == "Progressing" and site.status())
+        status_before = eventually(
+            lambda: site.status()["phase"] == "Progressing" and site.status()
+        )
+        # The health check now fails with this error.
         runner.unhealthy = "timed out after 15 s"
         eventually(lambda: site.status()["ceph"]["health"] == "HEALTH_ERR")
 
-        found = site.status()
-        assert found["ceph"]["details"] == {
+        status_after = site.status()
+        assert status_after["ceph"]["details"] == {
             "error": {"severity": "Urgent", "message": "timed out after 15 s"}
         }
-        assert found["ceph"]["fsid"] == phase["ceph"]["fsid"]
+        assert status_after["ceph"]["fsid"] == status_before["ceph"]["fsid"]
         for name in ("phase", "message", "state"):
-            assert found[name] == phase[name]
+            assert status_after[name] == status_before[name]
 
         runner.unhealthy = ""
         eventually(lambda: site.status()["ceph"]["health"] == "HEALTH_OK")
@@ -392,11 +409,11 @@ def test_another_object_of_the_same_name_is_another_cluster(site: Site) -> None:
 
 def lost(site: Site) -> None:
     """Remove all objects of the cluster except the CephCluster itself."""
-    found = site.runner().machines
-    for machine in found.machines.values():
+    simulation = site.runner().machines
+    for machine in simulation.machines.values():
         machine.units.clear()
         machine.conf.clear()
-    for kept in (found.fsids, found.members_in_map, found.osds):
+    for kept in (simulation.fsids, simulation.members_in_map, simulation.osds):
         kept.clear()
     for name, kind in (("rook-ceph-mon", SECRET), ("rook-ceph-mon-endpoints", CONFIG_MAP)):
         nothing: dict[str, Any] = {"metadata": {"finalizers": None}}
@@ -420,8 +437,9 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
         runs = list(site.runner().machines.runs)
         assert (runs[: len(CREATION)], set(runs[len(CREATION) :])) == (CREATION, {"facts.yml"})
 
-        words = {"metadata": {"annotations": {DESPITE: fsid}}}
-        site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", words)
+        # This annotation allows a new cluster in the place of the lost one.
+        consent = {"metadata": {"annotations": {DESPITE: fsid}}}
+        site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", consent)
         eventually(lambda: site.status()["ceph"]["fsid"] != fsid)
         eventually(site.ready)
 
@@ -456,6 +474,7 @@ def test_a_status_that_somebody_else_writes_too_is_written_all_the_same(
     replace = Connection.replace
 
     def crowded(self: Connection, kind, body, *, subresource=""):
+        """Change the object just before a status write, so that the write has a conflict."""
         if subresource == "status" and left.acquire(blocking=False):
             note = {"metadata": {"annotations": {f"n{id(body)}": "another writer"}}}
             self.patch(kind, body["metadata"]["namespace"], body["metadata"]["name"], note)

@@ -1,4 +1,7 @@
-"""Tests with a real API server which ConfigMaps count as config overrides for single nodes."""
+"""Tests with a real API server which ConfigMaps count as config overrides for single nodes.
+
+`site` is the test's namespace. `made` creates an object unless it exists.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -17,6 +20,7 @@ CONFIG_MAP = Kind("v1", "ConfigMap")
 
 
 def put(site: Site, name: str, **labels: str) -> None:
+    """Create an empty ConfigMap with these labels."""
     metadata = {"name": name, "namespace": site.namespace, "labels": labels}
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}
     made(site.connection, CONFIG_MAP, body)
@@ -25,6 +29,7 @@ def put(site: Site, name: str, **labels: str) -> None:
 def test_those_of_nodes_are_found_among_all_others(
     site: Site, control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    """The overrides of nodes are found by their names, but only once there is an OSD."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     for name in ("rook-config-override", "rook-config-override-node-1", "mine"):
         put(site, name)
@@ -42,6 +47,7 @@ def test_those_of_nodes_are_found_among_all_others(
 
 
 def osd(namespace: str) -> dict[str, object]:
+    """Return the Deployment of an OSD, without replicas."""
     labels = {"app": "rook-ceph-osd", "rook_cluster": namespace}
     pod = {"containers": [{"name": "osd", "image": "ceph:20"}]}
     return {

@@ -1,4 +1,12 @@
-"""Tests with a real API server how CephBlockPools are created, reported, refused and deleted."""
+"""Tests with a real API server how CephBlockPools are created, reported, refused and deleted.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
+runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
+the playbooks that ran. `machines.keep_pool` creates a pool directly in that Ceph, and `objects.yml`
+is the playbook that changes pools. A playbook of the cluster pauses while the runner's `held` is
+set, and `busy` is set during that pause. An event is a tuple of type, reason and message.
+"""
 
 from typing import Any
 
@@ -15,6 +23,7 @@ FINALIZER = "cephblockpool.ceph.rook.io"
 
 
 def apply(site: Site, name: str, **spec: Any) -> None:
+    """Create a CephBlockPool."""
     meta = {"name": name, "namespace": site.namespace}
     body = {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta}
     site.connection.create(POOL, {**body, "spec": spec})
@@ -29,16 +38,19 @@ def status(site: Site, name: str) -> dict[str, Any]:
 
 
 def tenant(site: Site) -> dict[str, Any]:
-    found = site.connection.get(TENANT, site.namespace, "blue") or {}
-    return found.get("status") or {}
+    """Return the status of the CephBlockPoolRadosNamespace `blue`, or {}."""
+    rados_namespace = site.connection.get(TENANT, site.namespace, "blue") or {}
+    return rados_namespace.get("status") or {}
 
 
 def is_in(site: Site, name: str, phase: str) -> bool:
+    """Return whether the CephBlockPool is in this phase."""
     return status(site, name).get("phase") == phase
 
 
 @pytest.fixture
 def built(site: Site):
+    """Yield the site with a running operator, after its CephCluster is ready and healthy."""
     site.apply()
     with site.managed():
         eventually(site.ready)
@@ -92,9 +104,11 @@ def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
     built.connection.delete(POOL, built.namespace, "images")
     eventually(lambda: is_in(built, "images", "Deleting"))
 
-    held = {one["type"]: one for one in status(built, "images")["conditions"]}["DeletionIsBlocked"]
-    assert (held["status"], held["reason"]) == ("True", "ObjectHasDependents")
-    assert held["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
+    blocked = {condition["type"]: condition for condition in status(built, "images")["conditions"]}[
+        "DeletionIsBlocked"
+    ]
+    assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
+    assert blocked["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
     assert list(built.runner().machines.pools) == ["images"]
     built.connection.delete(TENANT, built.namespace, "blue")
     eventually(lambda: not get(built, "images"))
@@ -103,19 +117,19 @@ def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
 def test_with_a_cluster_that_is_destroyed_a_pool_goes_without_a_word_to_ceph(built: Site) -> None:
     apply(built, "images", replicated={"size": 3})
     eventually(lambda: is_in(built, "images", "Ready"))
-    made = built.runner().machines.runs.count("objects.yml")
+    runs_before = built.runner().machines.runs.count("objects.yml")
     built.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
     built.delete()
     built.connection.delete(POOL, built.namespace, "images")
     eventually(lambda: not get(built, "images"))
-    assert built.runner().machines.runs.count("objects.yml") == made
+    assert built.runner().machines.runs.count("objects.yml") == runs_before
     eventually(lambda: not built.get())
 
 
 def test_a_deleted_pool_does_not_wait_for_a_cluster_that_is_gone(site: Site) -> None:
     apply(site, "images", replicated={"size": 3})
-    held = {"metadata": {"finalizers": [FINALIZER]}}
-    site.connection.patch(POOL, site.namespace, "images", held)
+    with_finalizer = {"metadata": {"finalizers": [FINALIZER]}}
+    site.connection.patch(POOL, site.namespace, "images", with_finalizer)
     site.connection.delete(POOL, site.namespace, "images")
     assert get(site, "images")
     with site.managed():
@@ -130,12 +144,14 @@ def test_a_deleted_pool_goes_from_ceph_and_then_its_object(built: Site) -> None:
 
     assert built.runner().machines.pools == {}
     assert built.ready()
-    assert "Deleting" in [one[1] for one in built.events("images")]
+    assert "Deleting" in [event[1] for event in built.events("images")]
 
 
 def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
+    """RBD images block the deletion of a RADOS namespace, even in a pool that is not ours."""
     machines = built.runner().machines
     machines.keep_pool({"name": "rooks", "size": 2, "application": "rbd", "owner": ""})
+    # `inside` has the reasons that the simulated Ceph gives against a removal.
     machines.inside["blue"] = "namespace blue of pool rooks: it is not empty: images: disk"
     apply(built, "rooks", replicated={"size": 3})
     eventually(lambda: is_in(built, "rooks", "Failure"))
@@ -157,6 +173,7 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
 
 
 def test_a_note_is_an_event_of_its_own_object(built: Site) -> None:
+    """A notice about one pool becomes an Event of that CephBlockPool only."""
     apply(built, "fits", replicated={"size": 3})
     coded = {"name": "wide", "data_chunks": 2, "coding_chunks": 1, "application": "rbd"}
     built.runner().machines.keep_pool({**coded, "owner": "CephBlockPool=wide"})
@@ -164,10 +181,11 @@ def test_a_note_is_an_event_of_its_own_object(built: Site) -> None:
     eventually(lambda: is_in(built, "fits", "Ready") and built.events("wide"))
 
     reasons = ([event[1] for event in built.events(name)] for name in ("wide", "fits", "c1"))
-    assert [told.count("PoolDiffers") for told in reasons] == [1, 0, 0]
+    assert [event_reasons.count("PoolDiffers") for event_reasons in reasons] == [1, 0, 0]
 
 
 def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
+    """Lowering a pool that has data from three replicas to one is reported as a risk."""
     pools = built.runner().machines.pools
     own = {"name": "images", "size": 3, "application": "rbd", "owner": "CephBlockPool=images"}
     built.runner().machines.keep_pool(own)

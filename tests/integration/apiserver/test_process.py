@@ -1,4 +1,8 @@
-"""The operator as a process: signals, probes, metrics, logs, and two replicas."""
+"""The operator as a process: signals, probes, metrics, logs, and two replicas.
+
+The hosts are simulated (see process.py). `site` is the test's namespace, and `site.apply()` creates
+the CephCluster `c1` in it.
+"""
 
 import json
 import os
@@ -37,9 +41,9 @@ class Operator:
 
     def start(self) -> "Operator":
         self.home.mkdir()
-        with socket.socket() as one:
-            one.bind(("127.0.0.1", 0))
-            self.port = one.getsockname()[1]
+        with socket.socket() as port_finder:
+            port_finder.bind(("127.0.0.1", 0))
+            self.port = port_finder.getsockname()[1]
         module = "tests.integration.apiserver.process"
         with (self.home / "log").open("wb") as log:
             self.process = subprocess.Popen(
@@ -52,13 +56,16 @@ class Operator:
 
     @property
     def hold(self) -> Path:
+        """The file that pauses each playbook for as long as it exists."""
         return self.home / "hold"
 
     @property
     def busy(self) -> Path:
+        """The file that appears when a playbook has paused because of `hold`."""
         return self.home / "busy"
 
     def logged(self, event: str) -> list[dict[str, object]]:
+        """Return the log entries with this message."""
         lines = (self.home / "log").read_bytes().splitlines()
         return [line for line in map(json.loads, lines) if line["event"] == event]
 
@@ -66,10 +73,11 @@ class Operator:
         self.process.send_signal(number)
 
     def page(self, path: str) -> tuple[int, str]:
+        """Return the HTTP status and body of a path, or (0, "") if nothing answers."""
         try:
             url = f"http://127.0.0.1:{self.port}{path}"
-            with urllib.request.urlopen(url, timeout=5) as found:
-                return found.status, found.read().decode()
+            with urllib.request.urlopen(url, timeout=5) as response:
+                return response.status, response.read().decode()
         except urllib.error.HTTPError as error:
             return error.code, error.read().decode()
         except OSError:
@@ -78,26 +86,28 @@ class Operator:
 
 @pytest.fixture
 def start(site: Site, control_plane: ControlPlane, tmp_path: Path) -> Iterator[Callable]:
+    """Yield a function that starts a replica. With `holding`, its playbooks pause."""
     started: list[Operator] = []
 
     def one(name: str, *, holding: bool = False) -> Operator:
-        made = Operator(name, tmp_path / name, site, control_plane.kubeconfig)
-        started.append(made)
-        made.start()
+        replica = Operator(name, tmp_path / name, site, control_plane.kubeconfig)
+        started.append(replica)
+        replica.start()
         if holding:
-            made.hold.touch()
-        return made
+            replica.hold.touch()
+        return replica
 
     yield one
-    for made in started:
-        made.send(signal.SIGCONT)
-        made.process.kill()
-        made.process.wait(SECONDS)
+    for replica in started:
+        replica.send(signal.SIGCONT)
+        replica.process.kill()
+        replica.process.wait(SECONDS)
 
 
 def holder(site: Site) -> str:
-    found = site.connection.get(LEASE, site.namespace, NAME) or {"spec": {}}
-    return found["spec"].get("holderIdentity") or ""
+    """Return the identity that holds the Lease, or ""."""
+    lease = site.connection.get(LEASE, site.namespace, NAME) or {"spec": {}}
+    return lease["spec"].get("holderIdentity") or ""
 
 
 def test_probes_metrics_and_logs(site: Site, start: Callable) -> None:
@@ -118,13 +128,16 @@ def test_probes_metrics_and_logs(site: Site, start: Callable) -> None:
     assert operator.page("/healthz") == (200, "ok\n")
     assert operator.page("/else")[0] == 404
     steps = [
-        (one["cluster"], one["generation"], one["step"]) for one in operator.logged("step begins")
+        (entry["cluster"], entry["generation"], entry["step"])
+        for entry in operator.logged("step begins")
     ]
     key = f"{site.namespace}/c1"
     assert steps == [(key, 1, "creation")]
     ended = operator.logged("run ended")
-    assert [one["phase"] for one in ended][:2] == ["facts", "site"]
-    assert all(one["run"] and one["cluster"] == key and one["generation"] == 1 for one in ended)
+    assert [entry["phase"] for entry in ended][:2] == ["facts", "site"]
+    assert all(
+        entry["run"] and entry["cluster"] == key and entry["generation"] == 1 for entry in ended
+    )
 
 
 def test_sigterm_cancels_ends_in_order_and_hands_the_lease_over(
@@ -136,7 +149,7 @@ def test_sigterm_cancels_ends_in_order_and_hands_the_lease_over(
     operator.send(signal.SIGTERM)
 
     assert operator.process.wait(SECONDS) == 0
-    (run,) = [one for one in operator.logged("run ended") if one["phase"] == "site"]
+    (run,) = [entry for entry in operator.logged("run ended") if entry["phase"] == "site"]
     assert run["canceled"] is True
     assert operator.logged("the operator has ended")
     assert holder(site) == ""
@@ -153,10 +166,10 @@ def test_sighup_cancels_all_runs_and_rebuilds_the_manager(site: Site, start: Cal
     operator.hold.unlink()
     eventually(site.ready)
 
-    assert [one["why"] for one in operator.logged("the manager stops")] == [
+    assert [entry["why"] for entry in operator.logged("the manager stops")] == [
         "SIGHUP: the manager is rebuilt"
     ]
-    canceled = [one for one in operator.logged("run ended") if one["canceled"]]
+    canceled = [entry for entry in operator.logged("run ended") if entry["canceled"]]
     assert len(canceled) == 1
     assert len(operator.logged("a CephCluster is in charge")) == 2
     assert operator.process.poll() is None
@@ -218,7 +231,7 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
     eventually(lambda: sleeper.logged("the manager stops"))
 
     assert sleeper.logged("the manager stops")[0]["why"] == "the Lease was lost"
-    eventually(lambda: [one for one in sleeper.logged("run ended") if one["canceled"]])
+    eventually(lambda: [entry for entry in sleeper.logged("run ended") if entry["canceled"]])
     assert len(sleeper.logged("step begins")) == 1
     assert site.get()["metadata"]["resourceVersion"] == before
     assert holder(site) == "pod-b"

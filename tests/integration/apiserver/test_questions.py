@@ -29,20 +29,22 @@ def test_a_kind_is_looked_for_only_in_its_own_group(
     kind: str,
     groups: set[str],
 ) -> None:
+    """Before the list request, API discovery asks only for the groups of that kind."""
     monkeypatch.setenv(kubernetes_api.KUBECONFIG, str(control_plane.kubeconfig))
     api = kubernetes_api.Api(site.namespace)
-    asked: list[str] = []
+    requested_paths: list[str] = []
     rest = api._client.client.rest_client
     request = rest.request
 
     def noted(method: str, url: str, **named: object) -> object:
-        asked.append("/api" + url.partition("/api")[2].partition("?")[0])
+        """Record the path of the request, and send it."""
+        requested_paths.append("/api" + url.partition("/api")[2].partition("?")[0])
         return request(method, url, **named)
 
     monkeypatch.setattr(rest, "request", noted)
     api.list(kind)
-    home = f"/namespaces/{site.namespace}/"
-    *before, last = asked
-    assert home in last
-    assert before
-    assert set(before) <= groups
+    namespace_path = f"/namespaces/{site.namespace}/"
+    *discovery_paths, last = requested_paths
+    assert namespace_path in last
+    assert discovery_paths
+    assert set(discovery_paths) <= groups

@@ -1,4 +1,10 @@
-"""The permissions in deploy/rbac are enough for everything that the controller does."""
+"""The permissions in deploy/rbac are enough for everything that the controller does.
+
+A `Site` is a namespace, accessed with the rights of one connection. Within `site.managed()` the
+operator runs, and `site.runner().machines` are its simulated hosts. `apply()` creates a
+CephCluster. `site.passes(result)` counts the reconciles that ended with that result. An event is a
+tuple of type, reason and message.
+"""
 
 import json
 from functools import partial
@@ -21,6 +27,7 @@ ACCOUNT = "system:serviceaccount:rook-ceph:rook-ceph-system"
 def test_the_operators_account_makes_tells_and_deletes_a_cluster(
     connection: Connection, control_plane: ControlPlane, tmp_path: Path
 ) -> None:
+    """The operator's account can create a cluster, report its status, and delete it."""
     admin = Site(connection, "rook-ceph", tmp_path).begin()
     kubectl.run(control_plane.kubeconfig, "apply", "--filename", str(ROOT / "deploy" / "rbac"))
     groups = ("system:serviceaccounts", "system:authenticated")
@@ -33,7 +40,10 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
         eventually(lambda: (admin.status().get("ceph") or {}).get("health"))
         next(site.runner().machines.units("mon"))[1].active = "failed"
         eventually(lambda: len(site.runner().machines.quorum()) == 3)
-        assert {one[1] for one in admin.events()} == {"ReconcileSucceeded", "MonFailoverPending"}
+        assert {event[1] for event in admin.events()} == {
+            "ReconcileSucceeded",
+            "MonFailoverPending",
+        }
         admin.delete()
         eventually(lambda: not admin.get())
 
@@ -52,6 +62,7 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
     pod = {"serviceAccountName": "rook-ceph-default", "containers": [{"name": "a", "image": "a"}]}
 
     def may_change(account, kind, name, image="a"):
+        """Create an object, and return whether the policy lets the account update it."""
         own = connect(control_plane.user(f"system:serviceaccount:rook-ceph:{account}", ()))
         spec = {"spec": pod} if kind.name == "Pod" else {}
         body = connection.create(
@@ -95,6 +106,7 @@ def test_the_admission_policy_refuses_only_a_foreground_deletion(
     cluster = f"cephcluster/{site.get()['metadata']['name']}"
 
     def refusal(*finalizers, cascade):
+        """Set these finalizers, and return the error of a deletion in a dry run, or ""."""
         call(
             "patch",
             cluster,

@@ -1,4 +1,9 @@
-"""The requests around a run of Ansible, against a real API server."""
+"""The requests around a run of Ansible, against a real API server.
+
+`Api` makes them for the operator. `VisitorApi` makes them for a visitor: a command that runs
+without the Lease. A visitor gives its Jobs names of its own, passes each name to `announce`, and
+keeps its ConfigMaps (its notes) in memory. `site` is the test's namespace.
+"""
 
 import pytest
 

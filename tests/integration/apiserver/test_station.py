@@ -1,6 +1,12 @@
 """Tests `run`, `plan` and `status` for a cluster in Kubernetes.
 
 These commands follow the operator's rules and respect its Lease.
+
+`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
+runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
+the playbooks that ran. Exit code 2 means wrong usage, 3 that the run is blocked, and 10 that the
+plan has changes.
 """
 
 import json
@@ -34,6 +40,7 @@ def orchestrator(
     always += ["--operator-namespace", site.namespace]
 
     def call(command: str, *words: str, operator: bool = True):
+        """Run a command. `operator=False` leaves out `--operator-namespace`."""
         given = always if operator else always[:4]
         return CliRunner().invoke(cli.cli, [command, *given, *words])
 
@@ -41,6 +48,7 @@ def orchestrator(
 
 
 def written(tmp_path: Path, site: Site, **spec: object) -> str:
+    """Write a CephCluster manifest with these changes to its spec, and return the path."""
     path = tmp_path / "cluster.yaml"
     path.write_text(
         yaml.safe_dump(
@@ -56,8 +64,9 @@ def written(tmp_path: Path, site: Site, **spec: object) -> str:
 
 
 def holder(site: Site) -> str:
-    found = site.connection.get(LEASE, site.namespace, lease.NAME) or {"spec": {}}
-    return found["spec"].get("holderIdentity") or ""
+    """Return the identity that holds the Lease, or ""."""
+    stored_lease = site.connection.get(LEASE, site.namespace, lease.NAME) or {"spec": {}}
+    return stored_lease["spec"].get("holderIdentity") or ""
 
 
 def test_a_run_does_what_the_operator_does_and_hands_the_lease_back(
@@ -71,7 +80,7 @@ def test_a_run_does_what_the_operator_does_and_hands_the_lease_back(
     assert site.runner().machines.runs[:2] == CREATION
     assert site.ready()
     assert site.get()["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
-    assert [one[1] for one in site.events()] == ["ReconcileSucceeded"]
+    assert [event[1] for event in site.events()] == ["ReconcileSucceeded"]
     assert holder(site) == ""
 
     shown = orchestrator("status", "-o", "json", operator=False)

@@ -1,4 +1,10 @@
-"""What one tenant writes holds up nobody else, on a real API server."""
+"""What one tenant writes holds up nobody else, on a real API server.
+
+The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+CephCluster on simulated hosts. `pools` has the helpers of test_pools.py.
+`built.runner().machines.pools` are the pools in the simulated Ceph. An event is a tuple of type,
+reason and message.
+"""
 
 import json
 from collections.abc import Iterator
@@ -24,8 +30,9 @@ built = pools.built
 
 
 def claim(site: Site, name: str, **spec: Any) -> dict[str, Any]:
-    noted = {CLUSTER_NAMESPACE: site.namespace}
-    meta = {"name": name, "namespace": site.namespace, "annotations": noted}
+    """Return an ObjectBucketClaim whose annotation names the site's cluster."""
+    annotations = {CLUSTER_NAMESPACE: site.namespace}
+    meta = {"name": name, "namespace": site.namespace, "annotations": annotations}
     return {"apiVersion": CLAIM.api_version, "kind": CLAIM.name, "metadata": meta, "spec": spec}
 
 
@@ -79,6 +86,7 @@ def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, 
 
 
 def test_an_annotation_does_not_get_a_claim_past_the_switch(site):
+    """If the operator is set to ignore new claims, it also ignores an annotated one."""
     site.connection.create(CLAIM, claim(site, "new", storageClassName="buckets"))
     (kind,) = (kind for kind in CHILDREN if kind.name == CLAIM.name)
     closed = OperatorSettings(serves_claims=False)
@@ -91,6 +99,7 @@ def test_a_status_write_keeps_what_another_wrote_meanwhile(site, monkeypatch):
     build, theirs = status.build_status, [{"storage": {"deprecatedOSDs": {"other": [7]}}}]
 
     def overtaken(*arguments):
+        """Build the status. The first time, let another writer change the stored one before."""
         if theirs:
             site.write_status(**theirs.pop())
         return build(*arguments)

@@ -1,4 +1,9 @@
-"""`validate --kubernetes` refuses the new objects that a real API server refuses."""
+"""`validate --kubernetes` refuses the new objects that a real API server refuses.
+
+`BY_SERVER` is a table of manifests that the server must refuse, and `BY_KIND` has the CEL rules of
+each kind. `cluster()` is a valid CephCluster, and `ROWS` has valid manifests of the kinds.
+`validate` runs the command, whose exit code 2 means invalid.
+"""
 
 import json
 
@@ -19,6 +24,7 @@ OTHERS = "which has no CephCluster"
 
 @pytest.fixture
 def error_of(site, control_plane):
+    """Yield a function that creates a manifest in a dry run, and returns the error or ""."""
     with config.new_client_from_config(str(control_plane.kubeconfig)) as connection:
 
         def ask(manifest):
@@ -57,6 +63,7 @@ def smallest(schema):
 
 
 def beyond_limits(schema):
+    """Return values at or beyond the limits of a schema, and values of a wrong type."""
     match schema.get("type"):
         case "string":
             return ["", 7, "A b\n", "a" * (schema.get("maxLength", 0) + 1)]
@@ -85,7 +92,10 @@ def variants(schema, value, tried):
 
 
 def is_parsed(manifest):
-    """Sort out cheaply what each command refuses."""
+    """Sort out cheaply what each command refuses.
+
+    Return whether our parser accepts the manifest.
+    """
     documents = [manifest] if manifest["kind"] == "CephCluster" else [cluster(), manifest]
     text = "\n---\n".join(map(json.dumps, documents))
     try:
@@ -97,6 +107,7 @@ def is_parsed(manifest):
 
 @pytest.mark.long
 def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
+    """If the server refuses a variant, `validate` refuses it or warns of a missing cluster."""
     sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster()}
     tried = set()
     edited = (
