@@ -1,6 +1,9 @@
 """Two clusters with one host each, `east` and `west`, that can reach each other.
 
 The tests in tests/e2e/small/ share them. With LAB_KEEP=1 they stay up for the next pytest run.
+
+A `Site` is the lab of test hosts. `Done` is a finished command: its exit `code`, `out`, `err`, and
+both as `text`. `checked` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -39,6 +42,7 @@ class SmallCluster:
 
     @property
     def state(self) -> Path:
+        """The folder in which the orchestrator keeps its state for this cluster."""
         return self.folder / "state"
 
     @property
@@ -53,9 +57,13 @@ class SmallCluster:
         return dict(yaml.safe_load(self.site.inventory.read_text())["all"])
 
     def write_inventory(self, **variables: Any) -> None:
+        """Write an inventory with only this cluster's host. The variables add to the lab's."""
         lab = self._lab_inventory()
-        own = {"vars": lab["vars"] | variables, "hosts": {self.host: lab["hosts"][self.host]}}
-        self.inventory.write_text(yaml.safe_dump({"all": own}))
+        single_host = {
+            "vars": lab["vars"] | variables,
+            "hosts": {self.host: lab["hosts"][self.host]},
+        }
+        self.inventory.write_text(yaml.safe_dump({"all": single_host}))
 
     def write_manifest(self, documents: Documents = ()) -> Path:
         """Write the CephCluster and the documents into one file. Pools get a single copy.
@@ -84,6 +92,7 @@ class SmallCluster:
         return path
 
     def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> Done:
+        """Run a command with a manifest of the CephCluster and these documents. It may fail."""
         files = ["-f", str(self.write_manifest(documents)), "-i", str(self.inventory)]
         environment = {**os.environ, "XDG_STATE_HOME": str(self.state)}
         return call([str(BIN / "orchestrator"), *verb.split(), *files, *words], env=environment)
@@ -95,7 +104,8 @@ class SmallCluster:
         return done.text
 
     def assert_sound(self) -> None:
-        eventually(lambda: self.ceph("health"), good=lambda one: one["status"] == "HEALTH_OK")
+        """Wait for HEALTH_OK, and check that the plan has nothing to do."""
+        eventually(lambda: self.ceph("health"), good=lambda health: health["status"] == "HEALTH_OK")
         checked(self.orchestrator("plan"))
 
     def ssh(self, *words: str) -> str:
@@ -106,6 +116,7 @@ class SmallCluster:
 
 
 def built(site: Site, name: str) -> SmallCluster:
+    """Return the cluster of this name. Create it first, unless an earlier run has done so."""
     cluster = SmallCluster(site, name)
     cluster.write_inventory()
     if not cluster.state.exists():

@@ -1,4 +1,10 @@
-"""Containers like those of ceph-ansible are adopted, and restart in cephadm's layout."""
+"""Containers like those of ceph-ansible are adopted, and restart in cephadm's layout.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `say` sets variables in its inventory, and
+None removes one. `image` returns the container image of a Ceph release. SCRIPT moves the daemons
+from packages into containers. `checked` asserts that a command has succeeded, and returns its
+stdout.
+"""
 
 import shlex
 from pathlib import Path
@@ -17,6 +23,7 @@ POOL = "ceph osd pool create one 1; ceph osd pool set one size 1 --yes-i-really-
 def test_they_keep_their_data():
     with thrown_away("contained", "--podman", "--hosts", "1", "--disks", "1") as site:
         say(site, ceph_runtime=None)
+        # A lab that was kept from an earlier run (LAB_KEEP=1) has the containers already.
         if not site.ssh("ceph-1", "command -v podman || true"):
             small = site.changed_manifest("small", mon={"count": 1}, mgr={"count": 1})
             checked(site.orchestrator("run", manifest=small))
@@ -28,12 +35,13 @@ def test_they_keep_their_data():
         eventually(lambda: site.ceph("mgr", "stat")["available"], 120)
 
         folder = site.folder / "adopted"
-        said = checked(site.cli("adopt", "-i", str(site.inventory), "-o", str(folder)))
-        files = shlex.split(said.rpartition("orchestrator plan")[2])
+        output = checked(site.cli("adopt", "-i", str(site.inventory), "-o", str(folder)))
+        # `adopt` ends by suggesting a `plan` command. Its options name the new files.
+        files = shlex.split(output.rpartition("orchestrator plan")[2])
         assert "it restarts as a container" in site.cli("plan", *files).out
         checked(site.cli("run", *files))
 
         names = site.ssh("ceph-1", "podman ps --format {{.Names}}").split()
         fsid = site.ceph("fsid")["fsid"]
-        assert sorted(names) == [f"ceph-{fsid}-{one}" for one in ("mgr-a", "mon-a", "osd-0")]
+        assert sorted(names) == [f"ceph-{fsid}-{daemon}" for daemon in ("mgr-a", "mon-a", "osd-0")]
         assert site.ssh("ceph-1", "rados --pool one get note -") == "kept\n"

@@ -1,4 +1,10 @@
-"""An adopted, encrypted OSD on an admin's volumes and partition is replaced on the same devices."""
+"""An adopted, encrypted OSD on an admin's volumes and partition is replaced on the same devices.
+
+`volumes.guest` yields a lab of one VM, and `clusters` builds a cluster there without the
+orchestrator. `osds` returns the entries of `ceph osd dump` by id, and `volumes.kinds` the `lsblk`
+types of a device and of those on it. `checked` asserts that a command has succeeded, and returns
+its stdout. Exit code 3 means that the command is blocked.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -18,6 +24,7 @@ DATABASE = "/dev/db-vg/osd-db-1"
 
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
+    """Yield an adopted cluster with a raw osd.0, and osd.1 on the admin's volumes."""
     # ceph-volume 20 cannot make an OSD with a partition, so such OSDs come from older releases.
     with volumes.guest("adopted-replacement", "--disks", "3", ceph="18") as lab:
         clusters.first_host(lab, "conf_by_hand", "raw_osd")
@@ -30,6 +37,7 @@ def host() -> Iterator[Site]:
 
 
 def replace_osd(site, manifest):
+    """Wipe and replace osd.1, and return the finished command."""
     files = ("-f", str(manifest), "-i", str(site.inventory))
     return site.cli("osd", "replace", "1", "--zap", "--yes", "--wait", *files)
 

@@ -1,6 +1,12 @@
 """A ceph-ansible cluster is adopted, changed and handed back while clients use it.
 
 The tests run in order on the same lab.
+
+`clusters` builds the cluster without the orchestrator, and reads what an adoption must keep: its
+`files`, `processes` and `settings`. `guide.adopt` runs the commands of docs/from-ceph-ansible.md.
+`witness.writing` lets a client write during its block, and fails if an acknowledged write is lost.
+`checked` asserts that a command has succeeded, and returns its stdout. Exit code 3 means that the
+command is blocked.
 """
 
 import json
@@ -26,6 +32,8 @@ CONF = "cat /etc/ceph/ceph.conf"
 
 @dataclass(frozen=True)
 class Found:
+    """The state of the cluster before its adoption."""
+
     files: list[str]
     processes: list[str]
     settings: dict[str, Any]
@@ -33,12 +41,14 @@ class Found:
 
 @pytest.fixture(scope="module", params=["20", pytest.param("16", marks=pytest.mark.long)])
 def hosts(request: pytest.FixtureRequest) -> Iterator[Site]:
+    """Yield a lab of two empty hosts. Its manifest is the file that `adopt` will write."""
     with thrown_away(f"adoption-{request.param}", "--hosts", "2", ceph=request.param) as lab:
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
 
 
 @pytest.fixture(scope="module")
 def found(hosts: Site) -> Found:
+    """Build a cluster as ceph-ansible would, and return its state before the adoption."""
     clusters.second_host(hosts, clusters.first_host(hosts, "conf", "raw_osd"))
     ceph_ansible.write_inventory(hosts)
     return Found(clusters.files(hosts), clusters.processes(hosts), clusters.settings(hosts))
@@ -46,6 +56,7 @@ def found(hosts: Site) -> Found:
 
 @pytest.fixture
 def writing(hosts: Site, found: Found) -> Iterator[None]:
+    """Let a client write during the test."""
     assert found.processes
     with witness.writing(partial(hosts.ssh, "ceph-2"), clusters.POOL):
         yield
@@ -56,10 +67,12 @@ def documents(path: Path) -> list[dict[str, Any]]:
 
 
 def with_options(hosts: Site) -> Path:
+    """Return the path of the manifest that `adopt --take-options` writes."""
     return hosts.folder / "options" / "cluster.yaml"
 
 
 def scrubs(hosts: Site) -> str:
+    """Return the value of `osd_max_scrubs` that the running osd.1 uses."""
     answer = hosts.ssh("ceph-2", "ceph daemon osd.1 config get osd_max_scrubs")
     return str(json.loads(answer)["osd_max_scrubs"])
 
@@ -81,7 +94,9 @@ def test_a_mon_that_only_looks_like_cephadms_is_refused(hosts: Site) -> None:
 
 def test_adopt_describes_the_cluster_and_writes_nothing_there(hosts: Site, found: Found) -> None:
     checked(clusters.adopt(hosts, hosts.manifest.parent))
-    assert [(one["kind"], one["metadata"]["name"]) for one in documents(hosts.manifest)] == [
+    assert [
+        (document["kind"], document["metadata"]["name"]) for document in documents(hosts.manifest)
+    ] == [
         ("CephCluster", "ceph"),
         ("CephBlockPool", clusters.POOL),
         ("CephFilesystem", "cephfs"),
@@ -153,6 +168,7 @@ def test_a_second_adoption_holds_after_every_daemon_has_restarted(
 
 
 def wait_for_all(hosts: Site) -> None:
+    """Wait until the gateway answers, and an MDS and a mgr are active."""
     clusters.wait_for_gateway(hosts)
     eventually(lambda: "up:active" in hosts.ssh("ceph-2", "ceph mds stat"), 300, pause=3)
     eventually(lambda: hosts.ceph("mgr", "stat")["available"], 300, pause=3)
@@ -182,13 +198,13 @@ def test_the_manifest_adds_a_disk_and_moves_the_mon(hosts: Site, found: Found) -
     assert places == {clusters.addresses(hosts)["ceph-2"]}
     assert hosts.ceph("osd", "find", "2")["crush_location"]["host"] == "shelf-7"
     users = clusters.settings(hosts)["users"]
-    assert [one for one in found.settings["users"] if one not in users] == []
+    assert [user for user in found.settings["users"] if user not in users] == []
 
 
 @pytest.mark.long
 def test_the_manifest_adds_a_gateway_and_a_user_to_the_adopted_zone(hosts: Site) -> None:
     processes, resources = clusters.processes(hosts), documents(hosts.manifest)
-    (store,) = (one for one in resources if one["kind"] == "CephObjectStore")
+    (store,) = (document for document in resources if document["kind"] == "CephObjectStore")
     store["spec"]["gateway"]["instances"] = 2
     user = store | {
         "kind": "CephObjectStoreUser",
@@ -207,6 +223,7 @@ def test_the_manifest_adds_a_gateway_and_a_user_to_the_adopted_zone(hosts: Site)
     before = clusters.processes(hosts)
     checked(hosts.orchestrator("restart", "rgw.default"))
     ended = sorted({*before} - {*clusters.processes(hosts)})
+    # Each line is "host: pid program".
     assert [line.split()[::2] for line in ended] == [["ceph-1:", "radosgw"], ["ceph-2:", "radosgw"]]
     write_through_both_gateways(hosts, key)
 

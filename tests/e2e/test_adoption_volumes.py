@@ -1,4 +1,10 @@
-"""A cluster made by hand, with an OSD on LVM, is adopted and given back as the guide says."""
+"""A cluster made by hand, with an OSD on LVM, is adopted and given back as the guide says.
+
+`clusters` builds the cluster without the orchestrator, and lists its configuration files and
+processes. `guide` runs the commands of docs/from-ceph-ansible.md. `clusters.osds_return` waits
+after its block until every OSD has started again. `witness.writing` lets a client write during its
+block, and fails if an acknowledged write is lost.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -16,6 +22,7 @@ pytestmark = pytest.mark.long
 
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
+    """Yield a lab with a cluster on one VM. Its manifest is the file that `adopt` will write."""
     with thrown_away("adoption-lvm", "--own-kernel", "--hosts", "1", ceph="18") as lab:
         clusters.first_host(lab, "conf_by_hand", "lvm_osd")
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
@@ -28,7 +35,7 @@ def test_an_osd_on_lvm_starts_after_the_adoption_and_after_the_release(host: Sit
     with witness.writing(partial(host.ssh, "ceph-1"), clusters.POOL):
         guide.adopt(host)
     (node,) = next(yaml.safe_load_all(host.manifest.read_text()))["spec"]["storage"]["nodes"]
-    assert [one["name"] for one in node["devices"]] == ["/dev/disk/by-id/lab-disk-a"]
+    assert [device["name"] for device in node["devices"]] == ["/dev/disk/by-id/lab-disk-a"]
     assert clusters.processes(host) == processes
 
     with clusters.osds_return(host):

@@ -1,6 +1,12 @@
 """Pools, a filesystem and an object store on hosts: created, used by applications, and deleted.
 
 The tests follow each other, and the last one deletes all resources.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `use` has the clients and the manifests of the resources. `use.leftovers` lists what
+Ceph still has of these resources. `checked` asserts that a command has succeeded, and returns its
+stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if
+it is blocked.
 """
 
 import json
@@ -40,6 +46,7 @@ NAMES = (
 )
 GATEWAY = "rgw.objects.a"
 KEYRING = "/etc/ceph/ceph.client.app.keyring"
+# The folders of a host in which a test searches for leaked keys.
 PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 
 
@@ -56,12 +63,14 @@ def manifest(site: Site) -> Path:
 
 @pytest.fixture(scope="module")
 def s3(site: Site, manifest: Path) -> use.S3:
-    found = json.loads(credentials(site, manifest, "CephObjectStoreUser/alice", "json"))
-    keys = {"AWS_ACCESS_KEY_ID": found["access_key"], "AWS_SECRET_ACCESS_KEY": found["secret_key"]}
-    return use.S3(found["endpoint"], keys)
+    """Return an S3 client with the keys of the user alice."""
+    user = json.loads(credentials(site, manifest, "CephObjectStoreUser/alice", "json"))
+    keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
+    return use.S3(user["endpoint"], keys)
 
 
 def credentials(site: Site, manifest: Path, name: str, form: str) -> str:
+    """Return what `orchestrator credentials` prints for a resource, in this output format."""
     return checked(site.orchestrator("credentials", name, "-o", form, manifest=manifest))
 
 
@@ -92,11 +101,13 @@ def test_credentials_work_and_keys_are_left_nowhere_else(
     site: Site, manifest: Path, s3: use.S3
 ) -> None:
     fsid = site.ssh("ceph-1", "ceph fsid")
-    text, lines = (credentials(site, manifest, "CephClient/app", form) for form in ("text", "env"))
+    text, variables = (
+        credentials(site, manifest, "CephClient/app", form) for form in ("text", "env")
+    )
     conf = "/dev/shm/app.conf"  # noqa: S108 - on a host of the lab
     ask = f"cat > {conf}; ceph --conf {conf} --id app fsid; rm {conf}"
     assert site.ssh("ceph-3", f"printf %s {quote(text)} | {{ {ask}; }}") == fsid
-    assert site.ssh("ceph-3", f"{lines}\nexport CEPH_ARGS; ceph fsid") == fsid
+    assert site.ssh("ceph-3", f"{variables}\nexport CEPH_ARGS; ceph fsid") == fsid
 
     stored = [path for path in site.state.rglob("*") if path.is_file()]
     assert stored
@@ -122,6 +133,7 @@ def test_a_client_stores_objects(s3: use.S3) -> None:
 
 @pytest.fixture(scope="module")
 def gateways(site: Site, manifest: Path) -> TwoGateways:
+    """Give the store two gateways. Keywords of their `call` change fields of `spec.gateway`."""
     gateways = TwoGateways(site, manifest, port=8000)
     checked(gateways.call("run"))
     return gateways
@@ -183,6 +195,7 @@ def test_gateways_wait_for_their_certificate_and_are_repaired_together(
     assert "rgw_max_put_size" not in gateways.site.ssh("ceph-1", "cat /etc/ceph/ceph.conf")
 
 
+# Manifests for a pool and two users that a test first creates by hand, with other settings.
 THEIRS = """\
 ---
 apiVersion: ceph.rook.io/v1
@@ -207,11 +220,12 @@ ADMIN = "radosgw-admin --rgw-realm=objects --rgw-zonegroup=objects --rgw-zone=ob
 
 def test_a_full_cluster_is_named_and_no_command_hangs(site: Site, manifest: Path) -> None:
     def set_ratios(*ratios: float, full: bool) -> None:
+        """Set the three ratios, and wait until all OSDs are full, or none is."""
         for name, ratio in zip(("nearfull", "backfillfull", "full"), ratios, strict=True):
             site.ssh("ceph-1", f"ceph osd set-{name}-ratio {ratio}")
-        wanted = {full}
+        expected = {full}
         eventually(
-            lambda: {"full" in o["state"] for o in site.ceph("osd dump")["osds"]} == wanted, 120
+            lambda: {"full" in o["state"] for o in site.ceph("osd dump")["osds"]} == expected, 120
         )
 
     try:
@@ -229,6 +243,7 @@ def test_a_full_cluster_is_named_and_no_command_hangs(site: Site, manifest: Path
 @pytest.mark.long
 def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Path) -> None:
     def settings() -> tuple[int, str, str]:
+        """Return the pool's size, the client's mon caps and the S3 user's display name."""
         return (
             site.ceph("osd", "pool", "get", "theirs", "size")["size"],
             site.ceph("auth", "get", "client.theirs")[0]["caps"]["mon"],
@@ -285,6 +300,6 @@ def test_everything_is_deleted_once_it_is_empty(site: Site, s3: use.S3) -> None:
     assert use.leftovers(partial(site.ssh, "ceph-1")) == []
     files = "cat /etc/ceph/ceph.conf; ls /etc/ceph/* /var/lib/ceph/radosgw; systemctl list-units"
     for host in ("ceph-1", "ceph-2", "ceph-3"):
-        found = site.ssh(host, files)
-        assert [name for name in (GATEWAY, KEYRING, "ceph-mds@files") if name in found] == []
+        listing = site.ssh(host, files)
+        assert [name for name in (GATEWAY, KEYRING, "ceph-mds@files") if name in listing] == []
     assert "orchestrator delete" not in checked(site.orchestrator("plan"))

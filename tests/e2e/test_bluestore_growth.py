@@ -23,24 +23,30 @@ from tests.e2e.site import ROOT
 pytestmark = pytest.mark.long
 
 MIB = 1 << 20
+# The size of the device before and after it grows.
 OLD, NEW = 384 * MIB, 1280 * MIB  # Ceph 19 and later keep a copy of the label at 1 GiB
+# With this option, the OSD keeps its map of free space in RocksDB.
 IN_DATABASE = "--bluestore_allocation_from_file=false"
 FOLDER = "/var/lib/ceph/osd/ceph-0"
 OSD = "ceph-osd -i 0 --no-mon-config --conf /dev/null --log-file /log"
 TOOL = f"ceph-bluestore-tool --path {FOLDER} --command"
-NO_LOGIN = " ".join(f"--auth-{one}-required none" for one in ("client", "cluster", "service"))
+NO_LOGIN = " ".join(f"--auth-{role}-required none" for role in ("client", "cluster", "service"))
 
 
 @dataclass(frozen=True)
 class Store:
+    """An OSD's BlueStore on `device`, a loop device over `file`. Its tools run in `container`."""
+
     container: str
     file: str
     device: str
 
     def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
+        """Run a script in the container. It may fail."""
         return podman.attempt("exec", self.container, "sh", "-ec", script)
 
     def shell(self, script: str) -> str:
+        """Run a script that must succeed, and return its output."""
         done = self.attempt(script)
         assert done.returncode == 0, done.stdout[-2000:] + done.stderr[:4000]
         return done.stdout
@@ -65,6 +71,7 @@ class Store:
         )
 
     def fill(self, size: int) -> None:
+        """Use up this many bytes of the device with a file in BlueFS."""
         self.shell(
             f"""truncate --size {size} /data
             {TOOL} bluefs-import --input-file /data --dest-file db/data"""
@@ -76,13 +83,15 @@ class Store:
         return str(json.loads(self.shell("cat /run/ceph-orchestrator/osd.0.sizes"))["error"])
 
     def check_free_room(self, options: str = "") -> None:
+        """Check that fsck passes, and that the added space counts as free."""
         listed = self.shell(f"{TOOL} fsck {options}; {TOOL} free-dump --allocator block {options}")
-        free = sum(int(one, 16) for one in re.findall(r'"length": "(\w+)"', listed))
+        free = sum(int(length, 16) for length in re.findall(r'"length": "(\w+)"', listed))
         assert NEW - OLD < free < NEW
 
 
 @pytest.fixture(params=SUITES, ids=lambda major: f"release{major}")
 def store(request: pytest.FixtureRequest) -> Iterator[Store]:
+    """Yield a loop device without an OSD yet, and a container with the tools of one release."""
     image = images.ensure(SUITES[request.param])
     with ExitStack() as stack:
         file = stack.enter_context(tempfile.NamedTemporaryFile(dir="/dev/shm")).name
@@ -100,6 +109,7 @@ def store(request: pytest.FixtureRequest) -> Iterator[Store]:
 
 @pytest.mark.parametrize("crashed", [False, True], ids=["stopped", "crashed"])
 def test_an_osd_gets_the_new_room_once(store: Store, *, crashed: bool) -> None:
+    """The second call has nothing to expand, so it succeeds without ceph-bluestore-tool."""
     store.create()
     if crashed:
         store.crash()

@@ -2,6 +2,10 @@
 
 The playbook runs from the built collection, with the oldest supported ansible-core. The
 orchestrator runs from this clone.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `served` waits for the URL of a mgr module,
+and `answer` fetches a URL. `checked` asserts that a command has succeeded, and returns its stdout.
+`plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
 """
 
 import json
@@ -22,8 +26,8 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
     """Yield a lab with one host and two disks."""
-    with thrown_away("lone", "--hosts", "1") as found:
-        yield found
+    with thrown_away("lone", "--hosts", "1") as site:
+        yield site
 
 
 class Alone:
@@ -38,6 +42,7 @@ class Alone:
         core.run("ansible-galaxy", *install, artifact)
 
     def site(self, *words: str) -> str:
+        """Run the playbook `site`, and return its output."""
         env = {
             "ANSIBLE_COLLECTIONS_PATH": str(self._core.home / "collections"),
             "ANSIBLE_NOCOLOR": "1",
@@ -48,12 +53,14 @@ class Alone:
 
 @pytest.fixture(scope="module")
 def alone(lone: Site, tmp_path_factory: pytest.TempPathFactory) -> Alone:
+    """Install the collection beside the oldest supported ansible-core."""
     core = environment(tmp_path_factory.mktemp("oldest"))
     core.install(f"ansible-core=={OLDEST}")
     return Alone(core, lone)
 
 
 def changed(text: str) -> list[str]:
+    """Return the number of changed tasks of each host, from a playbook's recap."""
     return re.findall(r"changed=(\d+)", text)
 
 
@@ -76,16 +83,16 @@ def test_site_makes_a_cluster_and_then_changes_nothing(lone: Site, alone: Alone)
 
 def test_the_orchestrator_takes_it_over_without_a_restart(lone: Site) -> None:
     limits = {"limits": {"memory": "3Gi"}}
-    wanted = {"mon": {"count": 1}, "mgr": {"count": 1}, "resources": {"mgr": limits}}
-    manifest = lone.changed_manifest("lone", **wanted)
+    spec = {"mon": {"count": 1}, "mgr": {"count": 1}, "resources": {"mgr": limits}}
+    manifest = lone.changed_manifest("lone", **spec)
     pids = "systemctl show 'ceph-*@*' --property=Id,MainPID"
     before = lone.ssh("ceph-1", pids)
     planned = lone.orchestrator("plan", "-o", "json", manifest=manifest)
     assert planned.code == 10, planned.text
-    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
-    created = {one["subject"] for one in changes if one["action"] == "create"}
+    changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
+    created = {change["subject"] for change in changes if change["action"] == "create"}
     assert created <= {"crash"}, changes
-    assert {one["action"] for one in changes} <= {"create", "update", "set", "mute"}, changes
+    assert {change["action"] for change in changes} <= {"create", "update", "set", "mute"}, changes
     checked(lone.orchestrator("run", manifest=manifest))
     assert lone.orchestrator("plan", manifest=manifest).code == 0
     assert lone.ssh("ceph-1", pids) == before
@@ -119,22 +126,22 @@ def test_two_mgrs_of_one_host_serve_at_ports_of_their_own(lone: Site) -> None:
     )
     checked(lone.orchestrator("run", "--timeout", "300", manifest=manifest))
     assert lone.orchestrator("plan", manifest=manifest).code == 0
-    seen = []
+    active_mgrs = []
     for _ in range(2):
         active = str(lone.ceph("mgr", "dump")["active_name"])
-        seen.append(active)
-        metrics, page = ports[active]
+        active_mgrs.append(active)
+        metrics_port, dashboard_port = ports[active]
         assert "ceph_health_status" in answer(
-            served(lone, "prometheus", f"http://.*:{metrics}/") + "metrics"
+            served(lone, "prometheus", f"http://.*:{metrics_port}/") + "metrics"
         )
-        url = served(lone, "dashboard", f"http://.*:{page}/")
+        url = served(lone, "dashboard", f"http://.*:{dashboard_port}/")
         login = json.loads(lone.ssh("ceph-1", "ceph config-key get ceph-orchestrator/dashboard"))
         assert json.loads(answer(f"{url}api/auth", login))["username"] == "admin"
         assert "MGR_MODULE_ERROR" not in lone.ceph("status")["health"]["checks"]
         assert lone.orchestrator("plan", manifest=manifest).code == 0
         lone.ssh("ceph-1", "ceph", "mgr", "fail", active)
         until_another(lone, active)
-    assert sorted(seen) == ["a", "b"]
+    assert sorted(active_mgrs) == ["a", "b"]
     for path in lone.state.rglob("*"):
         if path.is_file():
             assert login["password"] not in path.read_text(errors="replace"), path

@@ -1,4 +1,12 @@
-"""Clusters of the real cephadm are taken over, changed, and given back."""
+"""Clusters of the real cephadm are taken over, changed, and given back.
+
+LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
+runs one. `cluster("run")` calls the orchestrator, `cluster.cephadm.ask` returns the answer to a
+Ceph command, and `cluster.processes()` returns each daemon's container id, which a restart changes.
+`thrown_away` yields a `Site`, a temporary lab of hosts. `witness.writing` lets a client write
+during its block, and fails if an acknowledged write is lost. `checked` asserts that a command has
+succeeded, and returns its stdout.
+"""
 
 import json
 from dataclasses import replace
@@ -11,6 +19,7 @@ from tests.e2e.foreign.cephadm import GO_BACK, LOOK, TAKE_OVER, Cluster
 from tests.e2e.site import BLOCKED, checked, thrown_away
 from tests.waiting import eventually
 
+# This host is a VM, because it gets encrypted OSDs.
 GUEST = "ceph-2"
 FILES = (
     "find /etc/systemd/system /etc/ceph /usr/local /var/lib/ceph-* /var/lib/ceph/*/*/unit.* "
@@ -39,24 +48,26 @@ def test_a_small_cluster_is_taken_over_gets_a_disk_and_goes_back():
             )
         cluster.follow(TAKE_OVER)
         assert site.ceph("osd", "stat")["num_up_osds"] == 2
-        ours = cluster.processes()
-        assert before.items() < ours.items()
+        after_take_over = cluster.processes()
+        assert before.items() < after_take_over.items()
         cluster.follow(GO_BACK)
-        cluster.check_cephadm_has_it(ours)
+        cluster.check_cephadm_has_it(after_take_over)
 
 
 @pytest.fixture(scope="module")
 def cluster():
+    """Yield a cluster of cephadm on four hosts. The tests use it in order."""
     with thrown_away(
         "cephadm", "--cephadm", "--hosts", "4", "--disks", "3", "--guest", GUEST
     ) as site:
-        found = Cluster(replace(site, longest_command=1800))
+        cluster = Cluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "podman ps --quiet"):
-            build(found.cephadm)
-        yield found
+            build(cluster.cephadm)
+        yield cluster
 
 
 def build(builder):
+    """Let cephadm create a cluster with five OSDs, applications and Prometheus."""
     builder.pull()
     builder.build()
     builder.apply(cephadm.osds("b", GUEST, encrypted=True))
@@ -75,11 +86,16 @@ def build(builder):
 
 
 def scraped_osds(builder):
+    """Return for how many OSDs Prometheus has a sample from the last 15 seconds."""
     query = "query=count(ceph_osd_up and time() - timestamp(ceph_osd_up) < 15)"
-    said = builder.ssh(
+    answer = builder.ssh(
         "ceph-1", f"curl -sf localhost:9095/api/v1/query --data-urlencode '{query}' || true"
     )
-    return sum(int(one["value"][1]) for one in json.loads(said)["data"]["result"]) if said else 0
+    return (
+        sum(int(sample["value"][1]) for sample in json.loads(answer)["data"]["result"])
+        if answer
+        else 0
+    )
 
 
 def promises(cluster):
@@ -87,9 +103,9 @@ def promises(cluster):
     ask = cluster.cephadm.ask
     return {
         "mons": ask("mon dump")["mons"],
-        "users": [one for one in ask("auth ls")["auth_dump"] if one["entity"] != "client.crash"],
+        "users": [user for user in ask("auth ls")["auth_dump"] if user["entity"] != "client.crash"],
         "crush": ask("osd crush dump"),
-        "options": [one for one in ask("config dump") if one["value"] != "cephadm"],
+        "options": [option for option in ask("config dump") if option["value"] != "cephadm"],
         "modules": set(ask("mgr module ls")["enabled_modules"]) - {"cephadm"},
     }
 
@@ -178,7 +194,9 @@ def test_cephadm_gets_it_back(cluster):
     with cluster.client() as shell, witness.writing(shell):
         cluster.follow(GO_BACK)
         cluster.check_cephadm_has_it(before)
-    shielded = {
-        one["service_name"] for one in cluster.cephadm.ask("orch ls") if one.get("unmanaged")
+    unmanaged = {
+        service["service_name"]
+        for service in cluster.cephadm.ask("orch ls")
+        if service.get("unmanaged")
     }
-    assert shielded == {"mon", "osd.a", "osd.b", "osd.orchestrator"}
+    assert unmanaged == {"mon", "osd.a", "osd.b", "osd.orchestrator"}

@@ -1,6 +1,11 @@
 """Clients of an image, of files and of S3 go on through a change and through killed daemons.
 
 This is the main job from end to end, on the cluster of examples/cluster.yaml.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `use` has the clients and the manifests of the resources. `witness.writing` lets a
+client write during its block, and fails if an acknowledged write is lost. `checked` asserts that a
+command has succeeded, and returns its stdout.
 """
 
 import json
@@ -24,6 +29,7 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 
 @pytest.fixture(scope="module")
 def manifest(site):
+    """Write a manifest with the cluster and all resources, apply it, and return its path."""
     path = site.folder / "clients.yaml"
     path.write_text(site.manifest.read_text() + use.RESOURCES.read_text())
     checked(site.orchestrator("run", "--timeout", "300", manifest=path))
@@ -32,6 +38,7 @@ def manifest(site):
 
 @pytest.fixture(scope="module")
 def s3(site, manifest):
+    """Return an S3 client with the keys of the user alice."""
     asked = ("credentials", "CephObjectStoreUser/alice", "-o", "json")
     user = json.loads(checked(site.orchestrator(*asked, manifest=manifest)))
     keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
@@ -40,6 +47,7 @@ def s3(site, manifest):
 
 @pytest.fixture
 def shell(site):
+    """Return a function that runs commands on ceph-2, which has the keyring of client.app."""
     return partial(site.ssh, "ceph-2")
 
 
@@ -61,7 +69,7 @@ def test_a_client_stores_an_image(shell):
 def test_a_change_is_made_while_clients_write(site, manifest, shell, s3):
     cluster, pool, *others = yaml.safe_load_all(manifest.read_text())
     pool["spec"]["quotas"] = {"maxSize": "5Gi"}
-    (store,) = (one for one in others if one["kind"] == "CephObjectStore")
+    (store,) = (document for document in others if document["kind"] == "CephObjectStore")
     store["spec"]["gateway"]["instances"] = 2
     manifest.write_text(yaml.safe_dump_all([cluster, pool, *others]))
     with s3.writing(), witness.writing(shell, "images"):
@@ -83,6 +91,7 @@ def test_nothing_is_lost_when_a_daemon_of_each_type_is_killed(site, shell, s3):
             hosts.kill_daemon(site, "ceph-1", "ceph-radosgw@rgw.objects.a")
         count = use.write_files_while_the_mds_dies(shell, kill_the_mds)
     use.files(partial(site.ssh, "ceph-1"), "read", count)
+    # test_a_client_stores_an_image has filled the image with the output of `seq 200000`.
     image, written = shell(
         "rbd --id app export --no-progress images/blue/disk - | sha256sum; seq 200000 | sha256sum"
     ).splitlines()
@@ -94,8 +103,8 @@ def test_a_second_run_changes_nothing(site, manifest):
     checked(site.settled_plan(manifest=manifest))
     before = [site.ssh(host, UNITS) for host in HOSTS]
     command = [BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory, "-o", "json"]
-    said = subprocess.check_output(command, env=site.environment(), text=True)
-    result = json.loads(said.splitlines()[-1])
+    output = subprocess.check_output(command, env=site.environment(), text=True)
+    result = json.loads(output.splitlines()[-1])
     assert (result["event"], result["steps"], result["blocked"]) == ("result", [], [])
-    assert '"changed": true' not in said
+    assert '"changed": true' not in output
     assert [site.ssh(host, UNITS) for host in HOSTS] == before

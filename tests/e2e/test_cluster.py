@@ -1,4 +1,10 @@
-"""Empty hosts become a healthy cluster, a second run changes nothing, and damage is repaired."""
+"""Empty hosts become a healthy cluster, a second run changes nothing, and damage is repaired.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `site.runs()` lists the playbook runs so far. The name of each ends with that of its
+playbook. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits with
+0 if there is nothing to do, and with 10 if changes are pending.
+"""
 
 import json
 import re
@@ -22,11 +28,12 @@ def test_the_first_run_ends_in_the_wanted_cluster(site: Site, built: Done) -> No
     assert status["osdmap"]["num_up_osds"] == 6
     assert status["osdmap"]["num_in_osds"] == 6
     mgrs = site.ceph("mgr", "dump")
-    assert {mgrs["active_name"], *(one["name"] for one in mgrs["standbys"])} == {"a", "b"}
+    assert {mgrs["active_name"], *(standby["name"] for standby in mgrs["standbys"])} == {"a", "b"}
     assert "converged" in built.err
 
 
 def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
+    """The run reports each daemon when it is up, and not only at the end of the step."""
     assert "] mon.a on ceph-1: in quorum, " in built.out
     assert len(re.findall(r"\] osd\.\d on ceph-\d \(\S+\): up, ", built.out)) == 6, built.out
     assert "not confirmed" not in built.out
@@ -35,14 +42,16 @@ def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
 
 
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:
-    first = (site.folder / "first-runs").read_text().split()
-    made = [re.sub(r"^[^-]*-", "", name) for name in first if not name.endswith("image")][:2]
-    assert made == ["facts", "site"]
+    run_names = (site.folder / "first-runs").read_text().split()
+    playbooks = [re.sub(r"^[^-]*-", "", name) for name in run_names if not name.endswith("image")][
+        :2
+    ]
+    assert playbooks == ["facts", "site"]
 
 
 def test_mons_speak_both_messengers(site: Site) -> None:
     for mon in site.ceph("mon", "dump")["mons"]:
-        addresses = {one["type"]: one["addr"] for one in mon["public_addrs"]["addrvec"]}
+        addresses = {address["type"]: address["addr"] for address in mon["public_addrs"]["addrvec"]}
         assert addresses["v2"].endswith(":3300")
         assert addresses["v1"].endswith(":6789")
 
@@ -104,19 +113,19 @@ def test_plan_of_a_converged_cluster_says_nothing_to_do(site: Site) -> None:
 
 
 def test_status_has_rooks_fields(site: Site) -> None:
-    told = checked(site.orchestrator("status", "--wait", "60", "--output", "yaml"))
-    found = yaml.safe_load(told)["status"]
-    assert (found["phase"], found["state"]) == ("Ready", "Created")
-    assert found["message"] == "Cluster created successfully"
-    ready = found["conditions"][-1]
+    output = checked(site.orchestrator("status", "--wait", "60", "--output", "yaml"))
+    status = yaml.safe_load(output)["status"]
+    assert (status["phase"], status["state"]) == ("Ready", "Created")
+    assert status["message"] == "Cluster created successfully"
+    ready = status["conditions"][-1]
     assert (ready["type"], ready["status"], ready["reason"]) == ("Ready", "True", "ClusterCreated")
-    assert found["observedGeneration"] >= 1
-    assert found["ceph"]["health"] == "HEALTH_OK"
-    assert found["ceph"]["fsid"] == site.ceph("status")["fsid"]
-    assert found["ceph"]["capacity"]["bytesTotal"] > 30 * 1024**3
-    assert sum(found["ceph"]["versions"]["osd"].values()) == 6
-    assert found["storage"]["osd"]["storeType"] == {"bluestore": 6}
-    assert found["version"]["version"].startswith(f"{site.ceph_major}.")
+    assert status["observedGeneration"] >= 1
+    assert status["ceph"]["health"] == "HEALTH_OK"
+    assert status["ceph"]["fsid"] == site.ceph("status")["fsid"]
+    assert status["ceph"]["capacity"]["bytesTotal"] > 30 * 1024**3
+    assert sum(status["ceph"]["versions"]["osd"].values()) == 6
+    assert status["storage"]["osd"]["storeType"] == {"bluestore": 6}
+    assert status["version"]["version"].startswith(f"{site.ceph_major}.")
     table = checked(site.orchestrator("status", "--wait", "60"))
     assert all(text in table for text in ("HEALTH_OK", "3 of 3 in quorum", "6 of 6 up")), table
 
@@ -128,8 +137,8 @@ def test_daemons_stopped_by_hand_are_started_again(site: Site) -> None:
     site.ssh("ceph-1", "systemctl", "stop", f"ceph-osd@{osd}")
     planned = site.orchestrator("plan", "-o", "json")
     assert planned.code == 10
-    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
-    assert {(one["action"], one["subject"], one["host"]) for one in changes} == {
+    changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
+    assert {(change["action"], change["subject"], change["host"]) for change in changes} == {
         ("start", "mon.c", "ceph-3"),
         ("start", "mgr.b", "ceph-2"),
         ("start", f"osd.{osd}", "ceph-1"),
@@ -142,6 +151,7 @@ def test_daemons_stopped_by_hand_are_started_again(site: Site) -> None:
 # The mon fails some seconds after each start, and systemd starts it again and again.
 BROKEN_STORE = f"systemctl stop ceph-mon@c; rm {STORE}/CURRENT; systemctl start ceph-mon@c"
 
+# Each has a host, the command that does the damage there, and what the plan must then name.
 DAMAGES = (
     ("ceph-1", "systemctl disable ceph-mgr@a", "mgr.a"),
     ("ceph-1", "ceph auth caps osd.0 mon 'allow profile osd' osd 'allow *'", "user osd.0"),
@@ -160,9 +170,9 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
         site.ssh(host, command)
     planned = eventually(
         lambda: json.loads(site.orchestrator("plan", "-o", "json").out),
-        good=lambda plan: "MonSilent" not in {one["code"] for one in plan["blocked"]},
+        good=lambda plan: "MonSilent" not in {reason["code"] for reason in plan["blocked"]},
     )
-    subjects = {one["subject"] for step in planned["steps"] for one in step["changes"]}
+    subjects = {change["subject"] for step in planned["steps"] for change in step["changes"]}
     types = {subject.partition(".")[0] for subject in subjects}
     assert {subject for *_, subject in DAMAGES} <= subjects | types
     checked(site.orchestrator("run"))

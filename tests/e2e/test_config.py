@@ -1,4 +1,10 @@
-"""Mgr modules, options, secrets and mutes are set on a real cluster, and removed again."""
+"""Mgr modules, options, secrets and mutes are set on a real cluster, and removed again.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `served` waits for the URL of a mgr module, and `answer` fetches a URL. `checked`
+asserts that a command has succeeded, and returns its stdout. `plan` exits with 0 if there is
+nothing to do, and with 10 if changes are pending.
+"""
 
 import json
 import re
@@ -27,8 +33,10 @@ SECRETS = {
     "website": {"name": "{{ lookup('ansible.builtin.file', inventory_dir ~ '/website') }}"},
     "rook-ceph-dashboard-password": {"password": PASSWORD},
 }
+# The secret values, which may appear in no output, log or command line.
 HIDDEN = (MARKER, PASSWORD, IN_A_FILE)
 RATIOS = {"nearFullRatio": 0.7, "fullRatio": 0.96}
+# Two muted health checks. The site's own manifest mutes KEPT too, so that mute stays.
 CODE, KEPT = "OSDMAP_FLAGS", "RECENT_MGR_MODULE_CRASH"
 
 
@@ -77,14 +85,15 @@ def vault(site: Site) -> Path:
 
 @pytest.fixture
 def words(site: Site, vault: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[str, ...]:
+    """Return the options that add the encrypted inventory, and let Ansible find its password."""
     monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(site.folder / "vault-password"))
     return ("-i", str(vault))
 
 
 @contextmanager
 def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
-    """Collect the command lines that contain one of `texts`, locally and on the lab hosts."""
-    seen: list[str] = []
+    """Collect each of `texts` that appears in a command line, locally or on the lab hosts."""
+    leaked: list[str] = []
     over = threading.Event()
 
     def watch() -> None:
@@ -94,29 +103,32 @@ def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
                     line = path.read_bytes().decode(errors="replace")
                 except OSError:
                     continue
-                seen.extend(text for text in texts if text in line)
+                leaked.extend(text for text in texts if text in line)
 
     thread = threading.Thread(target=watch)
     thread.start()
     try:
-        yield seen
+        yield leaked
     finally:
         over.set()
         thread.join()
 
 
 def option(site: Site, who: str, name: str) -> str:
+    """Return the value of a Ceph option for the daemon or section `who`."""
     return site.ssh("ceph-1", "ceph", "config", "get", who, name).strip()
 
 
 def muted(site: Site) -> set[str]:
-    return {one["code"] for one in site.ceph("status")["health"]["mutes"]}
+    """Return the codes of the muted health checks."""
+    return {mute["code"] for mute in site.ceph("status")["health"]["mutes"]}
 
 
 def ratios(site: Site) -> tuple[float, ...]:
-    found = site.ceph("osd", "dump")
+    """Return the nearfull, backfillfull and full ratios of the OSD map."""
+    osd_map = site.ceph("osd", "dump")
     kinds = ("nearfull", "backfillfull", "full")
-    return tuple(round(found[f"{kind}_ratio"], 6) for kind in kinds)
+    return tuple(round(osd_map[f"{kind}_ratio"], 6) for kind in kinds)
 
 
 def processes(site: Site) -> list[str]:
@@ -135,10 +147,10 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
     assert re.search(r"nearfull ratio of OSDs .*0\.7 instead of 0\.85", planned.out)
     assert re.search(r"config client/rgw_dns_name .*\(secret\) instead", planned.out)
     started = processes(site)
-    with watched(HIDDEN) as lines:
+    with watched(HIDDEN) as leaked:
         done = site.orchestrator("run", "--timeout", "300", *words, manifest=manifest)
     checked(done)
-    assert lines == []
+    assert leaked == []
     assert processes(site) == started
     again = site.settled_plan(*words, manifest=manifest)
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
@@ -193,7 +205,7 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     assert planned.code == 10, planned.text
     unset = set(re.findall(r"unset +config (\S+)", planned.out))
     assert {"osd/osd_max_scrubs", "client/rgw_dns_name", "mgr/mgr/prometheus/server_port"} <= unset
-    assert not any("osd_scrub_sleep" in one for one in unset)
+    assert not any("osd_scrub_sleep" in name for name in unset)
     assert f"health {CODE}" in planned.out
     checked(call([str(BIN / "orchestrator"), "run", "--timeout", "300", *files], env=empty))
     eventually(lambda: "dashboard" not in site.ceph("mgr", "services"), 300, pause=1)

@@ -1,4 +1,9 @@
-"""In a cluster with a CRUSH root of its own, all pools take data."""
+"""In a cluster with a CRUSH root of its own, all pools take data.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `SmallCluster` only writes the manifest
+here: one mon, one mgr and one OSD. `settled_plan` repeats `plan` until it is not blocked. `checked`
+asserts that a command has succeeded, and returns its stdout.
+"""
 
 import pytest
 import yaml

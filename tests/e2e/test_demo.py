@@ -1,4 +1,8 @@
-"""Builds the demo with Debian's Ceph 18, whose mgr can load no module."""
+"""Builds the demo with Debian's Ceph 18, whose mgr can load no module.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `site.lab("try")` runs `python -m lab try`,
+and fails if that does. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import pytest
 

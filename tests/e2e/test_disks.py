@@ -2,6 +2,12 @@
 
 New disks become new OSDs, and nothing else changes. At the end the cluster is deleted,
 and disks with foreign data must still be unchanged.
+
+HELD maps each kind of content to a function that writes it to a disk. Disks are named by letters:
+FULL has one letter for each kind of content, BLANK is the empty disk, and GROWN is the disk that a
+test adds. OTHER_FSID is the fsid of another cluster. `checked` asserts that a command has
+succeeded, and returns its stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or
+unconfirmed input, and 3 if it is blocked.
 """
 
 import json
@@ -22,8 +28,11 @@ SIZE = "6G"
 FULL = string.ascii_lowercase[: len(HELD)]
 BLANK, GROWN = string.ascii_lowercase[len(HELD) :][:2]
 IN_USE = FULL[list(HELD).index("mounted")]
+# The size of the BlueStore label at the start of a disk, in bytes.
 LABEL = 4096
+# The cleanup policy that confirms that the data is to be destroyed.
 WORDS = {"confirmation": "yes-really-destroy-data"}
+# The folder of another cluster's OSD.
 THEIRS = "/var/lib/ceph/osd/ceph-77"
 CRASH = "/etc/ceph/ceph.client.crash.keyring"
 LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name rbdmap"
@@ -33,21 +42,23 @@ LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name r
 def store() -> Iterator[Site]:
     """Yield a lab with one host, on which only the last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
-    with thrown_away("disks", "--hosts", "1", *disks) as found:
+    with thrown_away("disks", "--hosts", "1", *disks) as site:
         for letter, write in zip(FULL, HELD.values(), strict=True):
-            write(image(found, letter))
-        found.ssh("ceph-1", f"mount -o ro /dev/disk/by-id/lab-disk-{IN_USE} /mnt")
+            write(image(site, letter))
+        site.ssh("ceph-1", f"mount -o ro /dev/disk/by-id/lab-disk-{IN_USE} /mnt")
         for letter in FULL:
-            copied(image(found, letter))
-        found.ssh("ceph-1", "udevadm trigger --settle --subsystem-match=block")
-        yield found
+            copied(image(site, letter))
+        site.ssh("ceph-1", "udevadm trigger --settle --subsystem-match=block")
+        yield site
 
 
 def image(site: Site, letter: str) -> Path:
+    """Return the file that backs a disk of the host."""
     return site.folder / "disks" / f"ceph-1-{letter}.img"
 
 
 def copied(path: Path) -> None:
+    """Save a copy of a disk's file, with which `untouched` compares it later."""
     subprocess.run(["cp", "--sparse=always", path, path.with_suffix(".before")], check=True)
 
 
@@ -64,6 +75,7 @@ def touched(site: Site) -> list[str]:
 
 
 def manifest(site: Site, name: str, letters: str) -> Path:
+    """Write a manifest that names the disks with these letters, and return its path."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in letters]
     storage = {"useAllNodes": True, "devices": devices}
     path = site.changed_manifest(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
@@ -79,16 +91,21 @@ def beside_another(path: Path) -> Path:
 
 
 def osds(site: Site) -> dict[int, str]:
-    return {one["osd"]: one["uuid"] for one in site.ceph("osd", "dump")["osds"]}
+    """Return the uuid of each OSD by its id."""
+    return {osd["osd"]: osd["uuid"] for osd in site.ceph("osd", "dump")["osds"]}
 
 
 def test_every_kind_of_content_is_recognised(store: Site) -> None:
-    wanted = manifest(store, "everything", f"{FULL}{BLANK}")
-    listed = json.loads(checked(store.orchestrator("devices", "-o", "json", manifest=wanted)))
-    found = {Path(one["device"]).name: one for one in listed["devices"]}
-    assert found[f"lab-disk-{BLANK}"]["state"] == "selected"
-    assert {one["state"] for name, one in found.items() if not name.endswith(BLANK)} == {"skipped"}
-    codes = [found[f"lab-disk-{letter}"]["code"] for letter in FULL]
+    manifest_path = manifest(store, "everything", f"{FULL}{BLANK}")
+    listed = json.loads(
+        checked(store.orchestrator("devices", "-o", "json", manifest=manifest_path))
+    )
+    devices = {Path(device["device"]).name: device for device in listed["devices"]}
+    assert devices[f"lab-disk-{BLANK}"]["state"] == "selected"
+    assert {device["state"] for name, device in devices.items() if not name.endswith(BLANK)} == {
+        "skipped"
+    }
+    codes = [devices[f"lab-disk-{letter}"]["code"] for letter in FULL]
     assert dict(zip(HELD, codes, strict=True)) == {
         "filesystem": "Filesystem",
         "partition table": "PartitionTable",
@@ -106,12 +123,12 @@ def test_every_kind_of_content_is_recognised(store: Site) -> None:
 
 
 def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(store: Site) -> None:
-    wanted = manifest(store, "everything", f"{FULL}{BLANK}")
-    planned = json.loads(store.orchestrator("plan", "-o", "json", manifest=wanted).out)
-    changes = [one for step in planned["steps"] for one in step["changes"]]
-    prepared = [one["subject"] for one in changes if one["action"] == "prepare"]
+    manifest_path = manifest(store, "everything", f"{FULL}{BLANK}")
+    planned = json.loads(store.orchestrator("plan", "-o", "json", manifest=manifest_path).out)
+    changes = [change for step in planned["steps"] for change in step["changes"]]
+    prepared = [change["subject"] for change in changes if change["action"] == "prepare"]
     assert prepared == [f"osd on /dev/disk/by-id/lab-disk-{BLANK}"]
-    checked(store.orchestrator("run", manifest=wanted))
+    checked(store.orchestrator("run", manifest=manifest_path))
     assert len(osds(store)) == 1
     assert touched(store) == []
 
@@ -121,8 +138,8 @@ def test_the_module_refuses_what_the_plan_would_never_send(store: Site) -> None:
     named = [{"path": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in FULL]
     done = store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named}))
     assert done.code == 2, done.text
-    said = " ".join(done.text.split())
-    assert [one for one in named if f"{one['path']}: " not in said] == [], done.text
+    output = " ".join(done.text.split())
+    assert [device for device in named if f"{device['path']}: " not in output] == [], done.text
     assert osds(store) == before
     assert touched(store) == []
 
@@ -143,6 +160,7 @@ def test_the_disk_of_a_running_osd_is_not_prepared_again(store: Site) -> None:
 
 
 def head(site: Site) -> bytes:
+    """Return the label of the disk BLANK, which has an OSD by now."""
     path = image(site, BLANK)
     subprocess.run(["sync", path], check=True)
     with path.open("rb") as file:
@@ -154,11 +172,13 @@ def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(store: Site) -
     link = store.lab("add-disk", "ceph-1", "--size", SIZE).strip()
     letter = link.rpartition("-")[2]
     assert letter == GROWN
-    wanted = manifest(store, "grown", f"{FULL}{BLANK}{letter}")
-    planned = store.orchestrator("plan", "-o", "json", manifest=wanted)
-    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
-    assert [(one["action"], one["subject"]) for one in changes] == [("prepare", f"osd on {link}")]
-    checked(store.orchestrator("run", manifest=wanted))
+    manifest_path = manifest(store, "grown", f"{FULL}{BLANK}{letter}")
+    planned = store.orchestrator("plan", "-o", "json", manifest=manifest_path)
+    changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
+    assert [(change["action"], change["subject"]) for change in changes] == [
+        ("prepare", f"osd on {link}")
+    ]
+    checked(store.orchestrator("run", manifest=manifest_path))
     after = osds(store)
     assert len(after) == len(before) + 1
     assert before.items() <= after.items()
@@ -167,11 +187,11 @@ def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(store: Site) -
 
 def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(store: Site) -> None:
     before = osds(store)
-    wanted = manifest(store, "fewer", GROWN)
-    planned = store.orchestrator("plan", manifest=wanted)
+    manifest_path = manifest(store, "fewer", GROWN)
+    planned = store.orchestrator("plan", manifest=manifest_path)
     assert planned.code == 0, planned.text
     assert "OsdNotInManifest" in planned.out
-    checked(store.orchestrator("run", manifest=wanted))
+    checked(store.orchestrator("run", manifest=manifest_path))
     assert osds(store) == before
 
 
@@ -179,8 +199,10 @@ def deleted(site: Site, **policy: object) -> Path:
     """Write a manifest with all disks and a cleanup policy, and return its path."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
     storage = {"useAllNodes": True, "devices": devices}
-    one = {"count": 1}
-    path = site.changed_manifest("last", mon=one, mgr=one, storage=storage, cleanupPolicy=policy)
+    single = {"count": 1}
+    path = site.changed_manifest(
+        "last", mon=single, mgr=single, storage=storage, cleanupPolicy=policy
+    )
     return beside_another(path)
 
 
@@ -222,8 +244,8 @@ def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(store: Site) ->
     store.ssh("ceph-1", f"mkdir {THEIRS}; echo {OTHER_FSID} | tee {THEIRS}/ceph_fsid {THEIRS}/fsid")
     asked = store.orchestrator("delete", manifest=deleted(store, allowUninstallWithVolumes=True))
     assert (asked.code, "--yes" in asked.err) == (2, True)
-    held = store.orchestrator("delete", "--yes", manifest=deleted(store, **WORDS))
-    assert (held.code, "VolumesExist" in held.err) == (3, True)
+    blocked = store.orchestrator("delete", "--yes", manifest=deleted(store, **WORDS))
+    assert (blocked.code, "VolumesExist" in blocked.err) == (3, True)
     assert fsid(store) == before
     policy = {**WORDS, "allowUninstallWithVolumes": True}
     done = store.orchestrator("delete", "--yes", "-o", "plain", manifest=deleted(store, **policy))

@@ -1,4 +1,11 @@
-"""A lived-in cluster of the real cephadm with Docker is taken over, changed, and given back."""
+"""A lived-in cluster of the real cephadm with Docker is taken over, changed, and given back.
+
+LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
+runs one. `cluster("run")` calls the orchestrator, `cluster.edited()` yields the manifests and saves
+them after the block, and `cluster.processes()` returns each daemon's container id, which a restart
+changes. `witness.writing` lets a client write during its block, and fails if an acknowledged write
+is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 from dataclasses import replace
 
@@ -17,14 +24,16 @@ STOPPED = "osd.3"
 
 @pytest.fixture(scope="module")
 def cluster():
+    """Yield a cluster of cephadm on three hosts. The tests use it in order."""
     with thrown_away("docker", "--docker", "--disks", "3") as site:
-        found = Cluster(replace(site, longest_command=1800))
+        cluster = Cluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "docker ps --quiet"):
-            build(found.cephadm)
-        yield found
+            build(cluster.cephadm)
+        yield cluster
 
 
 def build(builder):
+    """Let cephadm create a cluster with four OSDs, of which STOPPED is out and stopped."""
     builder.pull()
     builder.build()
     builder.client("ceph orch daemon add osd ceph-3:/dev/disk/by-id/lab-disk-b --method raw")

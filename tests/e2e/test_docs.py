@@ -1,4 +1,8 @@
-"""Runs all commands of the pages about a first cluster and a first object, in a new checkout."""
+"""Runs all commands of the pages about a first cluster and a first object, in a new checkout.
+
+A `Block` is a block of commands on a page. `shown.run` runs blocks in one shell, and checks that
+each command prints what the page shows.
+"""
 
 import tempfile
 from collections.abc import Iterator
@@ -34,6 +38,7 @@ def environment(folder: Path) -> dict[str, str]:
 
 
 def commands(page: str) -> list[Block]:
+    """Return the blocks of a page that are marked to run with a lab."""
     return [block for block in blocks(ROOT / "docs" / page) if block.run == "lab"]
 
 
@@ -43,9 +48,11 @@ def commands(page: str) -> list[Block]:
 def test_a_first_cluster_is_made_broken_changed_used_and_removed_as_the_pages_say(
     checkout: Path, page: str | None
 ) -> None:
-    *cluster, removal = commands("first-cluster.md")
-    stored = commands(page) if page else []
-    assert (len(cluster) >= 4, len(stored) >= 6) == (True, bool(page))
-    shown.run([*cluster, *stored, removal], checkout, XDG_STATE_HOME=str(checkout / "state"))
+    *cluster_blocks, removal = commands("first-cluster.md")
+    object_blocks = commands(page) if page else []
+    assert (len(cluster_blocks) >= 4, len(object_blocks) >= 6) == (True, bool(page))
+    shown.run(
+        [*cluster_blocks, *object_blocks, removal], checkout, XDG_STATE_HOME=str(checkout / "state")
+    )
     assert (checkout / "report.html").read_text().startswith("<!DOCTYPE html>")
     assert not (checkout / ".lab").exists()

@@ -1,4 +1,10 @@
-"""The fault matrix: daemons, hosts and networks fail while a client writes."""
+"""The fault matrix: daemons, hosts and networks fail while a client writes.
+
+`case` lets a client write during its block. Afterwards one run must reach HEALTH_OK, and no data
+may be lost. `codes` returns the reason codes and health checks in a run's output, and `result.told`
+records them. `hosts_of` maps each mon to its host. `checked` asserts that a command has succeeded,
+and returns its stdout. Exit code 3 means that the command is blocked.
+"""
 
 import json
 import subprocess
@@ -25,6 +31,7 @@ Fault = Callable[[Site, str], AbstractContextManager[None]]
 
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
+    """Yield a cluster on four hosts, with three mons and a pool for the writing client."""
     with thrown_away("faults", *LAB) as site:
         checked(site.orchestrator("run", manifest=manifest(site)))
         witness.create_pool(shell(site))
@@ -59,9 +66,9 @@ def test_a_run_names_the_fault_of_a_host_and_restarts_nothing_on_the_others(
     four: Site, fault: Fault
 ) -> None:
     code, named = FAULTS[fault]
-    wanted, before = manifest(four), daemons_of_other_hosts(four)
-    with case(four, fault.__name__.replace("_", "-"), wanted) as result, fault(four, VICTIM):
-        done = four.orchestrator("run", "--timeout", "0" if code else "300", manifest=wanted)
+    manifest_path, before = manifest(four), daemons_of_other_hosts(four)
+    with case(four, fault.__name__.replace("_", "-"), manifest_path) as result, fault(four, VICTIM):
+        done = four.orchestrator("run", "--timeout", "0" if code else "300", manifest=manifest_path)
         result.told = codes(done.text)
         assert done.code == code, done.text
         assert named <= set(result.told), done.text
@@ -69,6 +76,7 @@ def test_a_run_names_the_fault_of_a_host_and_restarts_nothing_on_the_others(
 
 
 def daemons_of_other_hosts(site: Site) -> list[str]:
+    """Return the process ids of the mons and OSDs on all hosts but VICTIM."""
     return [site.ssh(f"ceph-{number}", "pgrep -x 'ceph-(mon|osd)'") for number in (1, 2, 4)]
 
 
@@ -79,8 +87,8 @@ def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(four: 
     ):
         until_said(log, ": converged, ")
         with hosts.power_cut(four, VICTIM):
-            said = until_said(log, "a run will create mon.d on ceph-4, then remove mon.c")
-            result.told = codes(said)
+            log_text = until_said(log, "a run will create mon.d on ceph-4, then remove mon.c")
+            result.told = codes(log_text)
             status = [BIN / "orchestrator", "status"]
             shown = subprocess.check_output(status, env=four.environment(), text=True)
             assert "mon.c is out of quorum" in shown
@@ -111,15 +119,18 @@ def watching(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[bytes]
 
 
 def until_said(log: Path, text: str) -> str:
-    return eventually(log.read_text, PATIENCE_SECONDS, good=lambda said: text in said, pause=1)
+    """Wait until the log contains the text, and return the whole log."""
+    return eventually(
+        log.read_text, PATIENCE_SECONDS, good=lambda log_text: text in log_text, pause=1
+    )
 
 
 @pytest.fixture(scope="module")
 def served(four: Site) -> Path:
     """Add a filesystem and an object store to the cluster, and return the manifest."""
-    wanted = manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
-    checked(four.orchestrator("run", manifest=wanted))
-    return wanted
+    manifest_path = manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
+    checked(four.orchestrator("run", manifest=manifest_path))
+    return manifest_path
 
 
 def test_no_file_is_lost_with_a_killed_mds(four: Site, served: Path) -> None:
@@ -135,6 +146,8 @@ def test_no_object_is_lost_with_a_killed_gateway(four: Site, served: Path) -> No
     user = json.loads(checked(four.orchestrator(*asked, manifest=served)))
     keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
     gateways = four.ceph("service", "dump")["services"]["rgw"]["daemons"]
-    (host,) = {one["metadata"]["hostname"] for name, one in gateways.items() if name != "summary"}
+    (host,) = {
+        gateway["metadata"]["hostname"] for name, gateway in gateways.items() if name != "summary"
+    }
     with case(four, "killed-rgw", served), use.S3(user["endpoint"], keys).writing():
         hosts.kill_daemon(four, host, "ceph-radosgw@*")

@@ -1,6 +1,11 @@
 """`init` and `run` on hosts as people have them, and a client that is older than the cluster.
 
 ceph-1 has firewalld, ceph-2 has ufw, and ceph-3 has needrestart and only Ceph's client.
+
+`Admin` works in the folder that `orchestrator init` writes: `admin("run")` runs a command that must
+succeed, and `change` and `edit` alter the files there. CORE names the three hosts, and DEMO has the
+manifests of examples/demo.yaml by kind. `checked` asserts that a command has succeeded, and returns
+its stdout.
 """
 
 from collections.abc import Iterator
@@ -47,6 +52,7 @@ NEW_CLIENT = {
 
 @pytest.fixture(scope="module")
 def admin() -> Iterator[Admin]:
+    """Yield the admin of a lab whose hosts are set up as PREPARE says, with no cluster yet."""
     with thrown_away("first-day", "--hosts", "3", "--disks", "1", "--cluster-network") as site:
         with ThreadPoolExecutor(len(PREPARE)) as pool:
             list(pool.map(site.ssh, PREPARE, PREPARE.values()))
@@ -119,6 +125,7 @@ def test_the_ports_stay_open_after_a_reboot_and_others_stay_closed(admin: Admin)
 
 @pytest.mark.usefixtures("said")
 def test_debian_12_stores_data_with_the_first_key(admin: Admin, tmp_path: Path):
+    """The key of `app`, the client that `init` writes, has the old type that Ceph 16 can use."""
     script = (
         "rbd --version; rbd import --no-progress /bin/bash images/bash; "
         "rbd export --no-progress images/bash /tmp/back; cmp /tmp/back /bin/bash"
@@ -160,11 +167,11 @@ def test_needrestart_only_lists_a_daemon_whose_program_was_replaced(admin: Admin
     process = "pgrep -x ceph-mon"
     before = admin.site.ssh("ceph-3", process)
 
-    told = admin.site.ssh(
+    output = admin.site.ssh(
         "ceph-3",
         "cd /usr/bin && cp -p ceph-mon ceph-mon.new && mv ceph-mon.new ceph-mon && "
         "needrestart -l -r a -u NeedRestart::UI::stdio 2>&1",
     )
 
-    assert "ceph-mon@" in told.partition("being deferred")[2], told
+    assert "ceph-mon@" in output.partition("being deferred")[2], output
     assert admin.site.ssh("ceph-3", process) == before

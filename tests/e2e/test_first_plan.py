@@ -1,4 +1,10 @@
-"""The first plan on empty hosts shows the add-ons, and `validate` their clash."""
+"""The first plan on empty hosts shows the add-ons, and `validate` their clash.
+
+Add-ons are services such as haproxy and Prometheus, which annotations ask for. A plan lists them
+under `later`. DEMO has the manifests of examples/demo.yaml by kind. `patched` applies a merge
+patch, and `annotated` adds `ceph-orchestrator/` annotations. Exit code 2 means that the input is
+invalid.
+"""
 
 import json
 from ipaddress import ip_address
@@ -25,14 +31,15 @@ def site():
 
 
 def manifest(site, folder, port):
-    own = ip_address(site.ssh("ceph-1", "hostname -I").split()[0])
+    """Write a cluster with add-ons, and a store whose gateway listens on `port` behind haproxy."""
+    host_address = ip_address(site.ssh("ceph-1", "hostname -I").split()[0])
     small = {"spec": {"mon": {"count": 1}, "mgr": {"count": 1}}}
     cluster = patched(DEMO["CephCluster"], small)
     store = guides.with_single_copies(DEMO["CephObjectStore"])
     store = patched(store, {"spec": {"gateway": {"port": port, "instances": 1}}})
     documents = [
         annotated(cluster, prometheus_hosts="ceph-1", orch_backend="true"),
-        annotated(store, virtual_address=str(own + 100)),
+        annotated(store, virtual_address=str(host_address + 100)),
     ]
     (file := folder / "cluster.yaml").write_text(yaml.safe_dump_all(documents))
     return file

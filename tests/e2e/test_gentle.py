@@ -1,4 +1,12 @@
-"""A host is added gently, hosts are lost, and all reboot. The tests follow each other."""
+"""A host is added gently, hosts are lost, and all reboot. The tests follow each other.
+
+"Gently" means that only SHARE of the data is misplaced at a time. `set_pace` writes that limit, and
+the hours in which data may move, into the manifest. `ask` runs a command of the orchestrator.
+`sampled` collects a function's answers during its block. `firmware` starts rebooting hosts again,
+and collects which were down together. `cuts` starts a run in the background and kills its
+processes. `witness.writing` lets a client write during its block, and fails if an acknowledged
+write is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import json
 import re
@@ -36,6 +44,7 @@ RESOURCES = (
 
 @pytest.fixture(scope="module")
 def site():
+    """Yield a cluster with data on three hosts. The lab's fourth host is still empty."""
     with thrown_away("gentle", "--hosts", "3", "--disks", "1") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["global"]["osd_pool_default_pg_autoscale_mode"] = "off"
@@ -43,24 +52,28 @@ def site():
         config["osd"] |= {"osd_min_pg_log_entries": "3", "osd_max_pg_log_entries": "3"}
         path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
         path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), *RESOURCES]))
-        found = replace(lab, manifest=path, longest_command=1500)
-        if not found.home.exists():
-            checked(found.orchestrator("run"))
-            found.ssh(
+        site = replace(lab, manifest=path, longest_command=1500)
+        if not site.home.exists():
+            checked(site.orchestrator("run"))
+            site.ssh(
                 "ceph-1",
                 f"ceph osd pool create witness {PGS}; ceph osd pool application enable witness a;",
                 "rados -p witness bench 300 write -b 64K --max-objects 3000 --no-cleanup",
             )
-            found.lab("up", "--hosts", "4")
-        yield found
+            site.lab("up", "--hosts", "4")
+        yield site
 
 
 def places(site):
+    """Return the up set of each PG, as the PGs report it."""
     return {pg["pgid"]: set(pg["up"]) for pg in site.ceph("pg ls")["pg_stats"]}
 
 
 def places_in_the_map(site):
-    """The reports of PGs lag, so they can still show the seconds between weights and upmaps."""
+    """Return the up set of each PG, computed from the current OSD map.
+
+    The reports of PGs lag, so they can still show the seconds between weights and upmaps.
+    """
     dump = "ceph osd getmap -o /tmp/map && osdmaptool /tmp/map --clear-temp --test-map-pgs-dump"
     rows = (line.split("\t") for line in site.ssh("ceph-1", dump).splitlines() if "\t[" in line)
     return {name: set(json.loads(up)) for name, up, _ in rows}
@@ -70,7 +83,7 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
     wait_until_clean(site)
     before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
     set_pace(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
-    told = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
+    forecast = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
     with witness.writing(partial(site.ssh, "ceph-1")):
         assert "note: DataHeld" in site.orchestrator("run").err
         assert (len(osds(site)), places_in_the_map(site)) == (4, before)
@@ -91,14 +104,17 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
         checked(site.orchestrator("run"))
         wait_until_clean(site)
     assert 0 < max(misplaced) <= SHARE + 1 / PGS
-    assert sum(now != before[pg] for pg, now in places(site).items()) == told["moved_pgs"]
+    assert sum(now != before[pg] for pg, now in places(site).items()) == forecast["moved_pgs"]
     assert site.ceph("osd dump")["pg_upmap"] == []
     left = site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
     assert not re.search("intents/move|initial_weight|balancer/active", left)
 
 
 def heals_although_nobody_runs(site):
-    """Only the new host can take the copies of an old one."""
+    """Stop an old OSD, check that Ceph restores its copies on the new osd.3, and start it again.
+
+    No run is active meanwhile. Only the new host can take the copies of an old one.
+    """
     lost = osd_on(site, "ceph-3")
     site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
     site.ssh("ceph-3", f"systemctl stop ceph-osd@{lost}")
@@ -118,15 +134,15 @@ def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
         refused.text
     )
     assert "must wait" in ask(site, "host reboot ceph-2 --check").out
-    told = checked(site.orchestrator("status"))
-    assert "host return ceph-3" in told
-    assert "restart" not in told
+    status = checked(site.orchestrator("status"))
+    assert "host return ceph-3" in status
+    assert "restart" not in status
 
     cluster, *others = yaml.safe_load_all(site.manifest.read_text())
     cluster["spec"]["resources"] = {"mon": {"limits": {"memory": "3Gi"}}}
     site.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
     planned = json.loads(site.orchestrator("plan", "-o", "json").out)
-    assert (planned["steps"], [x["code"] for x in planned["blocked"]]) == (
+    assert (planned["steps"], [reason["code"] for reason in planned["blocked"]]) == (
         [],
         ["HostInMaintenance"],
     )
@@ -136,6 +152,7 @@ def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
 
 
 def kill_at_next_upmap(site):
+    """Start a run, and kill it as soon as it has changed the upmap entries."""
     before = site.ceph("osd dump")["pg_upmap"]
     with cuts.begin(site, site.manifest, "--output", "plain") as process:
         eventually(lambda: site.ceph("osd dump")["pg_upmap"] != before, 300)
@@ -145,51 +162,55 @@ def kill_at_next_upmap(site):
 
 @pytest.fixture(scope="module")
 def client(site):
+    """Give CLIENT the admin's keyring, and return a function that runs commands there."""
     keyring = "/etc/ceph/ceph.client.admin.keyring"
     site.ssh(CLIENT, f"echo '{site.ssh('ceph-1', 'cat', keyring)}' > {keyring}")
     return partial(site.ssh, CLIENT)
 
 
 def host_of(site, kind):
+    """Return the hosts of all daemons of this type."""
     rows = json.loads(site.orchestrator("daemons", "-o", "json").out)["daemons"]
     return [row["host"] for row in rows if row["type"] == kind]
 
 
 def served(client, gateway):
-    """Ask as a client of each kind would."""
+    """Return which of "pools", "filesystems" and "gateways" answer a client in 20 seconds."""
     asks = {
         "pools": "rados -p witness ls",
         "filesystems": "python3 -c 'import cephfs; cephfs.LibCephFS(conffile=\"\").mount()'",
         "gateways": f"python3 -c 'import urllib.request as u; u.urlopen(\"http://{gateway}:8000\")'",
     }
     script = (
-        f"(timeout -s KILL 20 {x} >/dev/null 2>&1 && echo {kind}) &" for kind, x in asks.items()
+        f"(timeout -s KILL 20 {command} >/dev/null 2>&1 && echo {kind}) &"
+        for kind, command in asks.items()
     )
     return set(client(*script, "wait").split())
 
 
 def status_text(site):
+    """Return the output of `orchestrator status` as one line."""
     return " ".join(site.orchestrator("status").out.split())
 
 
 def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
     wait_until_clean(site)
-    said = status_text(site)
-    assert "the loss of any one OSD" in said
-    assert "the loss of one host can stop rgw" in said
+    status = status_text(site)
+    assert "the loss of any one OSD" in status
+    assert "the loss of one host can stop rgw" in status
     (gateway,) = host_of(site, "rgw")
     worst = json.loads(ask(site, "what-if -o json").out)
-    assert [one["survives"] for one in worst["losses"]] == [True, False]
+    assert [loss["survives"] for loss in worst["losses"]] == [True, False]
     assert worst["losses"][1]["lost"] == [f"host/{gateway}"]
     lost = []
     for host in (gateway, min({*HOSTS} - {gateway})):
         lost.append(host)
         done = ask(site, f"what-if --lose host/{host} -o json")
-        (told,) = json.loads(done.out)["losses"]
-        assert (done.code, told["quorum"]) == (BLOCKED, len(lost) == 1)
+        (forecast,) = json.loads(done.out)["losses"]
+        assert (done.code, forecast["quorum"]) == (BLOCKED, len(lost) == 1)
         assert (f"{gateway} is unreachable" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
-        staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
+        staying = {kind for kind, stopped in forecast["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
         if len(lost) == 1:
             eventually(lambda: "can end the mons' quorum" in status_text(site), 120)
@@ -211,15 +232,15 @@ def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client
     hooks = f"--before {tmp_path}/before.yml --after {tmp_path}/after.yml"
     command = f"host reboot --all --if-needed --yes {hooks}"
     states = "timeout 10 ceph pg stat || true"
-    with witness.writing(client), sampled(lambda: client(states), 3) as seen:
+    with witness.writing(client), sampled(lambda: client(states), 3) as pg_states:
         stopped = ask(site, f"{command} --timeout 60")
         assert (stopped.code, stopped.out.count("rebooting")) == (BLOCKED, 1), stopped.text
         assert "reboot" in site.orchestrator("status").out
         with firmware(site, *HOSTS) as down:
-            said = stopped.out + checked(ask(site, command))
+            output = stopped.out + checked(ask(site, command))
     assert sorted(names for names in down if names) == [[host] for host in HOSTS[:3]]
-    assert "handing over" in said
-    assert not re.search("peered|down|incomplete", "".join(seen))
+    assert "handing over" in output
+    assert not re.search("peered|down|incomplete", "".join(pg_states))
     assert {site.ssh(host, "cat /root/hooks") for host in HOSTS} == {"before\nafter\n"}
     assert site.ceph("osd dump")["crush_node_flags"] == {}
     assert "about" in ask(site, "host reboot --all --check").out
@@ -247,8 +268,10 @@ def test_the_hosts_of_a_rack_reboot_together(site):
     checked(ask(site, "what-if --lose rack/r"))
     before = osds(site)
     states = sampled(lambda: shell("timeout 10 ceph pg stat || true"), 3)
-    with witness.writing(shell), states as seen, firmware(site, *rack):
-        said = checked(ask(site, f"host reboot {' '.join(rack)} --yes"))
-    assert f"{', '.join(rack)}: rebooting" in said
-    assert sum(osd["up_from"] > before[x]["up_from"] for x, osd in osds(site).items()) == len(rack)
-    assert not re.search("peered|down|incomplete", "".join(seen))
+    with witness.writing(shell), states as pg_states, firmware(site, *rack):
+        output = checked(ask(site, f"host reboot {' '.join(rack)} --yes"))
+    assert f"{', '.join(rack)}: rebooting" in output
+    assert sum(
+        osd["up_from"] > before[osd_id]["up_from"] for osd_id, osd in osds(site).items()
+    ) == len(rack)
+    assert not re.search("peered|down|incomplete", "".join(pg_states))

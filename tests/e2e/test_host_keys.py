@@ -1,4 +1,8 @@
-"""Which host keys a login accepts. Each row is one name of the same host, with its own settings."""
+"""Which host keys a login accepts. Each row is one name of the same host, with its own settings.
+
+`site` is a lab of three hosts. `logins` adds a user with a password to one of them, and writes
+inventories.
+"""
 
 import os
 import shlex
@@ -15,6 +19,7 @@ from orchestrator.ansible.run import Runner
 from tests.e2e import logins
 from tests.e2e.site import Site
 
+# The outcomes of a login: no error, or a part of the message with which it is refused.
 ENTERS, CHANGED, UNKNOWN = "", "has changed to SHA256:", "is unknown"
 YES, NO = "StrictHostKeyChecking yes", "StrictHostKeyChecking no"
 BY_PASSWORD = {"ansible_user": logins.USER, "ansible_password": logins.PASSWORD}
@@ -23,7 +28,11 @@ PING = "- {hosts: all, gather_facts: false, tasks: [ansible.builtin.raw: 'true']
 
 @dataclass(frozen=True)
 class Row:
-    """`stored` and `of_jump` are the types of wrong keys in known_hosts, or "" for no key."""
+    """One way to log in, and its expected outcome.
+
+    `stored` and `of_jump` are the types of the wrong keys that known_hosts has for the host and
+    for its jump host, or "" for no key.
+    """
 
     expected: str
     stored: str = ""
@@ -68,22 +77,36 @@ def _no_other_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def write_ssh_config(site: Site, folder: Path, rows: Mapping[str, Row]) -> Path:
+    """Write an ssh config with two aliases for each row, each with its own known_hosts file."""
     keys = {}
     for kind in ("ed25519", "ecdsa"):
         subprocess.run(["ssh-keygen", "-qt", kind, "-N", "", "-f", folder / kind], check=True)
         keys[kind] = (folder / f"{kind}.pub").read_text()
-    lines = []
+    config_lines = []
     for name, row in rows.items():
-        for alias, kind, own in (
+        for alias, kind, settings in (
             (name, row.stored, row.ssh_config),
             (f"jump-of-{name}", row.of_jump, ""),
         ):
             known = folder / f"{alias}.known"
             known.write_text(f"{alias} {keys[kind]}" if kind else "")
-            lines += [f"Host {alias}", own, f"HostKeyAlias {alias}", f"UserKnownHostsFile {known}"]
-    lines += ["Host *", f"HostName {logins.address(site)}", "User root", "IdentitiesOnly yes"]
-    lines += [f"IdentityFile {site.folder}/ssh/id_ed25519", "KexAlgorithms curve25519-sha256"]
-    (folder / "config").write_text("\n".join([*lines, ""]))
+            config_lines += [
+                f"Host {alias}",
+                settings,
+                f"HostKeyAlias {alias}",
+                f"UserKnownHostsFile {known}",
+            ]
+    config_lines += [
+        "Host *",
+        f"HostName {logins.address(site)}",
+        "User root",
+        "IdentitiesOnly yes",
+    ]
+    config_lines += [
+        f"IdentityFile {site.folder}/ssh/id_ed25519",
+        "KexAlgorithms curve25519-sha256",
+    ]
+    (folder / "config").write_text("\n".join([*config_lines, ""]))
     return folder / "config"
 
 
@@ -106,10 +129,13 @@ def log_in(config: Path, rows: Mapping[str, Row]) -> dict[str, str]:
         launch.PlaybookRequest(playbook=str(folder / "ping.yml"), extra={}, forks=3)
     )
     assert outcome.failures == outcome.unreachable
-    return dict.fromkeys(rows, ENTERS) | {str(x.host): x.message for x in outcome.unreachable}
+    return dict.fromkeys(rows, ENTERS) | {
+        str(failure.host): failure.message for failure in outcome.unreachable
+    }
 
 
 def verdicts(messages: Mapping[str, str]) -> dict[str, str]:
+    """Reduce each host's message to CHANGED or UNKNOWN. Any other message stays whole."""
     return {
         name: next((words for words in (CHANGED, UNKNOWN) if words in message), message)
         for name, message in messages.items()

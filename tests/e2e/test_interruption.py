@@ -1,4 +1,9 @@
-"""The creation of OSDs is interrupted at twenty points. The next runs complete it."""
+"""The creation of OSDs is interrupted at twenty points. The next runs complete it.
+
+A "cut" is a function that interrupts a run. `thrown_away` yields a `Site`, a temporary lab of
+hosts. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits with 0
+if there is nothing to do.
+"""
 
 import json
 import os
@@ -14,6 +19,7 @@ from tests.e2e.site import BIN, Site, call, checked, thrown_away
 
 DISKS = ("/dev/disk/by-id/lab-disk-a", "/dev/disk/by-id/lab-disk-b")
 
+# Removes all OSDs and wipes their disks for the next test.
 CLEAN = """\
 systemctl stop 'ceph-osd@*' 2>/dev/null
 for id in $(ceph osd ls); do ceph osd purge $id --force --yes-i-really-mean-it; done 2>/dev/null
@@ -29,9 +35,9 @@ udevadm trigger --settle --subsystem-match=block
 @pytest.fixture(scope="module")
 def small() -> Iterator[Site]:
     """Yield a cluster with a mon and a mgr on one host. Its manifest names no disks yet."""
-    with thrown_away("cut", "--hosts", "1") as found:
-        checked(found.orchestrator("run", manifest=manifest(found, "without", ())))
-        yield found
+    with thrown_away("cut", "--hosts", "1") as site:
+        checked(site.orchestrator("run", manifest=manifest(site, "without", ())))
+        yield site
 
 
 def manifest(site: Site, name: str, disks: tuple[str, ...]) -> Path:
@@ -64,6 +70,7 @@ def cut_the_power(site: Site, _run: subprocess.Popen[bytes]) -> None:
 
 Cut = Callable[[Site, "subprocess.Popen[bytes]"], None]
 
+# Each point is a cut, and the seconds after the start of the run at which it happens.
 POINTS: list[tuple[Cut, float]] = [
     *((kill_the_run, moment) for moment in (3.0, 4.0, 5.0, 6.5, 8.0, 10.0)),
     *((interrupt_the_run, moment) for moment in (3.5, 5.5, 7.5)),
@@ -96,33 +103,41 @@ SHORT = (0,)
 def test_the_next_runs_complete_an_interrupted_one(
     small: Site, chain: tuple[tuple[Cut, float], ...]
 ) -> None:
-    wanted = manifest(small, "with", DISKS)
-    command = [str(BIN / "orchestrator"), "run", "-f", str(wanted), "-i", str(small.inventory)]
+    manifest_path = manifest(small, "with", DISKS)
+    command = [
+        str(BIN / "orchestrator"),
+        "run",
+        "-f",
+        str(manifest_path),
+        "-i",
+        str(small.inventory),
+    ]
     nowhere = subprocess.DEVNULL
     environment = small.environment()
     for cut, moment in chain:
-        with subprocess.Popen(command, env=environment, stdout=nowhere, stderr=nowhere) as begun:
+        with subprocess.Popen(command, env=environment, stdout=nowhere, stderr=nowhere) as process:
             time.sleep(moment)
-            cut(small, begun)
-    ended = [small.orchestrator("run", manifest=wanted)]
-    while ended[-1].code != 0 and len(ended) < 3:
-        ended.append(small.orchestrator("run", manifest=wanted))
-    assert ended[-1].code == 0, "\n---\n".join(one.text for one in ended)
+            cut(small, process)
+    runs = [small.orchestrator("run", manifest=manifest_path)]
+    while runs[-1].code != 0 and len(runs) < 3:
+        runs.append(small.orchestrator("run", manifest=manifest_path))
+    assert runs[-1].code == 0, "\n---\n".join(run.text for run in runs)
     assert_exactly_the_wanted_osds(small)
-    assert small.orchestrator("plan", manifest=wanted).code == 0
+    assert small.orchestrator("plan", manifest=manifest_path).code == 0
     small.ssh("ceph-1", CLEAN)
 
 
 @pytest.mark.long
 def test_the_record_of_a_cut_after_the_last_disk_is_cleared(small: Site) -> None:
-    wanted = manifest(small, "with", DISKS)
-    checked(small.orchestrator("run", manifest=wanted))
+    """The host still has the record of an unfinished OSD, although that OSD is complete."""
+    manifest_path = manifest(small, "with", DISKS)
+    checked(small.orchestrator("run", manifest=manifest_path))
     dump, left = small.ceph("osd dump"), "/var/lib/ceph-orchestrator/prepare/left"
     record = {"by_id": DISKS[1], "device": DISKS[1], "size": 6 << 30, "mode": "raw"}
     small.ssh("ceph-1", f"echo '{json.dumps({**record, 'fsid': dump['fsid']})}' > {left}.json")
     small.ssh("ceph-1", f"echo osd new {dump['osds'][1]['uuid']} > {left}.out")
 
-    assert "repair unfinished osd" in checked(small.orchestrator("run", manifest=wanted))
+    assert "repair unfinished osd" in checked(small.orchestrator("run", manifest=manifest_path))
     assert_exactly_the_wanted_osds(small)
     small.ssh("ceph-1", CLEAN)
 
@@ -131,18 +146,19 @@ LOOK = "ceph osd dump -f json; echo; ceph osd tree -f json; echo; ceph auth ls -
 
 
 def assert_exactly_the_wanted_osds(site: Site) -> None:
+    """Check that Ceph and `status` know exactly two OSDs, and no temporary user is left."""
     text = site.ssh("ceph-1", LOOK)
     dump, tree, users = (json.loads(line) for line in text.splitlines() if line.startswith("{"))
-    assert [one["up"] for one in dump["osds"]] == [1, 1], dump["osds"]
-    names = {f"osd.{one['osd']}" for one in dump["osds"]}
+    assert [osd["up"] for osd in dump["osds"]] == [1, 1], dump["osds"]
+    names = {f"osd.{osd['osd']}" for osd in dump["osds"]}
     assert {node["name"] for node in tree["nodes"] if node["type"] == "osd"} == names
-    entities = {one["entity"] for one in users["auth_dump"]}
+    entities = {user["entity"] for user in users["auth_dump"]}
     assert {user for user in entities if user.startswith("osd.")} == names
     assert not {user for user in entities if "bootstrap" in user or "orchestrator" in user}
     # Without -i, `status` shows what the last run stored. The plan after it collects new facts.
     command = [str(BIN / "orchestrator"), "status", "-f", str(manifest(site, "with", DISKS))]
-    told = json.loads(checked(call([*command, "-o", "json"], env=site.environment())))
-    listed = told["status"]["storage"]["devices"]
-    states = {Path(one["device"]).name: one["state"] for one in listed}
+    report = json.loads(checked(call([*command, "-o", "json"], env=site.environment())))
+    listed = report["status"]["storage"]["devices"]
+    states = {Path(device["device"]).name: device["state"] for device in listed}
     assert set(states) == {"lab-disk-a", "lab-disk-b"}
     assert set(states.values()) == names

@@ -1,4 +1,8 @@
-"""Hosts keep their mons and mgrs when the inventory changes. No host has `ansible_host`."""
+"""Hosts keep their mons and mgrs when the inventory changes. No host has `ansible_host`.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `checked` asserts that a command has
+succeeded, and returns its stdout.
+"""
 
 import re
 
@@ -25,6 +29,7 @@ def play(hosts):
         return [lab["hosts"][f"ceph-{number}"]["ansible_host"] for number in numbers]
 
     def run(*order, limit=()):
+        """Write the hosts with these numbers into the inventory in this order, and run."""
         group = {"hosts": dict.fromkeys(addresses(order))}
         variables = {**lab["vars"], "mgr_modules": []}
         inventory = {"all": {"vars": variables}, "mons": group, "mgrs": group}
@@ -35,10 +40,12 @@ def play(hosts):
 
 
 def daemons(site, host):
+    """Return the data directories of the mons and mgrs on a host."""
     return site.ssh(host, "cd /var/lib/ceph && echo mon/* mgr/*").split()
 
 
 def changes(done):
+    """Return the number of changed tasks on all hosts, from a playbook's recap."""
     return sum(map(int, re.findall(r"changed=(\d+)", done.out)))
 
 

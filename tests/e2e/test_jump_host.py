@@ -1,4 +1,9 @@
-"""Sixty hosts stand behind a jump host that has sshd's default limits, and is far away."""
+"""Sixty hosts stand behind a jump host that has sshd's default limits, and is far away.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. A `Relay` on this machine adds the latency
+and counts the connections. In the ssh config, `way` is the line that leads through the jump host,
+and `of_jump` has further settings for the jump host itself.
+"""
 
 import asyncio
 import json
@@ -44,6 +49,7 @@ class Relay:
 
 
 async def delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    """Copy one direction of a connection, with each chunk ONE_WAY_SECONDS late."""
     later = asyncio.get_running_loop().call_later
     try:
         with suppress(OSError):
@@ -56,6 +62,7 @@ async def delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 
 @contextmanager
 def running(relay: Relay) -> Iterator[Relay]:
+    """Let the relay listen on a free local port during the block."""
     started, ended = threading.Event(), threading.Event()
 
     async def listen() -> None:
@@ -77,6 +84,7 @@ def running(relay: Relay) -> Iterator[Relay]:
 
 @pytest.fixture(scope="module")
 def fleet() -> Iterator[Site]:
+    """Yield a lab with HOSTS and JUMP, whose sshd has the default limits."""
     with thrown_away("jump-host", "--hosts", "61", "--disks", "0") as site:
         limits = site.ssh(JUMP, "sshd -T").lower().splitlines()
         assert {"maxstartups 10:30:100", "maxsessions 10"} <= set(limits)
@@ -85,6 +93,7 @@ def fleet() -> Iterator[Site]:
 
 @pytest.fixture
 def relay(fleet: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Relay]:
+    """Yield a running relay to the jump host. The test shares no ssh connection with others."""
     monkeypatch.setenv("ANSIBLE_SSH_CONTROL_PATH_DIR", str(tmp_path))
     with running(Relay(logins.address(fleet, JUMP))) as relay:
         yield relay
@@ -104,6 +113,7 @@ def arguments(site: Site, relay: Relay, folder: Path, way: str, of_jump: str = "
 
 
 def plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> Done:
+    """Run `orchestrator plan` with an inventory of these hosts and these arguments for ssh."""
     inventory = logins.write_inventory(
         folder,
         {host: {"ansible_host": logins.address(site, host)} for host in hosts},
@@ -157,6 +167,7 @@ def test_a_dropped_login_is_repeated_and_a_command_is_not(
         check=False,
     )
 
+    # ssh returns 255 for a lost connection. Two logins were dropped, and the third got in.
     assert (done.returncode, relay.connections) == (255, 3)
     assert fleet.ssh(HOSTS[0], "cat /tmp/runs") == "once"
 

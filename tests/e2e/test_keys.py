@@ -1,4 +1,10 @@
-"""Keys are rotated on real hosts while a client writes."""
+"""Keys are rotated on real hosts while a client writes.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. `witness.writing` lets a client write
+during its block, and fails if an acknowledged write is lost. Its user is `client.witness`, whose
+key is not rotated. `cuts` starts a run in the background and kills its processes. `checked` asserts
+that a command has succeeded, and returns its stdout.
+"""
 
 import json
 from collections.abc import Iterator
@@ -36,6 +42,7 @@ def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
 
 
 def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) -> Path:
+    """Write a cluster and a CephClient that both ask for this key generation."""
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation}
     path = site.changed_manifest(
         "keys",
@@ -56,21 +63,25 @@ def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) 
 
 
 def run(site: Site, wanted: Path) -> str:
+    """Apply a manifest, which must succeed, and return the output."""
     return checked(site.orchestrator("run", "--output", "plain", manifest=wanted))
 
 
 def keys(site: Site) -> dict[str, str]:
+    """Return the key of each Ceph user, and that of the mons as `mon.`."""
     listed = [*site.ceph("auth", "ls")["auth_dump"], *site.ceph("auth", "get", "mon.")]
-    return {one["entity"]: one["key"] for one in listed}
+    return {user["entity"]: user["key"] for user in listed}
 
 
 def unchanged(site: Site, before: dict[str, str]) -> set[str]:
+    """Return the users that still have the key that they had in `before`."""
     return {user for user, key in keys(site).items() if before.get(user) == key}
 
 
 def generations(site: Site) -> dict[str, int]:
+    """Return the key generation of each group of keys, from the last stored status."""
     status = json.loads((site.home / "status.json").read_text())
-    return {name: one["keyGeneration"] for name, one in status["cephx"].items()}
+    return {name: entry["keyGeneration"] for name, entry in status["cephx"].items()}
 
 
 def next_generation(site: Site) -> int:
@@ -78,10 +89,12 @@ def next_generation(site: Site) -> int:
 
 
 def osd_starts(site: Site) -> list[int]:
-    return [one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["up"]]
+    """Return the epoch in which each running OSD came up. A restart changes it."""
+    return [osd["up_from"] for osd in site.ceph("osd", "dump")["osds"] if osd["up"]]
 
 
 def assert_hosts_have_only_valid_keys(site: Site, hosts: tuple[str, ...] = HOSTS) -> None:
+    """Check that Ceph knows every key in the hosts' keyrings and OSD labels."""
     script = r"""set -e; sed -n 's/^\s*key = //p' /etc/ceph/*keyring /var/lib/ceph/*/ceph-*/keyring*
         head -c 4096 /dev/disk/by-id/lab-disk-a | grep -aoE 'A[Qg][A-Za-z0-9+/]{36,}=+'"""
     valid = set(keys(site).values())
@@ -111,7 +124,7 @@ def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
         lines = []
         for line in process.stdout:
             lines.append(line)
-            if task in line and any(f"key of {user}" in one for one in lines):
+            if task in line and any(f"key of {user}" in earlier_line for earlier_line in lines):
                 process.kill()
                 cuts.end_all(cuts.processes(site))
                 return
@@ -120,10 +133,10 @@ def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
 
 def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
     generation = next_generation(cluster)
-    wanted, starts = manifest(cluster, generation), osd_starts(cluster)
+    manifest_path, starts = manifest(cluster, generation), osd_starts(cluster)
     with witness.writing(partial(cluster.ssh, "ceph-1")) as client:
         before = keys(cluster)
-        output = run(cluster, wanted)
+        output = run(cluster, manifest_path)
     print(f"{client.acknowledged} writes, longest pause {client.longest_pause:.1f} s")  # noqa: T201
 
     assert unchanged(cluster, before) == {"client.witness"}
@@ -131,28 +144,28 @@ def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
     assert set(generations(cluster).values()) == {generation}
     assert osd_starts(cluster) == starts
     assert_hosts_have_only_valid_keys(cluster)
-    files = (one.read_bytes() for one in cluster.state.rglob("*") if one.is_file())
+    files = (path.read_bytes() for path in cluster.state.rglob("*") if path.is_file())
     traces = b"".join([output.encode(), *files])
     assert [user for user, key in keys(cluster).items() if key.encode() in traces] == []
-    assert "keys:" not in run(cluster, wanted)
+    assert "keys:" not in run(cluster, manifest_path)
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2", "mgr.a")
 
 
 def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
-    wanted = manifest(cluster, next_generation(cluster))
+    manifest_path = manifest(cluster, next_generation(cluster))
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
     units = {"mon.": "ceph-mon@a", "mgr.a": "ceph-mgr@a", f"osd.{osd}": f"ceph-osd@{osd}"}
     with witness.writing(partial(cluster.ssh, "ceph-1")):
         before = keys(cluster)
         for user in ("client.admin", *units):
-            cut_off(cluster, wanted, user, MADE)
-            cut_off(cluster, wanted, user, STORED)
+            cut_off(cluster, manifest_path, user, MADE)
+            cut_off(cluster, manifest_path, user, STORED)
             if user in units:
                 cluster.ssh("ceph-1", f"systemctl reset-failed; systemctl restart {units[user]}")
             for host in HOSTS:
                 cluster.ssh(host, "ceph fsid")
             cluster.healthy(300)
-        run(cluster, wanted)
+        run(cluster, manifest_path)
 
     assert unchanged(cluster, before) == {"client.witness"}
     assert_hosts_have_only_valid_keys(cluster)
@@ -164,21 +177,21 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
     The test uses the host of the leader mon, because the orchestrator prefers to run Ceph
     commands there.
     """
-    wanted = manifest(cluster, next_generation(cluster))
+    manifest_path = manifest(cluster, next_generation(cluster))
     with witness.writing(partial(cluster.ssh, "ceph-2")):
         before = keys(cluster)
         for user in ("client.admin", "mon."):
-            cut_off(cluster, wanted, user, "Store the new keys")
+            cut_off(cluster, manifest_path, user, "Store the new keys")
             cluster.lab("kill", "ceph-1")
             eventually(lambda: cluster.ssh("ceph-2", "timeout 20 ceph fsid || true"), pause=1)
-            done = cluster.orchestrator("run", "--timeout", "1", manifest=wanted)
+            done = cluster.orchestrator("run", "--timeout", "1", manifest=manifest_path)
             assert "until ceph-1 can get the new keys" in " ".join(done.text.split())
             kept = cluster.ssh("ceph-3", f"ceph auth get-key {user}") == before[user]
             assert kept == (user == "mon.")
             assert cluster.ssh("ceph-3", "ceph auth get-key osd.0") == before["osd.0"]
             cluster.lab("start", "ceph-1")
             eventually(lambda: "a,b,c" in cluster.ssh("ceph-2", "ceph mon stat"), 300, pause=2)
-        run(cluster, wanted)
+        run(cluster, manifest_path)
 
     assert unchanged(cluster, before) == {"client.witness"}
     assert_hosts_have_only_valid_keys(cluster)
@@ -223,6 +236,7 @@ def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
     cluster.ssh("ceph-1", "ceph mon set auth_allowed_ciphers aes,aes256k")
     given = {"ceph_targets": "ceph-1", "ceph_admin_host": "ceph-1", "facts_hosts": "ceph-1"}
     given |= {"keys_group": "osd", "keys_users": [osd], "keys_live": [osd]}
+    # `start` is how a key of that type begins in base64.
     for generation, key_type, start in ((100, "aes", "AQ"), (101, "aes256k", "Ag")):
         asked = {**given, "keys_generation": generation, "keys_type": key_type}
         checked(cluster.playbook("keys.yml", "--extra-vars", json.dumps(asked)))

@@ -1,4 +1,10 @@
-"""The orchestrator is killed at many points of a creation, a replacement and a drain."""
+"""The orchestrator is killed at many points of a creation, a replacement and a drain.
+
+A `Killer` runs a command and kills it at every `every`-th new point, at most `most` times. Its
+`call` returns None after a kill, and `points` lists where it has killed. `case` lets a client write
+during its block. Afterwards one run must reach HEALTH_OK, and no data may be lost. `hosts_of` maps
+each mon to its host. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -18,12 +24,14 @@ RUN = ("run", "--timeout", "300")
 
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
+    """Yield a lab of four empty hosts with one disk each."""
     with thrown_away("kills", *LAB) as site:
         yield site
 
 
 @pytest.fixture(scope="module")
 def wanted(four: Site) -> Path:
+    """Return a manifest that also names each host's second disk, which a test adds later."""
     return manifest(four, "CephBlockPool", disks=2)
 
 
@@ -76,10 +84,13 @@ def complete_osds(site: Site) -> dict[int, str]:
     Fail if a killed run has left an incomplete OSD or the orchestrator's temporary user.
     """
     osds = site.ceph("osd", "dump")["osds"]
-    assert all(one["up"] and one["in"] for one in osds), osds
-    assert users(site, "osd") == {f"osd.{one['osd']}" for one in osds}
-    return {one["osd"]: one["uuid"] for one in osds}
+    assert all(osd["up"] and osd["in"] for osd in osds), osds
+    assert users(site, "osd") == {f"osd.{osd['osd']}" for osd in osds}
+    return {osd["osd"]: osd["uuid"] for osd in osds}
 
 
 def users(site: Site, word: str) -> set[str]:
-    return {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"] if word in one["entity"]}
+    """Return the Ceph users whose names contain the word."""
+    return {
+        user["entity"] for user in site.ceph("auth", "ls")["auth_dump"] if word in user["entity"]
+    }

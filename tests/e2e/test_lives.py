@@ -1,6 +1,10 @@
 """The simulation tells the truth: its lives, played on real hosts, lead to the same states.
 
 The lives follow each other on one cluster, and on one model.
+
+A "life" is a sequence of events, each written as `name` or `name:number`. `Life` plays it on the
+simulation's model of Ceph, and `Played` on real hosts. After each event `run`, both must have the
+same `State`. `checked` asserts that a command has succeeded, and returns its stdout.
 """
 
 from collections import Counter
@@ -34,7 +38,7 @@ OPERATIONS = ("host", "osd", "reboot", "restart", "move")
 
 @dataclass(frozen=True)
 class State:
-    """Hosts are told by their last letter, which is the same in the lab and in the model."""
+    """What the test compares. Hosts go by their last character, the same in lab and model."""
 
     mons: int
     quorum: list[str]
@@ -46,10 +50,12 @@ class State:
 
 
 def kinds_of(requests):
+    """Return the operation of each stored request, such as "restart" for `restart/osd.0`."""
     return sorted(kind for key in requests if (kind := key.partition("/")[0]) in OPERATIONS)
 
 
 def simulated(life):
+    """Return the state of the model."""
     ceph = life.ceph
     assert len(ceph.data.active()) == len(ceph.data.copies)
     return State(
@@ -88,11 +94,15 @@ class Played:
         self._manifest = self._site.changed_manifest("edited", resources=limits)
 
     def restart_osd(self, number):
+        """Store a request to restart the host's first OSD, which the next run carries out."""
         osd = min(self._site.ceph("osd", "ls-tree", bad_days.HOSTS[number]))
         self._site.ssh("ceph-1", f"ceph config-key set {intents.PREFIX}restart/osd.{osd} '{{}}'")
 
     def host_fails(self, number):
-        """Ceph notices it before the next event. `host_fails_after_look` is the other case."""
+        """Cut the host's power, and wait until Ceph has marked its OSDs down.
+
+        The model's event `host_fails_after_look` is the case in which Ceph has not noticed yet.
+        """
         self._site.lab("kill", host := bad_days.HOSTS[number])
         eventually(lambda: not self._osds_up()[host[-1]], 120, pause=2)
 
@@ -100,35 +110,41 @@ class Played:
         self._site.lab("start", bad_days.HOSTS[number])
 
     def stores_fail(self, _number):
-        """The first mon stays. Until its lease ends, it still calls itself the leader."""
+        """Remove the stores of all mons but the first, and wait until the plan advises `recover`.
+
+        Until its lease ends, the first mon still calls itself the leader.
+        """
         for host in bad_days.HOSTS[1:]:
             self._site.ssh(host, bad_days.NO_STORE)
         eventually(lambda: "recover" in self._command("plan").text, 120, pause=2)
 
     def recover(self, _number):
-        """The mon of a host in maintenance is made when that host is back."""
+        """Recover the quorum. The mon of a host in maintenance is made when that host is back."""
         done = self._command("recover", "--yes", "--timeout=30")
         assert (done.code in {0, BLOCKED}, "has a quorum" in done.text) == (True, True), done.text
 
     def _osds_up(self):
-        places = {one["id"]: one["hostname"][-1] for one in self._site.ceph("osd", "metadata")}
-        return Counter(places[x["osd"]] for x in self._site.ceph("osd", "dump")["osds"] if x["up"])
+        """Count the OSDs that are up on each host."""
+        places = {osd["id"]: osd["hostname"][-1] for osd in self._site.ceph("osd", "metadata")}
+        return Counter(
+            places[osd["osd"]] for osd in self._site.ceph("osd", "dump")["osds"] if osd["up"]
+        )
 
     def state(self):
         ceph = self._site.ceph
         status, dump = ceph("status"), ceph("osd", "dump")
-        hosts = {one["name"]: one["hostname"][-1] for one in ceph("mon", "metadata")}
+        hosts = {mon["name"]: mon["hostname"][-1] for mon in ceph("mon", "metadata")}
         stored = ceph("config-key", "dump", intents.PREFIX)
         return State(
             mons=status["monmap"]["num_mons"],
             quorum=sorted(hosts[name] for name in status["quorum_names"]),
             osds_up=self._osds_up(),
             noout=sorted(
-                x[-1] for x, flags in dump["crush_node_flags"].items() if "noout" in flags
+                host[-1] for host, flags in dump["crush_node_flags"].items() if "noout" in flags
             ),
             requests=kinds_of(key.removeprefix(intents.PREFIX) for key in stored),
             has_all_copies=all(
-                one["state_name"] == "active+clean" for one in status["pgmap"]["pgs_by_state"]
+                pgs["state_name"] == "active+clean" for pgs in status["pgmap"]["pgs_by_state"]
             ),
             is_converged=self._command("plan").code == 0,
         )
@@ -136,6 +152,7 @@ class Played:
 
 @pytest.fixture(scope="module")
 def both():
+    """Yield the model and a real cluster, each with three hosts, three mons and six OSDs."""
     with thrown_away("lives", "--hosts", "3") as site, mock.patch.object(maps, "CrushMap", Crush):
         checked(site.orchestrator("run"))
         site.ssh("ceph-1", POOL)

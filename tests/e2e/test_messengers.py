@@ -1,4 +1,10 @@
-"""Mons grow to five and shrink to three, and their messenger changes with the encryption."""
+"""Mons grow to five and shrink to three, and their messenger changes with the encryption.
+
+`manifest(site, count)` writes a cluster with that many mons. `converged` applies a manifest and
+checks that nothing is left to do. `mons` returns each mon's address for each messenger, `hosts_of`
+each mon's host, and `five.runs()` the names of the playbook runs so far. `checked` asserts that a
+command has succeeded, and returns its stdout.
+"""
 
 import json
 from collections.abc import Iterator
@@ -20,9 +26,9 @@ OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_
 @pytest.fixture(scope="module")
 def five() -> Iterator[Site]:
     """Yield a lab of five hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
-    with thrown_away("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as found:
-        checked(found.orchestrator("run", manifest=manifest(found, 1)))
-        yield found
+    with thrown_away("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
+        checked(site.orchestrator("run", manifest=manifest(site, 1)))
+        yield site
 
 
 def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five: Site) -> None:
@@ -30,7 +36,7 @@ def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five: Site) -> None:
     done = five.orchestrator("run", "--output", "json", manifest=path)
     checked(done)
     events = [json.loads(line) for line in done.out.splitlines()]
-    created = [one["subject"] for one in events if one.get("action") == "create"]
+    created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c", "mon.d", "mon.e"]
     assert sum(name.endswith("-mon") for name in set(five.runs()) - set(before)) >= HOSTS - 1
     assert hosts_of(five) == dict(zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True))
@@ -73,10 +79,10 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
 
     checked(done)
     events = [json.loads(line) for line in done.out.splitlines()]
-    again = [one for one in events if one.get("action") == "restart"]
+    restarts = [event for event in events if event.get("action") == "restart"]
     # Other mons may also be kept out of the quorum when they get their old addresses back.
-    for_b = {one["subject"] for one in again if "mon.b is kept out" in one["reason"]}
-    assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {again}"
+    for_b = {event["subject"] for event in restarts if "mon.b is kept out" in event["reason"]}
+    assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {restarts}"
     assert since(five, "ceph-3", "c") > started
     assert all(set(addrs) == BOTH for addrs in mons(five).values())
     assert [option(five, name) for name in OPTIONS] == [""] * 4
@@ -85,11 +91,13 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
 
 def cut_off_from_its_peers(site: Site) -> str:
     """Block the answers of mon.b until mon.c restarts. Return the address of mon.b."""
-    found = {name: addrs["v2"].rpartition(":")[0].strip("[]") for name, addrs in mons(site).items()}
+    addresses = {
+        name: addrs["v2"].rpartition(":")[0].strip("[]") for name, addrs in mons(site).items()
+    }
     plain = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]["ceph-2"]["ansible_host"]
-    site.ssh("ceph-2", DEAF.format(**found))
+    site.ssh("ceph-2", DEAF.format(**addresses))
     site.ssh("ceph-3", CALL.format(address=plain))
-    return found["b"]
+    return addresses["b"]
 
 
 # Only processes of the user ceph are cut off. The host itself can still connect, as it can when a
@@ -108,6 +116,7 @@ user=$(ps -o uid= -C ceph-mon | tr -d ' ')  # in a container, it is not the host
 systemd-run --quiet python3 /run/deaf.py $user-$user
 for peer in {a} {c}; do ip -6 rule add uidrange $user-$user to $peer/128 blackhole; done
 """
+# When mon.c starts again, it sends a datagram, on which the script of DEAF removes the rules.
 CALL = """\
 cat > /run/call.py <<'END'
 import socket
@@ -128,8 +137,8 @@ def since(site: Site, host: str, name: str) -> int:
 
 def option(site: Site, name: str) -> str:
     """Return the value of a global option in the mons' store. Empty if it isn't set."""
-    found = {one["name"]: one["value"] for one in site.ceph("config", "dump")}
-    return str(found.get(name, ""))
+    options = {entry["name"]: entry["value"] for entry in site.ceph("config", "dump")}
+    return str(options.get(name, ""))
 
 
 def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(five: Site) -> None:
@@ -138,8 +147,10 @@ def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(five: Si
     five.inventory.write_text(yaml.safe_dump(inventory))
     path = manifest(five, 3)
     planned = five.orchestrator("plan", "-o", "json", manifest=path)
-    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
-    moves = [(one["action"], one["subject"]) for one in changes if "mon." in one["subject"]]
+    changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
+    moves = [
+        (change["action"], change["subject"]) for change in changes if "mon." in change["subject"]
+    ]
     assert moves[:2] == [("create", "mon.f"), ("remove", "mon.b")]
     converged(five, path)
     assert hosts_of(five) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}

@@ -42,11 +42,12 @@ def molecule(*words: str, cwd: Path = ROOT, fails: bool = False) -> str:
 
 
 def lab(folder: Path, *words: str) -> None:
+    """Run a command of `python -m lab`, which manages the test hosts of a folder."""
     subprocess.run([sys.executable, "-m", "lab", "--dir", folder, *words], cwd=ROOT, check=True)
 
 
 def seen_through(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> None:
-    """Check that Molecule took every step and left no hosts."""
+    """Check that Molecule's output reports each of these steps as successful."""
     for step in steps:
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
 

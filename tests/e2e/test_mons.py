@@ -1,4 +1,10 @@
-"""Mons are added, removed, moved and replaced on IPv6, and there is always a quorum."""
+"""Mons are added, removed, moved and replaced on IPv6, and there is always a quorum.
+
+`manifest(site, count)` writes a cluster with that many mons. `converged` applies a manifest and
+checks that nothing is left to do. `mons` returns each mon's address for each messenger, `hosts_of`
+each mon's host, and `four.runs()` the names of the playbook runs so far. `checked` asserts that a
+command has succeeded, and returns its stdout.
+"""
 
 import json
 import time
@@ -18,16 +24,16 @@ HOSTS = 4
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
     """Yield a lab of four hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
-    with thrown_away("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as found:
-        checked(found.orchestrator("run", manifest=manifest(found, 1)))
-        yield found
+    with thrown_away("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
+        checked(site.orchestrator("run", manifest=manifest(site, 1)))
+        yield site
 
 
 def test_a_cluster_on_ipv6_binds_to_nothing_else(four: Site) -> None:
     assert all(addr.startswith("[fd") for addr in mons(four)["a"].values())
     (osd,) = four.ceph("osd", "dump")["osds"]
     vectors = (osd["public_addrs"], osd["cluster_addrs"])
-    addrs = [one["addr"] for vector in vectors for one in vector["addrvec"]]
+    addrs = [address["addr"] for vector in vectors for address in vector["addrvec"]]
     assert addrs
     assert all(addr.startswith("[fd") for addr in addrs)
     assert "mon_host = [v2:[fd" in four.ssh("ceph-1", "cat", "/etc/ceph/ceph.conf")
@@ -43,7 +49,7 @@ def test_mons_grow_one_at_a_time_with_a_quorum_after_each(four: Site) -> None:
     done = four.orchestrator("run", "--output", "json", manifest=path)
     checked(done)
     events = [json.loads(line) for line in done.out.splitlines()]
-    created = [one["subject"] for one in events if one.get("action") == "create"]
+    created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c"]
     assert sum(name.endswith("-mon") for name in set(four.runs()) - set(before)) >= 2
     assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
@@ -56,8 +62,8 @@ def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back
     health = {"daemonHealth": {"mon": {"timeout": "20s"}}}
     four.lab("kill", "ceph-3")
     early = four.orchestrator("plan", "-o", "json", manifest=manifest(four, 3))
-    changes = [one for step in json.loads(early.out)["steps"] for one in step["changes"]]
-    assert not [one for one in changes if "mon." in one["subject"]]
+    changes = [change for step in json.loads(early.out)["steps"] for change in step["changes"]]
+    assert not [change for change in changes if "mon." in change["subject"]]
     until_older(four, 25)
     four.orchestrator("run", manifest=manifest(four, 3, healthCheck=health))
     assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
@@ -75,8 +81,10 @@ def until_older(site: Site, seconds: int) -> None:
         time.sleep(seconds - age + 1)
 
 
+# The cleanup policy that confirms that the data is to be destroyed.
 WORDS = {"confirmation": "yes-really-destroy-data"}
 DATA = "*/mon.* */removed/mon/* */crash/2*" if runtime.PODMAN else "mon/*ceph-* crash/2*"
+# Lists the mon stores, crash dumps and keyrings that a host still has.
 LEFT = f"cd /var/lib/ceph; ls -d {DATA} /etc/ceph/*.keyring 2>/dev/null; true"
 
 
@@ -84,12 +92,13 @@ def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(fou
     """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
     four.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
-    wanted = manifest(four, 3, cleanupPolicy=WORDS)
-    planned = four.orchestrator("delete", manifest=wanted)
+    manifest_path = manifest(four, 3, cleanupPolicy=WORDS)
+    planned = four.orchestrator("delete", manifest=manifest_path)
+    # Without --yes, `delete` shows its plan and ends with exit code 2.
     assert planned.code == 2, planned.text
     assert "data of mon.c that was put aside" in planned.out
     assert "1 dump(s) of crashes" in planned.out
 
-    checked(four.orchestrator("delete", "--yes", manifest=wanted))
+    checked(four.orchestrator("delete", "--yes", manifest=manifest_path))
 
     assert {four.ssh(f"ceph-{number}", LEFT) for number in range(1, HOSTS + 1)} == {""}

@@ -1,6 +1,11 @@
 """An OSD starts wherever its disk is, and restarts only when Ceph allows it.
 
 It is recognised by its uuid and fsid, not by the name of the disk.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. The lab's disks are files, so a test moves
+a disk by renaming its file. `checked` asserts that a command has succeeded, and returns its stdout.
+The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is
+blocked.
 """
 
 import json
@@ -20,12 +25,13 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def pair() -> Iterator[Site]:
     """Yield a cluster with one mon and two hosts. Each host has two OSDs."""
-    with thrown_away("moves", "--hosts", "2") as found:
-        checked(found.orchestrator("run", manifest=manifest(found)))
-        yield found
+    with thrown_away("moves", "--hosts", "2") as site:
+        checked(site.orchestrator("run", manifest=manifest(site)))
+        yield site
 
 
 def manifest(site: Site, letters: str = "ab") -> Path:
+    """Write a manifest that names the disks with these letters on every host."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in letters]
     storage = {"useAllNodes": True, "devices": devices}
     return site.changed_manifest("moves", mon={"count": 1}, mgr={"count": 1}, storage=storage)
@@ -33,16 +39,17 @@ def manifest(site: Site, letters: str = "ab") -> Path:
 
 def hosts_of_osds(site: Site) -> dict[str, str]:
     """Return the host of each OSD that is up, from Ceph."""
-    metadata = {one["id"]: one["hostname"] for one in site.ceph("osd", "metadata")}
+    metadata = {osd["id"]: osd["hostname"] for osd in site.ceph("osd", "metadata")}
     osds = site.ceph("osd", "dump")["osds"]
-    return {one["uuid"]: metadata[one["osd"]] for one in osds if one["up"]}
+    return {osd["uuid"]: metadata[osd["osd"]] for osd in osds if osd["up"]}
 
 
 def until_up(site: Site, count: int, seconds: float = 300.0) -> dict[str, str]:
+    """Wait for `count` OSDs to be up, and return the host of each by its uuid, also on timeout."""
     deadline = time.monotonic() + seconds
-    while len(found := hosts_of_osds(site)) < count and time.monotonic() < deadline:
+    while len(hosts := hosts_of_osds(site)) < count and time.monotonic() < deadline:
         time.sleep(2)
-    return found
+    return hosts
 
 
 def test_disks_that_change_their_names_start_the_right_osds(pair: Site) -> None:
@@ -78,7 +85,7 @@ def test_a_disk_that_moves_to_another_host_starts_there(pair: Site) -> None:
     assert after.keys() == before.keys()
     assert len(moved) == 1
     assert (before[moved[0]], after[moved[0]]) == ("ceph-2", "ceph-1")
-    number = next(one["osd"] for one in pair.ceph("osd", "dump")["osds"] if one["uuid"] == moved[0])
+    number = next(osd["osd"] for osd in pair.ceph("osd", "dump")["osds"] if osd["uuid"] == moved[0])
     unit = f"ceph-osd@{number}"
     assert pair.ssh("ceph-2", f"systemctl is-enabled {unit} || true").strip() == "disabled"
     assert pair.ssh("ceph-2", f"systemctl show -P ActiveState {unit}").strip() == "inactive"
@@ -89,9 +96,9 @@ def test_only_a_new_host_gets_new_osds(pair: Site) -> None:
     before = until_up(pair, 4)
     pair.lab("up", "--hosts", "3")
     planned = pair.orchestrator("plan", "-o", "json", manifest=manifest(pair))
-    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
-    assert {one["host"] for one in changes} == {"ceph-3"}
-    assert sorted((one["action"], one["subject"]) for one in changes) == [
+    changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
+    assert {change["host"] for change in changes} == {"ceph-3"}
+    assert sorted((change["action"], change["subject"]) for change in changes) == [
         ("create", "crash"),
         *(("prepare", f"osd on /dev/disk/by-id/lab-disk-{letter}") for letter in "ab"),
     ]
@@ -101,6 +108,7 @@ def test_only_a_new_host_gets_new_osds(pair: Site) -> None:
     assert sorted(host for uuid, host in after.items() if uuid not in before) == ["ceph-3"] * 2
 
 
+# Replaces the hashes of an OSD's settings in the record that its host keeps (RECORDS).
 OLDER = r"""sed -i -E 's/"(record|process|restart_on)": "[^"]*"/"\1": "older.older"/' """
 RECORDS = "/var/lib/ceph-orchestrator/osd.*.json"
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
@@ -110,19 +118,20 @@ BATCHES_APART = 1_000_000  # µs
 
 
 def number(unit: str) -> int:
+    """Return the OSD id in a unit's name, such as 3 for `ceph-osd@3.service`."""
     return int(unit.partition("@")[2].partition(".")[0])
 
 
 def starts(site: Site) -> dict[str, tuple[int, str]]:
     """Return the start time (µs, kernel's clock) and the host of each running OSD."""
-    found = {}
+    started = {}
     query = "systemctl show 'ceph-osd@*' -p Id,ActiveState,ExecMainStartTimestampMonotonic"
     for host in HOSTS:
         for block in site.ssh(host, query).strip().split("\n\n"):
             values = dict(line.split("=", 1) for line in block.splitlines())
             if values.get("ActiveState") == "active":
-                found[values["Id"]] = (int(values["ExecMainStartTimestampMonotonic"]), host)
-    return found
+                started[values["Id"]] = (int(values["ExecMainStartTimestampMonotonic"]), host)
+    return started
 
 
 @pytest.fixture(scope="module")
@@ -147,8 +156,8 @@ def outdated(pair: Site) -> Site:
 def test_no_osd_restarts_without_cephs_consent_and_new_ones_are_made(outdated: Site) -> None:
     before = starts(outdated)
     letter = outdated.lab("add-disk", "ceph-1").strip().rpartition("-")[2]
-    wanted = manifest(outdated, f"ab{letter}")
-    done = outdated.orchestrator("run", "--timeout", "1", manifest=wanted)
+    manifest_path = manifest(outdated, f"ab{letter}")
+    done = outdated.orchestrator("run", "--timeout", "1", manifest=manifest_path)
     assert done.code == 3, done.text
     assert "NotOkToStop: OSDs restarted so far: 0 of 6; osd." in done.err
     assert "would become inactive" in done.err
@@ -169,14 +178,14 @@ def test_the_role_asks_again_at_the_moment_of_use(outdated: Site) -> None:
 def sharing(site: Site) -> list[set[int]]:
     """Return the OSDs that hold the copies of each placement group."""
     groups = site.ceph("pg", "ls-by-pool", "strict")["pg_stats"]
-    return [set(one["acting"]) for one in groups]
+    return [set(pg["acting"]) for pg in groups]
 
 
 def together(found: dict[int, int]) -> list[set[int]]:
-    """Group OSDs that started within a second of each other into batches."""
+    """Group OSDs that started within a second of each other. `found` maps ids to start times."""
     batches: list[set[int]] = []
     last = -BATCHES_APART
-    for osd, moment in sorted(found.items(), key=lambda one: one[1]):
+    for osd, moment in sorted(found.items(), key=lambda pair: pair[1]):
         if moment - last >= BATCHES_APART:
             batches.append(set())
         batches[-1].add(osd)
@@ -189,23 +198,23 @@ def test_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
     outdated.ssh("ceph-1", "ceph osd pool set strict min_size 1")
     checked(outdated.orchestrator("run", manifest=manifest(outdated, "abc")))
     after = starts(outdated)
-    again = {number(one): after[one][0] for one in before if after[one] != before[one]}
-    assert len(again) == 6
+    restart_times = {number(unit): after[unit][0] for unit in before if after[unit] != before[unit]}
+    assert len(restart_times) == 6
     assert groups
-    for batch in together(again):
+    for batch in together(restart_times):
         assert not [group for group in groups if group <= batch], "one copy of each stays up"
 
 
 def buckets(site: Site) -> dict[str, list[int]]:
     """Return the ids of the children of each CRUSH bucket."""
     nodes = site.ceph("osd", "tree")["nodes"]
-    return {one["name"]: sorted(one["children"]) for one in nodes if "children" in one}
+    return {node["name"]: sorted(node["children"]) for node in nodes if "children" in node}
 
 
 def since(site: Site) -> dict[int, int]:
     """Return the epoch in which each OSD came up."""
     osds = site.ceph("osd", "dump")["osds"]
-    return {one["osd"]: one["up_from"] for one in osds if one["up"]}
+    return {osd["osd"]: osd["up_from"] for osd in osds if osd["up"]}
 
 
 def test_osds_keep_their_places_whatever_their_hosts_are_called(pair: Site) -> None:
@@ -215,13 +224,13 @@ def test_osds_keep_their_places_whatever_their_hosts_are_called(pair: Site) -> N
     OSD has a custom location.
     """
     running = {one["id"]: one["hostname"] for one in pair.ceph("osd", "metadata")}
-    own = next(osd for osd, host in running.items() if host == "ceph-2")
+    custom_osd = next(osd for osd, host in running.items() if host == "ceph-2")
     place = "root=default host=elsewhere"
     for host in set(running.values()):
         pair.ssh(host, f"sed -i /^crush_location/d /etc/ceph/ceph.conf; rm -f {RECORDS}")
         pair.ssh(host, "printf '[client]\\nrbd_cache = true\\n' >> /etc/ceph/ceph.conf")
-    pair.ssh("ceph-1", f"ceph config set osd.{own} crush_location '{place}'")
-    pair.ssh("ceph-1", f"ceph osd crush set osd.{own} 0.01 {place}")
+    pair.ssh("ceph-1", f"ceph config set osd.{custom_osd} crush_location '{place}'")
+    pair.ssh("ceph-1", f"ceph osd crush set osd.{custom_osd} 0.01 {place}")
     pair.ssh("ceph-1", "ceph osd crush rename-bucket ceph-1 hall-7")
     before, up = buckets(pair), since(pair)
     short = pair.inventory.read_text()

@@ -1,4 +1,9 @@
-"""Tests a separate cluster network, both IP families, and hosts that have only IPv6."""
+"""Tests a separate cluster network, both IP families, and hosts that have only IPv6.
+
+`thrown_away` yields a `Site`, a temporary lab of hosts. On its hosts, eth1 is in the cluster
+network. `converged` applies a manifest and checks that nothing is left to do. `checked` asserts
+that a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
+"""
 
 import json
 from collections.abc import Iterator
@@ -19,6 +24,7 @@ pytestmark = pytest.mark.long
 
 HOSTS = ("ceph-1", "ceph-2")
 DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
+# The size of the test object, in bytes.
 WRITTEN = 32 * 1024**2
 FEW_GROUPS = {"pg_num": "1", "pg_autoscale_mode": "off"}
 TWO_COPIES = {"replicated": {"size": 2}, "parameters": FEW_GROUPS}
@@ -29,8 +35,8 @@ ELSEWHERE = "198.51.100.0/24"  # no host has such an address
 def two() -> Iterator[Site]:
     """Yield a lab of two empty hosts with one disk each, on two dual-stack networks."""
     options = ("--hosts", str(len(HOSTS)), "--disks", "1", "--ipv6", "--cluster-network")
-    with thrown_away("networks", *options) as found:
-        yield found
+    with thrown_away("networks", *options) as site:
+        yield site
 
 
 def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
@@ -54,20 +60,23 @@ def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
     """Return the lab's two networks in these IP versions."""
     lab = Lab.at(site.folder)
     return {
-        name: [str(labs.subnet(one)) if v == 4 else network.subnet6(one) for v in versions]
-        for name, one in (("public", lab), ("cluster", network.second(lab)))
+        name: [
+            str(labs.subnet(lab_network)) if v == 4 else network.subnet6(lab_network)
+            for v in versions
+        ]
+        for name, lab_network in (("public", lab), ("cluster", network.second(lab)))
     }
 
 
 def networks_of_osds(site: Site, role: str) -> list[list[str]]:
     """Return the networks of the `public` or `cluster` addresses of each OSD that is up."""
-    known = [ip_network(one) for listed in ranges(site, 4, 6).values() for one in listed]
-    found = []
+    known = [ip_network(subnet) for listed in ranges(site, 4, 6).values() for subnet in listed]
+    networks = []
     for osd in site.ceph("osd", "dump")["osds"]:
-        texts = (one["addr"].rpartition(":")[0] for one in osd[f"{role}_addrs"]["addrvec"])
+        texts = (entry["addr"].rpartition(":")[0] for entry in osd[f"{role}_addrs"]["addrvec"])
         own = [ip_address(text.strip("[]")) for text in texts if osd["up"]]
-        found.append([str(net) for net in known if any(one in net for one in own)])
-    return found
+        networks.append([str(net) for net in known if any(address in net for address in own)])
+    return networks
 
 
 def copied_bytes(site: Site) -> int:
@@ -85,7 +94,7 @@ def copied_bytes(site: Site) -> int:
 
 def until_clean(site: Site) -> None:
     eventually(
-        lambda: {one["state"] for one in site.ceph("pg", "ls")["pg_stats"]},
+        lambda: {pg["state"] for pg in site.ceph("pg", "ls")["pg_stats"]},
         300,
         good=lambda states: states == {"active+clean"},
         pause=2,
@@ -93,8 +102,9 @@ def until_clean(site: Site) -> None:
 
 
 def blocked(site: Site, path: Path) -> list[tuple[str, str]]:
+    """Return the code and the host of each reason that blocks the plan for a manifest."""
     planned = json.loads(site.orchestrator("plan", "-o", "json", manifest=path).out)
-    return [(one["code"], one["host"]) for one in planned["blocked"]]
+    return [(reason["code"], reason["host"]) for reason in planned["blocked"]]
 
 
 def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) -> None:
@@ -105,19 +115,19 @@ def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) 
     wrong = manifest(two, network={"addressRanges": {"cluster": [ELSEWHERE]}})
     assert blocked(two, wrong) == [("NoOsdAddress", host) for host in HOSTS]
     assert two.orchestrator("run", manifest=wrong).code == 3
-    assert "cluster_network" not in {one["name"] for one in two.ceph("config", "dump")}
+    assert "cluster_network" not in {option["name"] for option in two.ceph("config", "dump")}
 
-    wanted = ranges(two, 4)
-    converged(two, manifest(two, network={"addressRanges": {"cluster": wanted["cluster"]}}))
+    subnets = ranges(two, 4)
+    converged(two, manifest(two, network={"addressRanges": {"cluster": subnets["cluster"]}}))
     until_clean(two)
-    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
     assert copied_bytes(two) >= WRITTEN
 
 
 def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two: Site) -> None:
-    wanted = ranges(two, 4, 6)
-    path = manifest(two, network={"dualStack": True, "addressRanges": wanted})
+    subnets = ranges(two, 4, 6)
+    path = manifest(two, network={"dualStack": True, "addressRanges": subnets})
     address = network.address6(network.second(Lab.at(two.folder)), "ceph-2")
     two.ssh("ceph-2", f"ip address delete {address}/64 dev eth1")
     assert ("NoOsdAddress", "ceph-2") in blocked(two, path)
@@ -125,8 +135,8 @@ def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two: Site) -
     two.ssh("ceph-2", f"ip address add {address}/64 dev eth1 nodad")
     converged(two, path)
     until_clean(two)
-    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
     assert copied_bytes(two) >= WRITTEN
 
 
@@ -145,7 +155,7 @@ def remove_ipv4(site: Site) -> None:
 
 def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -> None:
     remove_ipv4(two)
-    wanted = ranges(two, 6)
+    subnets = ranges(two, 6)
     pools = {"metadataPool": TWO_COPIES, "dataPool": TWO_COPIES}
     path = manifest(
         two,
@@ -158,23 +168,25 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -
             dataPools=[TWO_COPIES],
             metadataServer={"activeCount": 1},
         ),
-        network={"addressRanges": {"cluster": wanted["cluster"]}},
+        network={"addressRanges": {"cluster": subnets["cluster"]}},
         monitoring={"enabled": True},
         dashboard={"enabled": True, "ssl": False},
     )
     checked(two.orchestrator("run", "--timeout", "300", manifest=path))
     assert two.orchestrator("plan", manifest=path).code == 0
     until_clean(two)
-    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
     assert copied_bytes(two) >= WRITTEN
 
     (filesystem,) = two.ceph("fs", "dump")["filesystems"]
-    assert [one["state"] for one in filesystem["mdsmap"]["info"].values()] == ["up:active"]
-    told = two.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json", manifest=path)
-    assert "ListAllMyBucketsResult" in page(two, json.loads(checked(told))["endpoint"])
+    assert [mds["state"] for mds in filesystem["mdsmap"]["info"].values()] == ["up:active"]
+    credentials = two.orchestrator(
+        "credentials", "CephObjectStoreUser/alice", "-o", "json", manifest=path
+    )
+    assert "ListAllMyBucketsResult" in page(two, json.loads(checked(credentials))["endpoint"])
     services = eventually(
-        lambda: two.ceph("mgr", "services"), good=lambda found: len(found) == 2, pause=2
+        lambda: two.ceph("mgr", "services"), good=lambda urls: len(urls) == 2, pause=2
     )
     assert "ceph_health_status" in page(two, f"{services['prometheus']}metrics")
     assert "<html" in page(two, services["dashboard"])

@@ -1,4 +1,9 @@
-"""The device class and the weight of existing OSDs change when the manifest asks for it."""
+"""The device class and the weight of existing OSDs change when the manifest asks for it.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits
+with 0 if there is nothing to do.
+"""
 
 from pathlib import Path
 from typing import Any
@@ -11,6 +16,7 @@ from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
+# A CRUSH weight far below the one that fits the disk's size.
 SMALL = 0.001
 
 
@@ -21,20 +27,22 @@ def settled(site: Site, built: Done) -> None:
 
 
 def manifest(site: Site, **storage: Any) -> Path:
+    """Write the site's manifest with these fields of `spec.storage` replaced."""
     own = yaml.safe_load(site.manifest.read_text())["spec"]["storage"]
     return site.changed_manifest("updates", storage={**own, **storage})
 
 
 def osds(site: Site) -> list[dict[str, Any]]:
-    return [one for one in site.ceph("osd", "tree")["nodes"] if one["type"] == "osd"]
+    """Return the OSDs in `ceph osd tree`."""
+    return [node for node in site.ceph("osd", "tree")["nodes"] if node["type"] == "osd"]
 
 
 def classes(site: Site) -> set[str]:
-    return {one["device_class"] for one in osds(site)}
+    return {osd["device_class"] for osd in osds(site)}
 
 
 def weight(site: Site, osd: int) -> float:
-    return float(next(one["crush_weight"] for one in osds(site) if one["id"] == osd))
+    return float(next(node["crush_weight"] for node in osds(site) if node["id"] == osd))
 
 
 def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -> None:
@@ -42,8 +50,8 @@ def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -
     assert weight_before > SMALL
     site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL}")
     other = {"config": {"deviceClass": "special"}}
-    told = site.orchestrator("run", manifest=manifest(site, **other))
-    assert "DeviceClassDiffers" in checked(told) + told.err
+    done = site.orchestrator("run", manifest=manifest(site, **other))
+    assert "DeviceClassDiffers" in checked(done) + done.err
     assert classes(site) == {class_before}
     assert weight(site, 0) == pytest.approx(SMALL, rel=0.1)
 
@@ -59,6 +67,7 @@ def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -
     assert classes(site) == {class_before}
 
 
+# Gives osd.0 a new key in the mons, but not on its host.
 REKEY = """
 umask 077; file=$(mktemp); key=$(ceph-authtool --gen-print-key)
 ceph auth get osd.0 | sed "s|key = .*|key = $key|" > "$file"
@@ -70,13 +79,13 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back_and_stays(site: Site) -
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]
 
     def is_up() -> bool:
-        return any(one["osd"] == 0 and one["up"] for one in site.ceph("osd", "dump")["osds"])
+        return any(osd["osd"] == 0 and osd["up"] for osd in site.ceph("osd", "dump")["osds"])
 
     site.ssh("ceph-1", REKEY)
     site.ssh(host, "systemctl restart --no-block ceph-osd@0")
     eventually(lambda: not is_up(), pause=0.5)
-    told = site.orchestrator("plan")
-    assert "its key was changed in Ceph, and its disk remembers the old one" in told.text
+    planned = site.orchestrator("plan")
+    assert "its key was changed in Ceph, and its disk remembers the old one" in planned.text
     checked(site.orchestrator("run"))
     assert is_up()
 

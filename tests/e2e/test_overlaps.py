@@ -1,4 +1,10 @@
-"""One operation begins during another, while a client writes. The tests follow each other."""
+"""One operation begins during another, while a client writes. The tests follow each other.
+
+`ask` runs a command of the orchestrator. `set_pace` limits the share of the data that is misplaced
+at a time. `cuts` starts a run in the background and kills its processes. `osds` returns the entries
+of `ceph osd dump` by id. `witness.writing` lets a client write during its block, and fails if an
+acknowledged write is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import re
 import signal
@@ -17,35 +23,39 @@ from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
+# Matches the record and the options that a paced move of data sets while it lasts.
 BORROWED = "intents/move|initial_weight|balancer/active"
 
 
 @pytest.fixture(scope="module")
 def site():
+    """Yield a cluster on three hosts, with data in the pool `witness`."""
     with thrown_away("overlaps", "--hosts", "3") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["osd"] |= {"osd_mclock_profile": "high_recovery_ops"}
         path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
-        found = replace(lab, manifest=path, longest_command=1500)
-        if not found.home.exists():
-            checked(found.orchestrator("run"))
-            found.ssh(
+        site = replace(lab, manifest=path, longest_command=1500)
+        if not site.home.exists():
+            checked(site.orchestrator("run"))
+            site.ssh(
                 "ceph-1",
                 "ceph osd pool create witness 32 --autoscale-mode off;",
                 "ceph osd pool application enable witness a;",
                 "rados -p witness bench 300 write -b 64K --max-objects 1000 --no-cleanup",
             )
-        yield found
+        yield site
 
 
 @pytest.fixture(autouse=True)
 def client(site):
+    """Wait until all PGs are clean, then let a client write during the test."""
     wait_until_clean(site)
     with witness.writing(partial(site.ssh, "ceph-1")):
         yield
 
 
 def command(site, line):
+    """Return the arguments of an orchestrator command, with the site's manifest and inventory."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
     return [str(BIN / "orchestrator"), *line.split(), *files]
 
@@ -57,10 +67,12 @@ def from_elsewhere(site, line):
 
 
 def noout(site):
+    """Return the CRUSH nodes that have a flag. Here these are the hosts with `noout`."""
     return sorted(site.ceph("osd dump")["crush_node_flags"])
 
 
 def stored(site):
+    """Return the names in the mons' config-key store, and all options."""
     return site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
 
 
@@ -128,13 +140,14 @@ def test_the_copies_of_a_dead_host_are_restored_after_an_undo(site):
     eventually(lambda: not any(osds(site)[osd]["in"] for osd in lost), 120, pause=2)
     eventually(lambda: has_all_copies(site, lost), 300, pause=2)  # nobody runs
 
-    said = ask(site, "host drain ceph-3 --yes --wait")
-    checked(said)
-    assert not re.search("no place to go|no such host|no host of the inventory", said.text)
+    drained = ask(site, "host drain ceph-3 --yes --wait")
+    checked(drained)
+    assert not re.search("no place to go|no such host|no host of the inventory", drained.text)
     assert osds(site).keys().isdisjoint(lost)
     assert has_all_copies(site, lost)
 
 
 def has_all_copies(site, lost):
+    """Return whether every PG has three copies on OSDs other than the `lost` ones."""
     pgs = site.ceph("pg ls")["pg_stats"]
     return all(len({*pg["acting"]} - {*lost}) == 3 and "degraded" not in pg["state"] for pg in pgs)

@@ -1,6 +1,11 @@
 """The role `packages` with the real apt and dnf, on tiny packages that are named like Ceph's.
 
 Their scripts restart a daemon, as Ceph's do. test_upgrades.py installs the real packages.
+
+tiny_packages.sh builds the packages into /srv/debs and /srv/rpms. Version 19.2.3 needs the missing
+libssl99, and 20.2.1 would remove iproute2. In the output of DEBS, `ii` means installed and `iF`
+half-configured. The tests run in order. `checked` asserts that a command has succeeded, and returns
+its stdout.
 """
 
 import json
@@ -22,16 +27,19 @@ PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
 
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
+    """Yield a lab of one host without Ceph, which has the tiny packages in /srv/debs."""
     with thrown_away("packages", "--empty", "--hosts", "1", "--disks", "0", ceph="16") as site:
         shell(site, "mv /etc/apt/sources.list /root; start_services; make_debs")
         yield site
 
 
 def shell(site: Site, script: str) -> str:
+    """Run a script on the host. It can call the functions of tiny_packages.sh."""
     return site.ssh("ceph-1", f"{FUNCTIONS}\n{script}")
 
 
 def install(site: Site, version: str, *words: str, repository: object = "/srv/debs") -> Done:
+    """Run the playbook that installs this version of ceph-mon. `words` are further options."""
     variables = {
         "packages_names": ["ceph-mon"],
         "packages_version": version,
@@ -42,6 +50,7 @@ def install(site: Site, version: str, *words: str, repository: object = "/srv/de
 
 
 def offers(site: Site, repository: object) -> Any:
+    """Return the host's facts about a repository. `conflicts` says why a version would fail."""
     query = {"names": ["ceph-mon"], "release": "", "resolve": ""}
     arguments = json.dumps({"package_query": query, "package_repository": repository})
     module = "ceph_orchestrator.ceph.ceph_host_info"

@@ -1,4 +1,9 @@
-"""A host needs passwords for SSH and sudo. They are typed, or come from files."""
+"""A host needs passwords for SSH and sudo. They are typed, or come from files.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `logins` adds USER with PASSWORD to HOST. `checked` asserts that a command has
+succeeded, and returns its stdout.
+"""
 
 import json
 import random
@@ -45,10 +50,10 @@ def test_passwords_of_ssh_and_sudo_are_asked_for_once(
     command.expect(pexpect.EOF)
     command.close()
 
-    said = str(command.before)
-    assert command.exitstatus == 0, said
-    listed = json.loads(said[said.index("{") :])
-    assert {one["host"] for one in listed["devices"]} == {HOST}
+    output = str(command.before)
+    assert command.exitstatus == 0, output
+    listed = json.loads(output[output.index("{") :])
+    assert {device["host"] for device in listed["devices"]} == {HOST}
     kept = [path for path in tmp_path.rglob("*") if path.is_file()]
     assert not [path for path in kept if PASSWORD in path.read_text(errors="replace")]
 
@@ -62,15 +67,18 @@ class Admin:
         self.set(ansible_password=PASSWORD, ansible_control_path_dir=str(self.folder))
 
     def set(self, **variables: Any) -> None:
+        """Set variables in the inventory."""
         inventory = yaml.safe_load(self.inventory.read_text())
         inventory["all"]["vars"] |= variables
         self.inventory.write_text(yaml.safe_dump(inventory))
 
     def file(self, password: str, option: str = "become") -> str:
+        """Write a password into a file, and return the option `--OPTION-password-file` for it."""
         (self.folder / option).write_text(password)
         return f"--{option}-password-file={self.folder / option}"
 
     def command(self, verb: str, *words: str) -> list[str]:
+        """Return the arguments of an orchestrator command, with the manifest and the inventory."""
         files = ["-f", str(self.site.manifest), "-i", str(self.inventory)]
         return [str(BIN / "orchestrator"), verb, *files, *words]
 
@@ -91,6 +99,7 @@ def admin(site: Site, built: Done, inventory: Path) -> Admin:
 
 
 def test_ceph_gets_its_input_and_no_password(admin: Admin) -> None:
+    """`orchestrator ceph` passes binary stdin on unchanged, without the password for sudo."""
     content = random.Random(0).randbytes(4096)  # noqa: S311 - no secret
     words = ("ceph", admin.file(PASSWORD), "--", "config-key")
 
@@ -141,9 +150,9 @@ def test_ceph_has_a_terminal_that_shows_no_password(admin: Admin) -> None:
     ceph.expect_exact("ceph> ")
     shown = str(ceph.before).replace(f"waiting for an answer from {HOST}", "")  # if it is slow
     assert shown.strip() in {"", "\x1b[?2004h"}
-    lists = (path for path in Path("/proc").glob("[0-9]*/cmdline"))
+    command_lines = (path for path in Path("/proc").glob("[0-9]*/cmdline"))
     private = Path("/dev/shm").glob("ceph-orchestrator-*/**/*")  # noqa: S108 - where they are
-    for path in (*lists, *filter(Path.is_file, private)):
+    for path in (*command_lines, *filter(Path.is_file, private)):
         with suppress(OSError):
             assert PASSWORD.encode() not in path.read_bytes(), path
     ceph.sendline("health")

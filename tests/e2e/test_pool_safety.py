@@ -1,4 +1,8 @@
-"""A pool with data goes down to one copy only after a yes at a real terminal."""
+"""A pool with data goes down to one copy only after a yes at a real terminal.
+
+`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
+its cluster. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import os
 import subprocess
@@ -24,6 +28,7 @@ spec:
 
 
 def with_copies(site: Site, size: int) -> Path:
+    """Write a manifest whose pool `scratch` has this many copies, and return its path."""
     path = site.folder / "scratch.yaml"
     path.write_text(site.manifest.read_text() + POOL.replace("SIZE", str(size)))
     return path
@@ -31,6 +36,7 @@ def with_copies(site: Site, size: int) -> Path:
 
 @pytest.fixture
 def _filled(site: Site) -> Iterator[None]:
+    """Create the pool with three copies, and wait until `ceph df` counts its one object."""
     try:
         checked(site.orchestrator("run", manifest=with_copies(site, 3)))
         site.ssh("ceph-1", "echo precious | rados --pool scratch put note -")
@@ -48,6 +54,7 @@ def _filled(site: Site) -> Iterator[None]:
 
 
 def run_at_a_terminal(site: Site, manifest: Path, typed: bytes) -> Done:
+    """Run the orchestrator with a pseudo-terminal as stdin, at which `typed` is entered."""
     keyboard, terminal = os.openpty()
     command = [BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory]
     try:

@@ -1,6 +1,12 @@
 """The worst days, one after the other. After each, applications compare all that they had stored.
 
 With LAB_KEEP=1, the lab stays for the next run.
+
+The mons are lost in several ways: STOP stops a host's mon, EMPTY also empties its store, and REMOVE
+removes its whole folder. `recover` runs `orchestrator recover` to its end and returns the output.
+Before that, it starts and kills the command once for each pair in `killed_at`: the text of a step,
+and the seconds after its start. `checked` asserts that a command has succeeded, and returns its
+stdout.
 """
 
 import json
@@ -29,6 +35,7 @@ KEYRING = "  name: app\n  annotations: {ceph-orchestrator/keyring-hosts: ceph-2}
 
 @pytest.fixture(scope="module", params=("20", "16"), ids=lambda major: f"release{major}")
 def cluster(request):
+    """Yield the cluster of examples/demo.yaml, with the keyring of client.app on ceph-2."""
     kept = nullcontext(lab_of("recovery", ceph=request.param))
     with kept if os.environ.get("LAB_KEEP") else thrown_away("recovery", ceph=request.param) as lab:
         lab.lab("up", "--ceph", request.param)
@@ -41,6 +48,11 @@ def cluster(request):
 
 @pytest.fixture(scope="module")
 def compare(cluster):
+    """Store data in RADOS, RBD, CephFS and S3, and return a function that checks it.
+
+    The function also checks the mons and the plan. It returns the global id of its client.
+    """
+
     def credentials():
         asked = cluster.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
         return json.loads(checked(asked))
@@ -67,6 +79,7 @@ def compare(cluster):
 
 
 def everywhere(cluster, command):
+    """Run a command on each host, and return the outputs."""
     return [cluster.ssh(host, command) for host in HOSTS]
 
 
@@ -75,13 +88,13 @@ def until_plan_says(cluster, words):
 
 
 def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
-    """It comes first, while the logs of the OSDs still have the writes of the first MDS."""
-    client, filesystem = compare(), cluster.ceph("fs", "get", "files")
+    """This test must come first, while the OSDs' logs still have the writes of the first MDS."""
+    global_id, filesystem = compare(), cluster.ceph("fs", "get", "files")
     everywhere(cluster, REMOVE)
     until_plan_says(cluster, "`orchestrator recover`")
-    said = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
-    assert "keys are found for client.admin, client.app" in said
-    assert compare() > client + 10**9
+    output = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
+    assert "keys are found for client.admin, client.app" in output
+    assert compare() > global_id + 10**9
     recovered = cluster.ceph("fs", "get", "files")
     assert recovered["id"] == filesystem["id"]
     (active,) = (mds for mds in recovered["mdsmap"]["info"].values() if mds["state"] == "up:active")
@@ -122,15 +135,18 @@ def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
     cluster.ssh("ceph-1", "ceph osd pool create late 1 && rbd pool init late")
     for host in HOSTS[:2]:
         cluster.ssh(host, REMOVE)
-    said = recover(cluster)
-    assert "the OSDs have newer maps" in said
+    output = recover(cluster)
+    assert "the OSDs have newer maps" in output
     assert cluster.ssh("ceph-1", "ceph config-key get test/early") == "yes"
     assert "late" in cluster.ceph("osd", "pool", "ls")
     compare()
 
 
 def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp_path):
+    """The backup restores users, options and modules. A pool that is newer than it stays."""
+
     def known():
+        """Return the users, the options and the mgr modules."""
         options = {(o["section"], o["name"], o["value"]) for o in cluster.ceph("config", "dump")}
         return cluster.ceph("auth", "ls"), options, cluster.ceph("mgr", "dump")["modules"]
 
@@ -140,20 +156,20 @@ def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp
         ceph config set client.far rbd_cache false; ceph mgr module enable stats
         printf '\\377\\0a' | ceph config-key set test/binary -i -""",
     )
-    saved, before = bad_days.back_up(cluster, tmp_path), known()
+    backup_options, before = bad_days.back_up(cluster, tmp_path), known()
     cluster.ssh("ceph-1", "ceph osd pool create newer 1 && rbd pool init newer")
     # The first mon's host lacks the newest map, so the maps must travel.
     cluster.ssh("ceph-1", "systemctl stop 'ceph-osd@*'; rbd pool init newer")
     everywhere(cluster, EMPTY)
     until_plan_says(cluster, "QuorumLost")
-    said = recover(cluster, *saved, killed_at=(("stop all", 3), ("make a new store", 8)))
-    assert re.search(r"read the maps of osd\.\d on ceph-[23]", said)
-    assert "pool newer is newer than the backup" in said
+    output = recover(cluster, *backup_options, killed_at=(("stop all", 3), ("make a new store", 8)))
+    assert re.search(r"read the maps of osd\.\d on ceph-[23]", output)
+    assert "pool newer is newer than the backup" in output
     assert known() == before
     assert "ff 00 61" in cluster.ssh("ceph-1", "ceph config-key get test/binary | od -tx1")
     compare()
     kept = [path.read_text("latin-1") for path in cluster.state.rglob("*") if path.is_file()]
-    logs = "".join((said, *kept, *everywhere(cluster, "journalctl --grep ansible- || true")))
+    logs = "".join((output, *kept, *everywhere(cluster, "journalctl --grep ansible- || true")))
     assert [user["entity"] for user in before[0]["auth_dump"] if user["key"] in logs] == []
     assert "H4sI" not in logs  # how an archive begins in base64
 

@@ -1,4 +1,10 @@
-"""The only mon of a cluster with encrypted OSDs is lost. The host is a VM."""
+"""The only mon of a cluster with encrypted OSDs is lost. The host is a VM.
+
+`bad_days.REMOVE` stops the mon and removes its folder. `bad_days.recover` runs
+`orchestrator recover` to its end, after killing it once for each pair in `killed_at`: the text of a
+step, and the seconds after its start. `volumes.manifest` rewrites the manifest with the given
+devices. `checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 from dataclasses import replace
 
@@ -17,6 +23,7 @@ PROCESS = "systemctl show --property MainPID,ActiveState ceph-osd@0"
 
 @pytest.fixture(scope="module")
 def guest():
+    """Yield a cluster with one encrypted OSD, and a copy of bash as an object to compare."""
     with volumes.guest("recovery-encrypted", "--disks", "3") as lab:
         site = replace(lab, manifest=volumes.manifest(lab, ENCRYPTED))
         checked(site.orchestrator("run"))
@@ -25,7 +32,7 @@ def guest():
 
 
 def test_a_backup_opens_the_disks_after_a_power_cut(guest, tmp_path):
-    saved = bad_days.back_up(guest, tmp_path)
+    backup_options = bad_days.back_up(guest, tmp_path)
     guest.ssh("ceph-1", f"{bad_days.REMOVE}; sync")
     refused = guest.orchestrator("recover", "--yes")
     assert (refused.code, "Bring a backup" in refused.out) == (BLOCKED, True), refused.text
@@ -33,7 +40,7 @@ def test_a_backup_opens_the_disks_after_a_power_cut(guest, tmp_path):
     guest.lab("kill", "ceph-1")
     guest.lab("start", "ceph-1")
     guest.ssh("ceph-1", "systemctl enable --now --no-block ceph-osd@0")
-    bad_days.recover(guest, *saved, killed_at=(("read the maps", 6),))
+    bad_days.recover(guest, *backup_options, killed_at=(("read the maps", 6),))
     guest.ssh("ceph-1", COMPARE)
 
 
@@ -49,6 +56,9 @@ def test_without_a_backup_an_encrypted_osd_keeps_running(guest):
 
 
 def test_a_rebuilt_mon_leaves_the_caps_of_new_users_alone(guest):
-    """A mon that knows no format of its users gives this one a profile, as for Ceph 0.67."""
+    """A mon whose auth database has no format version would upgrade these caps to a profile.
+
+    It would take them for caps of Ceph 0.67.
+    """
     guest.ssh("ceph-1", "ceph auth get-or-create osd.99 mon 'allow rwx'; sleep 5")
     assert guest.ceph("auth get osd.99")[0]["caps"] == {"mon": "allow rwx"}

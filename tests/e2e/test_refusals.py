@@ -1,4 +1,7 @@
-"""Bad input gives a message and an exit code, and no host is touched."""
+"""Bad input gives a message and an exit code, and no host is touched.
+
+Exit code 2 means that the input is invalid, and 3 that the run is blocked.
+"""
 
 from pathlib import Path
 

@@ -1,4 +1,9 @@
-"""A running mon is not stopped while it could not start again. It is the cluster's only mon."""
+"""A running mon is not stopped while it could not start again. It is the cluster's only mon.
+
+`east` is a cluster on one host. CAUSES gives the command that damages the mon, the command that
+repairs it, and a text that the refusal must contain. `checked` asserts that a command has
+succeeded, and returns its stdout.
+"""
 
 import pytest
 
@@ -26,6 +31,7 @@ CAUSES = {
 
 
 def pid(cluster: SmallCluster) -> str:
+    """Return the process id of the mon. A restart changes it."""
     return cluster.ssh(f"systemctl show --value --property=MainPID {UNIT}")
 
 

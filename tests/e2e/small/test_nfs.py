@@ -1,4 +1,10 @@
-"""The manifests of docs/nfs.md on a host, with the NFS 4 client of libnfs."""
+"""The manifests of docs/nfs.md on a host, with the NFS 4 client of libnfs.
+
+`east` is a cluster on one host. Its `run(documents)` applies manifests and must succeed.
+`hosts.vanish` cuts a host's power, and `in_filesystem` returns a command that runs Python with
+CephFS mounted as `fs`. `checked` asserts that a command has succeeded, and returns its stdout.
+`plan` exits with 0 if there is nothing to do. The tests run in order.
+"""
 
 import copy
 import re
@@ -21,6 +27,7 @@ pytestmark = pytest.mark.long
 FILESYSTEM = guides.manifests("filesystems.md")[0]
 SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests("nfs.md")
 UNIT = "ceph-nfs@shares.a"
+# Prints the configuration and the state of the NFS server that comes with the packages.
 PACKAGED = "cat /etc/ganesha/ganesha.conf; systemctl show -p ActiveState,UnitFileState nfs-ganesha"
 
 
@@ -34,10 +41,12 @@ class Client:
         return f"'nfs://{self._cluster.address}{path}?version=4&nfsport={self._port}'"
 
     def write(self, path: str, text: str) -> str:
+        """Write a file, and return what `nfs-cp` has printed, errors included."""
         copying = f"timeout 20 nfs-cp /tmp/nfs-test {self._url(path)}"
         return self._cluster.ssh(f"printf {text} >/tmp/nfs-test; {copying} 2>&1 || true")
 
     def read(self, path: str) -> str:
+        """Return the content of a file, or the error of `nfs-cat`."""
         return self._cluster.ssh(f"timeout 20 nfs-cat {self._url(path)} 2>&1 || true")
 
     def wait_for(self, path: str, text: str) -> str:
@@ -51,19 +60,23 @@ class Client:
 
 
 def exports(cluster: SmallCluster, name: str = "shares") -> list[str]:
+    """Return the pseudo paths that the NFS cluster `name` exports."""
     return sorted(cluster.ceph("nfs", "export", "ls", name))
 
 
 def process(cluster: SmallCluster) -> str:
+    """Return the process id of the NFS server. A restart changes it."""
     return cluster.ssh(f"systemctl show --value -p MainPID {UNIT}")
 
 
 def changed(manifest: dict[str, Any], **spec: Any) -> dict[str, Any]:
+    """Return a copy of the manifest with these fields of its spec replaced."""
     return copy.deepcopy(manifest) | {"spec": manifest["spec"] | spec}
 
 
 @pytest.fixture(scope="module")
 def served(east: SmallCluster) -> Iterator[SmallCluster]:
+    """Yield a cluster that exports a filesystem as /files, with the file `greeting` in it."""
     before = east.ssh(PACKAGED)
     east.run([FILESYSTEM, SMALLEST])
     assert east.ssh(PACKAGED) == before
@@ -117,6 +130,7 @@ def test_an_export_of_somebody_else_is_not_changed_or_removed(served: SmallClust
 
 def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallCluster) -> None:
     def run(port: int) -> str:
+        """Apply a second CephNFS on this port, and return the output as one line."""
         server = {"active": 1, "port": port, "resources": {"limits": {"memory": "1Gi"}}}
         second = changed(KERBEROS, server=server, exports=SMALLEST["spec"]["exports"])
         done = served.orchestrator("run", documents=[FILESYSTEM, SMALLEST, second])
@@ -135,6 +149,7 @@ def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallC
 
 
 def wait_for_greeting(cluster: SmallCluster, path: str = "/files/greeting") -> None:
+    """Wait until a client can read the file that the fixture `served` has written."""
     eventually(lambda: Client(cluster).read(path), 200, good=lambda text: text == "hello", pause=2)
 
 
@@ -182,7 +197,10 @@ def test_the_exports_come_back_after_a_power_cut(served: SmallCluster) -> None:
 
 
 def test_one_run_repairs_a_server_that_does_not_try_again(served: SmallCluster) -> None:
-    """The units that an earlier release has written do not."""
+    """A server whose export failed to load at boot is repaired by one run.
+
+    The drop-in removes ExecStartPost, to imitate an earlier release's unit, which does not retry.
+    """
     served.ssh("ceph nfs export rm shares /by-hand")  # only the first mount is refused
     drop_in = f"/etc/systemd/system/{UNIT.removesuffix('.service')}.service.d/earlier.conf"
     served.ssh(f"printf '[Service]\\nExecStartPost=\\n' > {drop_in}; sync")
@@ -226,6 +244,7 @@ def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallClust
     assert "shares" not in served.ssh("cat /etc/ceph/ceph.conf")
     assert "nfs-ganesha" not in served.ssh("ceph auth ls | grep ^client")
     assert served.ssh("rados -p .nfs -N shares listomapkeys grace") == ""
+    # The object `grace` begins with the current epoch and the recovery epoch.
     epochs = served.ssh("rados -p .nfs -N shares get grace - | od -A n -t u8").split()
     assert epochs[1] == "0", "the grace period that the server asked for has ended"
     assert served.ssh("rados -p files-data ls")

@@ -1,4 +1,10 @@
-"""The topics and notifications of docs/notifications.md on hosts. The tests follow each other."""
+"""The topics and notifications of docs/notifications.md on hosts. The tests follow each other.
+
+`east` is a cluster on one host. `events.RECEIVER` is an HTTP server whose output goes to OUTPUT.
+`events.IN_URI` and `events.IN_SECRET` are the passwords of the topics `hook` (HTTP) and `stream`
+(Kafka). `events.joining(claim, *names)` labels a bucket claim for exactly these notifications.
+`checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import base64
 import copy
@@ -25,20 +31,24 @@ ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
 CLEARTEXT = {"rgw_allow_notification_secrets_in_cleartext": "true"}
 HOOK = "arn:aws:sns:buckets::hook"
 ONLY_IN_KUBERNETES = [
-    one for one in guides.manifests("cosi-and-nvmeof.md") if one["kind"] != "CephBlockPool"
+    manifest
+    for manifest in guides.manifests("cosi-and-nvmeof.md")
+    if manifest["kind"] != "CephBlockPool"
 ]
 
 
 @pytest.fixture(scope="module")
 def manifests(east: SmallCluster) -> dict[str, Any]:
-    found = events.of_guide(east.address)
-    found["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
-    found["hook"]["spec"]["opaqueData"] = 'a&b=<"c +d">'
-    return found
+    """Return the guide's manifests by name. `buckets` is the store, `uploads` the bucket claim."""
+    by_name = events.of_guide(east.address)
+    by_name["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
+    by_name["hook"]["spec"]["opaqueData"] = 'a&b=<"c +d">'
+    return by_name
 
 
 @pytest.fixture(scope="module", autouse=True)
 def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
+    """Start the receiver, apply the manifests, and yield the output of that run."""
     start = ("systemd-run", f"--unit={UNIT}", f"--property=StandardOutput=truncate:{OUTPUT}")
     east.ssh(shlex.join((*start, "python3", "-c", events.RECEIVER)))
     east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN})
@@ -54,19 +64,23 @@ def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def uploads(east: SmallCluster, first_run: str) -> Iterator[Application]:
-    found = Application(buckets.variables(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env")))
+    """Yield an S3 client with the bucket and the keys of the claim `uploads`."""
+    application = Application(
+        buckets.variables(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env"))
+    )
     eventually(lambda: "listening" in east.ssh("cat", OUTPUT), pause=0.5)
-    yield found
-    for one in found.s3.list_objects(Bucket=found.bucket).get("Contents", ()):
-        found.s3.delete_object(Bucket=found.bucket, Key=one["Key"])
+    yield application
+    for s3_object in application.s3.list_objects(Bucket=application.bucket).get("Contents", ()):
+        application.s3.delete_object(Bucket=application.bucket, Key=s3_object["Key"])
 
 
 def admin(cluster: SmallCluster, *words: str) -> Any:
+    """Run `radosgw-admin` in the store's zone, and return its parsed answer."""
     return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE))
 
 
 def topic_names(cluster: SmallCluster) -> list[str]:
-    return sorted(one["name"] for one in admin(cluster, "topic", "list"))
+    return sorted(topic["name"] for topic in admin(cluster, "topic", "list"))
 
 
 def delete(cluster: SmallCluster, *names: str) -> None:
@@ -74,11 +88,15 @@ def delete(cluster: SmallCluster, *names: str) -> None:
 
 
 def configured(application: Application) -> list[str]:
-    found = application.s3.get_bucket_notification_configuration(Bucket=application.bucket)
-    return sorted(one["Id"] for one in found.get("TopicConfigurations", ()))
+    """Return the ids of the notifications that the application's bucket has."""
+    configuration = application.s3.get_bucket_notification_configuration(Bucket=application.bucket)
+    return sorted(
+        notification["Id"] for notification in configuration.get("TopicConfigurations", ())
+    )
 
 
 def configure(application: Application, name: str) -> None:
+    """Add a notification to the bucket through S3, without the orchestrator."""
     own = {"Id": name, "TopicArn": HOOK, "Events": ["s3:ObjectRemoved:*"]}
     application.s3.put_bucket_notification_configuration(
         Bucket=application.bucket, NotificationConfiguration={"TopicConfigurations": [own]}
@@ -110,16 +128,16 @@ def test_passwords_reach_ceph_and_nothing_else(east, first_run):
     stream = admin(east, "topic", "get", "--topic=stream")["dest"]
     assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
     assert "use-ssl=true" in stream["push_endpoint_args"]
-    stored = (one.read_text(errors="replace") for one in east.state.rglob("*") if one.is_file())
+    stored = (path.read_text(errors="replace") for path in east.state.rglob("*") if path.is_file())
     on_host = east.ssh("journalctl --no-pager; ceph config-key dump; cat /var/log/ceph/*.log")
     for text in (first_run, on_host, *stored):
-        assert not [one for one in (events.IN_URI, events.IN_SECRET) if one in text]
+        assert not [password for password in (events.IN_URI, events.IN_SECRET) if password in text]
 
 
 def test_nothing_is_left_to_do_and_two_kinds_have_no_equivalent(east, manifests, first_run):
     planned = east.orchestrator("plan", documents=[*manifests.values(), *ONLY_IN_KUBERNETES])
     assert planned.code == 0, planned.text
-    for text in (" ".join(one.split()) for one in (planned.text, first_run)):
+    for text in (" ".join(output.split()) for output in (planned.text, first_run)):
         assert "CephCOSIDriver ceph-cosi-driver has no equivalent on hosts" in text
         assert "CephNVMeOFGateway blocks has no equivalent on hosts" in text
 
@@ -132,6 +150,7 @@ def test_a_removed_label_removes_only_its_own_configuration(east, manifests, upl
 
 
 def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploads):
+    """Edits of topics are applied. An application's notification is changed only with consent."""
     configure(uploads, "pictures")
     east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN | {"password": "changed"}})
     manifests["hook"]["spec"] |= {"opaqueData": "queued", "persistent": True}

@@ -1,4 +1,10 @@
-"""After a failed edit of a store, its published address and certificate date are true."""
+"""After a failed edit of a store, its published address and certificate date are true.
+
+`east` is a cluster on one host. `document(kind, name, **spec)` builds a manifest.
+`pem.secret(days)` returns a TLS Secret whose certificate expires in that many days. `checked`
+asserts that a command has succeeded, and returns its stdout. The orchestrator exits with 1 if it
+has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
+"""
 
 import json
 import ssl
@@ -33,6 +39,7 @@ def manifests(port: int = PORT) -> list[dict[str, Any]]:
 
 @pytest.fixture(scope="module")
 def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    """Yield a cluster with the store `shown`, which serves FIRST_CERTIFICATE."""
     east.write_inventory(ceph_secrets={"web": FIRST_CERTIFICATE})
     east.run(manifests())
     yield east
@@ -44,12 +51,14 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
 
 
 def endpoint(cluster: SmallCluster, documents: list[dict[str, Any]]) -> str:
+    """Return the address of the store that `orchestrator credentials` publishes."""
     words = ("CephObjectStoreUser/reader", "--output", "json")
     printed = checked(cluster.orchestrator("credentials", *words, documents=documents))
     return str(json.loads(printed)["endpoint"])
 
 
 def assert_date_is_served(cluster: SmallCluster, values: dict[str, str]) -> None:
+    """Check that the gateway serves this Secret's certificate, and `status` shows its expiry."""
     assert ssl.get_server_certificate((cluster.address, SECURE_PORT)) == values["tls.crt"]
     printed = cluster.orchestrator("status", "--output", "json", documents=manifests()).out
     assert json.loads(printed)["status"]["overview"]["certificates"] == [

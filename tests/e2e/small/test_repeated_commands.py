@@ -1,4 +1,8 @@
-"""Commands reach a real Ceph twice, as they do after a mon election or a change of the mgr."""
+"""Commands reach a real Ceph twice, as they do after a mon election or a change of the mgr.
+
+`east` is a cluster on one host. PROGRAM runs there: it unpacks our Ceph client from SOURCES, sends
+each command twice, and prints only the errors.
+"""
 
 import base64
 import io
@@ -48,6 +52,7 @@ FILES = {
 
 
 def commands(filesystem, data_pool):
+    """Return the commands to repeat, each as its prefix and its arguments."""
     group = {"target": "mgr", "vol_name": filesystem, "group_name": "twice"}
     mirrored = {"target": "mgr", "fs_name": filesystem}
     directory = {"target": "mgr", "fs": filesystem, "path": "/volumes"}

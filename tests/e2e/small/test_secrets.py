@@ -1,4 +1,9 @@
-"""Certificates and Secrets that are wrong, on a real cluster. The tests follow each other."""
+"""Certificates and Secrets that are wrong, on a real cluster. The tests follow each other.
+
+`east` is a cluster on one host. `document(kind, name, **spec)` builds a manifest.
+`pem.secret(days, name)` returns a TLS Secret for that DNS name, which expires in that many days.
+`checked` asserts that a command has succeeded, and returns its stdout.
+"""
 
 import json
 import ssl
@@ -21,6 +26,7 @@ ALICE = document("CephObjectStoreUser", "alice", store="https")
 
 
 def manifests(**annotations: str) -> list[dict[str, Any]]:
+    """Return a pool and an object store with TLS. The store gets the annotations."""
     store = document(
         "CephObjectStore",
         "https",
@@ -33,6 +39,7 @@ def manifests(**annotations: str) -> list[dict[str, Any]]:
 
 @pytest.fixture(scope="module")
 def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    """Yield a cluster whose gateway serves the certificate of the Secret S3."""
     east.write_inventory(ceph_secrets={"s3": S3})
     east.run(manifests())
     yield east
@@ -44,6 +51,7 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
 
 
 def served(cluster: SmallCluster) -> str:
+    """Return the certificate that the gateway presents to a client."""
     return ssl.get_server_certificate((cluster.address, PORT))
 
 
@@ -77,6 +85,7 @@ def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
 
 
 def test_a_user_that_no_program_takes_holds_up_no_other_and_no_deletion(cluster):
+    """A NUL byte cannot be in a program's arguments. The user after it is still handled."""
     place = dict.fromkeys(("store", "realm", "zonegroup", "zone"), "https")
     users = [
         {"name": name, **place, "display_name": text}

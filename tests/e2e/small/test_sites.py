@@ -1,6 +1,12 @@
 """One realm in two clusters, from the manifests of docs/multisite.md.
 
 The tests follow each other, and the last one deletes all resources.
+
+`east` and `west` are clusters on one host each. A site's documents are, by index: 0 realm, 1
+zonegroup, 2 zone, 3 store, 4 user. QUICK has options that speed up the sync. `sites.once_synced`
+repeats an S3 request until it succeeds, and `text_of` waits for an object of the bucket `photos`
+and returns its content. `checked` asserts that a command has succeeded, and returns its stdout.
+Exit code 3 means that the command is blocked.
 """
 
 import copy
@@ -34,6 +40,7 @@ PARIS = ("CephObjectStore/paris-s3", "CephObjectZone/paris", *REALM)
 BERLIN = ("CephObjectStore/berlin-s3", "CephObjectZone/berlin", *REALM)
 MARIE, OTTO = "CephObjectStoreUser/marie", "CephObjectStoreUser/otto"
 SALES = ("CephObjectStoreAccount/sales", "CephObjectStoreUser/bob")
+# The folders of a host in which a test searches for leaked keys.
 PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 SPY = "/usr/local/bin/radosgw-admin"
 """A script that logs its arguments in /root. A test searches this log for keys."""
@@ -41,6 +48,8 @@ SPY = "/usr/local/bin/radosgw-admin"
 
 @dataclass(frozen=True)
 class Zone:
+    """A zone of the realm, with its cluster and the manifests that define it."""
+
     name: str
     cluster: SmallCluster
     documents: Documents
@@ -50,9 +59,11 @@ class Zone:
         return f"http://{self.cluster.address}:{PORT}"
 
     def ask(self, verb: str, *words: str) -> Any:
+        """Run a command of the orchestrator with this zone's manifests."""
         return self.cluster.orchestrator(verb, *words, documents=self.documents)
 
     def admin(self, command: str) -> Any:
+        """Run `radosgw-admin` in this zone, and return its parsed answer."""
         return json.loads(self.admin_text(command))
 
     def admin_text(self, command: str) -> str:
@@ -60,17 +71,22 @@ class Zone:
         return self.cluster.ssh(f"radosgw-admin {command} {names}")
 
     def endpoints(self) -> dict[str, list[str]]:
+        """Return the endpoints of every zone, according to this zone's period."""
         (group,) = self.admin("period get")["period_map"]["zonegroups"]
-        return {one["name"]: one["endpoints"] for one in group["zones"]}
+        return {zone["name"]: zone["endpoints"] for zone in group["zones"]}
 
     def pools(self) -> list[str]:
-        return [one for one in self.cluster.ceph("osd", "pool", "ls") if one.startswith(self.name)]
+        return [
+            pool for pool in self.cluster.ceph("osd", "pool", "ls") if pool.startswith(self.name)
+        ]
 
     def replication(self) -> dict[str, str]:
+        """Return the entry of `status.replication` that `orchestrator status` shows."""
         (entry,) = json.loads(self.ask("status", "-o", "json").out)["status"]["replication"]
         return dict(entry)
 
     def until(self, health: str) -> dict[str, str]:
+        """Wait until the replication has this health, and return its status entry."""
         return eventually(self.replication, 300, good=lambda now: now["health"] == health, pause=5)
 
     def s3(self, keys: dict[str, str]) -> Any:
@@ -79,6 +95,7 @@ class Zone:
 
 @pytest.fixture(scope="module", autouse=True)
 def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
+    """Install SPY and set the options of QUICK in both clusters."""
     script = r'#!/bin/sh\necho "$@" >> /root/arguments\nexec /usr/bin/radosgw-admin "$@"\n'
     quick = "; ".join(f"ceph config set client {name} {value}" for name, value in QUICK.items())
     for cluster in (east, west):
@@ -91,6 +108,7 @@ def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def paris(east: SmallCluster) -> Zone:
+    """Create the master zone in `east`, with the user marie and the account sales."""
     documents = [*sites.first_site(), *sites.account("paris-s3")]
     east.run(documents)
     return Zone("paris", east, documents)
@@ -98,6 +116,7 @@ def paris(east: SmallCluster) -> Zone:
 
 @pytest.fixture(scope="module")
 def realm_keys(paris: Zone) -> dict[str, str]:
+    """Return the keys of the realm's system user, with which a second site pulls the realm."""
     path = paris.cluster.folder / "realm.yml"
     checked(paris.ask("credentials", "CephObjectRealm/world", "--file", str(path)))
     return dict(yaml.load(path.read_text(), yaml.BaseLoader)["ceph_secrets"]["world-keys"])  # noqa: S506 - it makes only strings
@@ -105,6 +124,7 @@ def realm_keys(paris: Zone) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
+    """Create the secondary zone in `west`, with the user otto. Keep the output in sites.out."""
     documents = sites.second_site(paris.url)
     documents[2]["spec"]["preservePoolsOnDelete"] = False
     west.write_inventory(ceph_secrets={"world-keys": realm_keys})
@@ -114,6 +134,7 @@ def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
 
 @pytest.fixture(scope="module")
 def marie(paris: Zone) -> dict[str, str]:
+    """Return the S3 keys of the user marie."""
     return dict(paris.admin("user info --uid=marie")["keys"][0])
 
 
@@ -146,9 +167,9 @@ def test_users_and_objects_arrive_on_the_other_side(
 
 
 def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berlin: Zone) -> None:
-    found = paris.admin("user info --uid=otto")
-    assert found["caps"] == [{"type": "usage", "perm": "read"}]
-    assert (found["user_quota"]["enabled"], found["user_quota"]["max_objects"]) == (True, 100000)
+    otto = paris.admin("user info --uid=otto")
+    assert otto["caps"] == [{"type": "usage", "perm": "read"}]
+    assert (otto["user_quota"]["enabled"], otto["user_quota"]["max_objects"]) == (True, 100000)
     keys = json.loads(checked(berlin.ask("credentials", OTTO, "-o", "json")))
     assert keys["endpoint"] == berlin.url
     for zone in (paris, berlin):
@@ -157,12 +178,12 @@ def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berli
 
 def test_an_account_has_its_root_user_and_its_user(paris: Zone) -> None:
     keys = json.loads(checked(paris.ask("credentials", SALES[0], "-o", "json")))
-    number = paris.admin("user info --uid=bob")["account_id"]
+    account_id = paris.admin("user info --uid=bob")["account_id"]
     client = paris.s3(keys)
     client.create_bucket(Bucket="offers")
     owner = client.get_bucket_acl(Bucket="offers")["Owner"]["ID"]
     client.delete_bucket(Bucket="offers")
-    assert owner == number
+    assert owner == account_id
 
 
 def test_the_keys_of_the_realm_are_in_no_log_and_no_argument(
@@ -217,7 +238,7 @@ def test_a_wrong_endpoint_does_not_replace_one_that_works(paris: Zone, berlin: Z
 
 def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
     documents = copy.deepcopy(list(berlin.documents))
-    documents[2]["spec"]["customEndpoints"] = wanted = [berlin.url, f"{berlin.url}/"]
+    documents[2]["spec"]["customEndpoints"] = endpoints = [berlin.url, f"{berlin.url}/"]
     documents[4]["spec"] |= {"displayName": "Otto L.", "quotas": {}, "capabilities": {}}
     west = berlin.cluster
     west.ssh(f"""sed -i '2i case "$*" in *--commit*) kill -9 $PPID; exit 1;; esac' {SPY}""")
@@ -226,7 +247,7 @@ def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berli
     assert (cut.code != 0, paris.endpoints()["berlin"]) == (True, [berlin.url])
 
     west.run(documents)
-    assert paris.endpoints()["berlin"] == wanted
+    assert paris.endpoints()["berlin"] == endpoints
     otto = paris.admin("user info --uid=otto")
     assert (otto["display_name"], otto["caps"], otto["user_quota"]["enabled"]) == (
         "Otto L.",
@@ -266,6 +287,7 @@ def follow_guide(step: int, at: Zone, *, new: Zone, old: Zone) -> None:
 
 
 def promote(new: Zone, old: Zone, keys: dict[str, str]) -> None:
+    """Make `new` the master by steps 1 and 2 of the guide, and write an object there."""
     for step in (1, 2):
         follow_guide(step, new, new=new, old=old)
     client, bucket = new.s3(keys), f"of-{new.name}"
@@ -274,6 +296,7 @@ def promote(new: Zone, old: Zone, keys: dict[str, str]) -> None:
 
 
 def bring_back(new: Zone, old: Zone, keys: dict[str, str]) -> None:
+    """Let `old` follow the new master by steps 3 to 5. It must refuse writes until step 5."""
     client, bucket = old.s3(keys), f"of-{new.name}"
     follow_guide(3, old, new=new, old=old)
     sites.once_synced(client.list_buckets)
@@ -345,7 +368,7 @@ def test_a_zone_with_the_only_copy_of_an_object_keeps_its_pools(
 
 
 def remove_pools(cluster: SmallCluster, *names: str) -> None:
-    """Remove their records too, or later pools of these names would count as new and empty."""
+    """Remove pools and our records of them, or later pools of these names would count as new."""
     for name in names:
         cluster.ssh(f"ceph osd pool rm {name} {name} --yes-i-really-really-mean-it")
         cluster.ssh(f"ceph config-key rm ceph-orchestrator/intents/earlier/pool/{name}")
@@ -361,9 +384,9 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
 
     client = paris.s3(marie)
     assert text_of(client, "gate") == b"from berlin"
-    for bucket in (one["Name"] for one in client.list_buckets()["Buckets"]):
-        for one in client.list_objects_v2(Bucket=bucket).get("Contents", ()):
-            client.delete_object(Bucket=bucket, Key=one["Key"])
+    for bucket in (entry["Name"] for entry in client.list_buckets()["Buckets"]):
+        for s3_object in client.list_objects_v2(Bucket=bucket).get("Contents", ()):
+            client.delete_object(Bucket=bucket, Key=s3_object["Key"])
         client.delete_bucket(Bucket=bucket)
     checked(paris.ask("delete", MARIE, *SALES, *PARIS, "--yes"))
     kept = paris.pools()
@@ -380,6 +403,7 @@ def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
 
     At that time, the realm's period still names the deleted zone as its master.
     """
+    # Manifests 10 to 12 of the guide are two pools and a zone that shares them.
     first, shared = sites.first_site(), guides.manifests(sites.PAGE)[10:13]
     first[2]["spec"]["preservePoolsOnDelete"] = False
     east.run(first[:3])
