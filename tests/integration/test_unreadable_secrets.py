@@ -17,6 +17,8 @@ from orchestrator.shared.secret_values import digests
 from tests.contract.paths import ROOT
 
 LOOKUP, UNDEFINED = "has a lookup that fails", "uses a variable that is not defined"
+# Each Secret's name maps to its YAML and the start of the expected problem. "hunter2" stands for a
+# secret value, which no message may show. `read` puts an encrypted text in place of VAULT.
 BROKEN = {
     "file": ("""{k: "{{ lookup('file', '/hunter2') }}"}""", f"its key k {LOOKUP}"),
     "pipe": ("""{k: "{{ lookup('pipe', 'false hunter2') }}"}""", f"its key k {LOOKUP}"),
@@ -33,6 +35,7 @@ BROKEN = {
     "list": ("{k: [hunter2]}", "its key k is no text"),
     "nothing": ("{k: null}", "its key k has no value"),
 }
+# A Secret that can be read, and the values that must result from it.
 SOUND = (
     """{number: 5, flag: true, marks: !unsafe "{{ a }}", piped: "{{ lookup('pipe', 'echo b') }}"}"""
 )
@@ -51,14 +54,19 @@ PLAY = """
 
 
 def read(folder: Path, secrets: str) -> dict:
-    locked = VaultLib([("default", VaultSecret(b"password"))]).encrypt("hunter2").decode()
+    """Run the lookup `secrets` with `ceph_secrets` set to the YAML text `secrets`.
+
+    In the result, `facts` has the digests of the readable Secrets and the problems of the others.
+    `named` has the values of the readable Secrets among `sound` and `file`.
+    """
+    encrypted = VaultLib([("default", VaultSecret(b"password"))]).encrypt("hunter2").decode()
     entries = ", ".join(f"{name}: {entry}" for name, (entry, _) in BROKEN.items())
     variables = f"""
         ansible_connection: local, ansible_python_interpreter: {sys.executable},
         circle: "{{{{ circle }}}}", other: {{a: b}},
         entries: {{sound: {SOUND}, {entries}}}, ceph_secrets: {secrets}"""
     inventory = f"{{all: {{hosts: {{here: {{{variables}}}}}}}}}"
-    (folder / "inventory.yml").write_text(inventory.replace("VAULT", json.dumps(locked)))
+    (folder / "inventory.yml").write_text(inventory.replace("VAULT", json.dumps(encrypted)))
     (folder / "play.yml").write_text(PLAY)
     program = os.environ.get("ANSIBLE_PLAYBOOK") or Path(sys.executable).with_name(
         "ansible-playbook"
@@ -95,6 +103,7 @@ def test_if_the_whole_variable_fails_all_secrets_are_unknown(tmp_path: Path) -> 
 
 
 def mappings(document: object):
+    """Yield each dict in a YAML document, at any depth."""
     if isinstance(document, dict):
         yield document
     if isinstance(document, dict | list):
@@ -104,7 +113,7 @@ def mappings(document: object):
 
 def test_no_playbook_or_role_evaluates_the_whole_variable() -> None:
     """The check of a role's arguments would, so it is off for the roles that document it."""
-    readers = {
+    roles_with_secrets = {
         f"ceph_orchestrator.ceph.{path.parts[-3]}"
         for path in content.root().glob("roles/*/meta/argument_specs.yml")
         if " ceph_secrets:" in path.read_text()
@@ -114,5 +123,7 @@ def test_no_playbook_or_role_evaluates_the_whole_variable() -> None:
         document = yaml.safe_load(path.read_text())
         assert "ceph_secrets" not in json.dumps(document), path
         for call in mappings(document):
-            if (call.get("role") or call.get("name")) in readers and "tasks_from" not in call:
+            if (
+                call.get("role") or call.get("name")
+            ) in roles_with_secrets and "tasks_from" not in call:
                 assert call.get("rolespec_validate") is False, path

@@ -21,6 +21,8 @@ pytestmark = [
 ]
 
 FACTS, DEBUG = "ceph_orchestrator.ceph.ceph_host_info", "ansible.builtin.debug"
+# A Jinja filter that runs in Ansible's worker and logs the host. With the fault "dies" it kills the
+# worker. With "waits" it blocks until the other two hosts are logged.
 FILTER = """
 import os, pathlib, time
 
@@ -53,8 +55,8 @@ def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
         hosts = {"a": {"fault": fault}, "b": {}, "c": {}}
         inventory = tmp_path / "inventory.yml"
         inventory.write_text(yaml.safe_dump({"all": {"vars": local, "hosts": hosts}}))
-        noted = "{{ inventory_hostname | note(fault | default('')) }}"
-        task = {action: {"timeout" if action == FACTS else "verbosity": noted}}
+        filter_call = "{{ inventory_hostname | note(fault | default('')) }}"
+        task = {action: {"timeout" if action == FACTS else "verbosity": filter_call}}
         plays = [{"hosts": "all", "gather_facts": False, "tasks": [task]}]
         (tmp_path / "play.yml").write_text(yaml.safe_dump(plays))
         runner = Runner(
@@ -69,6 +71,7 @@ def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
 
 
 def test_the_switch_leaves_ansible_as_it_is(play, tmp_path, monkeypatch):
+    """CEPH_ORCHESTRATOR_PLAIN_ANSIBLE turns our patches of Ansible off, so nothing is cached."""
     monkeypatch.setenv("CEPH_ORCHESTRATOR_PLAIN_ANSIBLE", "1")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     assert play(FACTS).ok
@@ -76,6 +79,7 @@ def test_the_switch_leaves_ansible_as_it_is(play, tmp_path, monkeypatch):
 
 
 def test_a_slow_host_gives_its_place_to_the_others(play, tmp_path):
+    """After `slow_after` seconds, `a` no longer occupies the only fork, so it finishes last."""
     assert play(FACTS, "waits", slow_after=0.5).ok
     assert (tmp_path / "filter_plugins" / "log").read_text().split()[-1] == "a"
 

@@ -17,7 +17,7 @@ from tests.contract.paths import ROOT
 from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site
 
 FIRST = "test_birth.py"
-"""It makes the cluster, as nodes without one ask for; the others find it."""
+"""This file runs first. It creates the cluster on empty nodes, and the other files reuse it."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -27,19 +27,21 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture(scope="session")
 def site() -> Iterator[Site]:
     """A Kubernetes with the operator of this clone, but without a Ceph cluster."""
-    kept = os.environ.get("LAB_KUBERNETES_FOLDER", "")
-    made = cluster.Cluster((ROOT / kept).absolute() if kept else lab_folders.of("nodes"))
-    theirs = demo.given()
-    if not (theirs or kept):
-        cluster.down(made)  # an interrupted run may have left half a lab
+    kept_folder = os.environ.get("LAB_KUBERNETES_FOLDER", "")
+    lab_cluster = cluster.Cluster(
+        (ROOT / kept_folder).absolute() if kept_folder else lab_folders.of("nodes")
+    )
+    given_kubeconfig = demo.given()
+    if not (given_kubeconfig or kept_folder):
+        cluster.down(lab_cluster)  # an interrupted run may have left half a lab
     try:
-        found = Site(demo.prepare(made), None if theirs else made)
-        yield found
+        prepared_site = Site(demo.prepare(lab_cluster), None if given_kubeconfig else lab_cluster)
+        yield prepared_site
     finally:
-        if theirs:
-            demo.remove(theirs)
-        elif not kept:
-            cluster.down(made)
+        if given_kubeconfig:
+            demo.remove(given_kubeconfig)
+        elif not kept_folder:
+            cluster.down(lab_cluster)
 
 
 @pytest.fixture(scope="session")
@@ -48,6 +50,7 @@ def built(site: Site) -> Iterator[Site]:
     demo.build(site.kubeconfig)
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
+    # After each test file, `assert_sound` checks that the cluster is still usable.
     with sharing.shared("the cluster in Kubernetes", site.assert_sound):
         yield site
 

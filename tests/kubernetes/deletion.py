@@ -13,6 +13,7 @@ CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
 def manifest(spec: dict[str, Any]) -> dict[str, Any]:
+    """Return the CephCluster `rook-ceph` with this spec."""
     metadata = {"name": "rook-ceph", "namespace": demo.NAMESPACE}
     return {
         "apiVersion": "ceph.rook.io/v1",
@@ -28,25 +29,30 @@ def apply(site: Site, *objects: dict[str, Any]) -> None:
 
 
 def delete(site: Site) -> None:
+    """Request the deletion of the CephCluster, without waiting for it."""
     site.kubectl("delete", "cephcluster", "rook-ceph", "--wait=false")
 
 
 def gone(site: Site) -> bool:
+    """Return whether the namespace has no CephCluster."""
     return not site.names("cephclusters")
 
 
 def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
-    found = site.get("pods", "--selector", selector)["items"]
-    return {one["metadata"]["name"]: one["metadata"]["uid"] for one in found}
+    """Return the uid of each matching pod, by name."""
+    items = site.get("pods", "--selector", selector)["items"]
+    return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
 
 
 def owned(site: Site) -> list[str]:
     """Return all objects whose owner is the cluster."""
     return [
-        f"{one['kind']} {one['metadata']['name']}"
+        f"{resource['kind']} {resource['metadata']['name']}"
         for kind in OWNED
-        for one in site.get(kind)["items"]
-        if any(ref["kind"] == "CephCluster" for ref in one["metadata"].get("ownerReferences", []))
+        for resource in site.get(kind)["items"]
+        if any(
+            ref["kind"] == "CephCluster" for ref in resource["metadata"].get("ownerReferences", [])
+        )
     ]
 
 

@@ -1,4 +1,7 @@
-"""Digests of the disks and folders of nodes, to see whether a test has changed them."""
+"""Digests of the disks and folders of nodes, to see whether a test has changed them.
+
+`made` is the lab's Kubernetes cluster. Its disks are sparse files, named by letters.
+"""
 
 import hashlib
 import os
@@ -28,14 +31,14 @@ def all_disks(made: Cluster) -> dict[str, str]:
 
 def _digest(path: Path) -> str:
     """Return a digest of the non-zero bytes and their positions. Holes count as zeros."""
-    found = hashlib.sha256()
+    digest = hashlib.sha256()
     with path.open("rb") as file:
         size = os.fstat(file.fileno()).st_size
-        for at in written(file.fileno(), size):
-            chunk = os.pread(file.fileno(), CHUNK, at)
+        for offset in written(file.fileno(), size):
+            chunk = os.pread(file.fileno(), CHUNK, offset)
             if chunk != ZEROS[: len(chunk)]:
-                found.update(b"%d:%d:" % (at, len(chunk)) + chunk)
-    return found.hexdigest()
+                digest.update(b"%d:%d:" % (offset, len(chunk)) + chunk)
+    return digest.hexdigest()
 
 
 def folders(made: Cluster, *under: str) -> dict[str, str]:
@@ -45,12 +48,12 @@ def folders(made: Cluster, *under: str) -> dict[str, str]:
     """
     places = " ".join(under) or "."
     script = f"cd {DATA} && find {places} -type f -exec sha256sum {{}} + 2>/dev/null | sort"
-    found = {}
+    digests = {}
     for node in made.nodes:
         for line in on(made, node, script).splitlines():
             digest, _space, name = line.partition("  ")
-            found[f"{node}:{name.removeprefix('./')}"] = digest
-    return found
+            digests[f"{node}:{name.removeprefix('./')}"] = digest
+    return digests
 
 
 def on(made: Cluster, node: str, script: str) -> str:

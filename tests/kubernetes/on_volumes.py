@@ -14,7 +14,10 @@ from tests.kubernetes.site import Site, until
 
 
 def until_protected(site: Site, *words: str) -> None:
-    """Wait until these objects would outlast a deletion of their namespace."""
+    """Wait until all objects that `kubectl get WORDS` lists have our finalizer.
+
+    With the finalizer, they outlast a deletion of their namespace.
+    """
 
     def are_protected() -> bool:
         objects = site.get(*words)["items"]
@@ -24,6 +27,7 @@ def until_protected(site: Site, *words: str) -> None:
 
 
 def destroy_cluster(site: Site) -> None:
+    """Delete the CephCluster, if there is one, and confirm that its data may be destroyed."""
     if not gone(site):
         site.patch(CONFIRMED)
         delete(site)
@@ -47,7 +51,11 @@ def without_cluster(site: Site) -> Iterator[Cluster]:
 def cluster_on_volumes(
     site: Site, made: Cluster, wanted: dict[str, Any], storage_class: str = volumes.CLASS
 ) -> Iterator[None]:
-    """Give three nodes a volume for a mon and one for an OSD, and apply the CephCluster."""
+    """Give three nodes a volume for a mon and one for an OSD, and apply the CephCluster.
+
+    `made` is the lab's Kubernetes cluster, and `wanted` is the CephCluster. After the block, the
+    CephCluster, the PVCs and the volumes are removed.
+    """
     try:
         for node in made.nodes[:3]:
             volumes.add_folder(made.lab, site.kubeconfig, node, "mon", storage_class)

@@ -8,7 +8,7 @@ CHECK_SECONDS = 60.0
 
 
 def lose_a_node(site: Site) -> str:
-    """Switch off a node that has neither the operator nor the toolbox."""
+    """Switch off a node that has neither the operator nor the toolbox, and return its name."""
     assert site.cluster is not None
     used = {node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
     free = [node for node in site.cluster.nodes if node not in used]
@@ -19,16 +19,17 @@ def lose_a_node(site: Site) -> str:
 
 
 def node_of(site: Site, selector: str) -> str:
+    """Return the node of the first pod that matches the selector."""
     return str(site.get("pods", "--selector", selector)["items"][0]["spec"]["nodeName"])
 
 
 def mons(site: Site) -> dict[str, str]:
     """Return the node of each mon that has a Deployment."""
     return {
-        one["metadata"]["labels"]["mon"]: one["spec"]["template"]["spec"]["nodeSelector"][
-            "kubernetes.io/hostname"
-        ]
-        for one in site.get("deployments", "--selector", "app=rook-ceph-mon")["items"]
+        deployment["metadata"]["labels"]["mon"]: deployment["spec"]["template"]["spec"][
+            "nodeSelector"
+        ]["kubernetes.io/hostname"]
+        for deployment in site.get("deployments", "--selector", "app=rook-ceph-mon")["items"]
     }
 
 

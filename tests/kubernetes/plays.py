@@ -34,10 +34,10 @@ def services(
         canceled=lambda: False,
         environment={"K8S_AUTH_KUBECONFIG": str(plane.kubeconfig)},
     )
-    order = PlaybookRequest(
+    request = PlaybookRequest(
         playbook=variables.playbook,
         extra=inventory.extra_variables(variables, []),
         overlay=inventory.step_inventory(variables, raw, {}),
         forks=5,
     )
-    return runner.run(order)
+    return runner.run(request)

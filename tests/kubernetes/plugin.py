@@ -33,6 +33,7 @@ def call(site: Site, line: str) -> str:
 
 
 def _imitate(site: Site, words: list[str]) -> str:
+    """Make the calls that the plugin makes for the command line `words`."""
     _in_operator(site, "rook", "version")
     match words:
         case ["health"]:
@@ -68,6 +69,7 @@ def _patch(site: Site, name: str, **patch: object) -> None:
 
 
 def _start_maintenance(site: Site, name: str) -> None:
+    """Replace a daemon's pod with one whose main container only sleeps."""
     copy = site.get("deployment", name)
     labels = copy["metadata"]["labels"] | {"ceph.rook.io/do-not-reconcile": "true"}
     copy["metadata"] = {"name": f"{name}-maintenance", "labels": labels}
@@ -85,6 +87,7 @@ def _stop_maintenance(site: Site, name: str) -> None:
 
 
 def _restore_deleted(site: Site, name: str) -> None:
+    """Create an object again whose deletion is pending, and keep the objects that it owns."""
     deleted = site.get(name)
     uid = deleted["metadata"].pop("uid")
     del deleted["metadata"]["resourceVersion"]
@@ -99,6 +102,7 @@ def _restore_deleted(site: Site, name: str) -> None:
 
 
 def _restore_quorum(site: Site, mon: str) -> None:
+    """Remove all other mons from the monmap of `mon`, so that it forms a quorum alone."""
     name, selector = f"rook-ceph-mon-{mon}", f"ceph_daemon_type=mon,ceph_daemon_id={mon}"
 
     def in_mon(script: str) -> str:
@@ -106,9 +110,11 @@ def _restore_quorum(site: Site, mon: str) -> None:
         return site.kubectl("exec", pod, "--container=mon", "--", "sh", "-ec", script)
 
     status = json.loads(in_mon(f"ceph daemon mon.{mon} mon_status --connect-timeout=10"))
-    lost = dict(entry.split("=") for entry in site.get(ENDPOINTS)["data"]["data"].split(","))
-    endpoint = lost.pop(mon)
-    others = [f"rook-ceph-mon-{other}" for other in lost]
+    lost_endpoints = dict(
+        entry.split("=") for entry in site.get(ENDPOINTS)["data"]["data"].split(",")
+    )
+    endpoint = lost_endpoints.pop(mon)
+    others = [f"rook-ceph-mon-{other}" for other in lost_endpoints]
     site.kubectl("scale", "deployment", "rook-ceph-operator", *others, "--replicas=0")
     _start_maintenance(site, name)
     until(lambda: len(site.names("pods", selector)) == 1, 60, "the mon has ended")
@@ -118,7 +124,7 @@ def _restore_quorum(site: Site, mon: str) -> None:
         f"--setuser-match-path=/var/lib/ceph/mon/ceph-{mon}/store.db"
     )
     in_mon(f"""{program} --extract-monmap=/tmp/monmap
-        for other in {" ".join(lost)}; do monmaptool /tmp/monmap --rm $other; done
+        for other in {" ".join(lost_endpoints)}; do monmaptool /tmp/monmap --rm $other; done
         {program} --inject-monmap=/tmp/monmap""")
     _patch(site, ENDPOINTS, data={"data": f"{mon}={endpoint}"})
     _stop_maintenance(site, name)

@@ -26,11 +26,12 @@ def watched(site: Site) -> Iterator[Seen]:
 
 
 def _ask(site: Site, seen: Seen, ended: threading.Event) -> None:
+    """Append the monmap's size and the quorum's size to `seen` whenever they change."""
     while not ended.wait(0.5):
         try:
-            said = site.ceph("quorum_status")
+            status = site.ceph("quorum_status")
         except LabError:
             continue
-        answer = (len(said["monmap"]["mons"]), len(said["quorum_names"]))
-        if seen[-1:] != [answer]:
-            seen.append(answer)
+        sizes = (len(status["monmap"]["mons"]), len(status["quorum_names"]))
+        if seen[-1:] != [sizes]:
+            seen.append(sizes)

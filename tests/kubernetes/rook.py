@@ -2,6 +2,9 @@
 
 The sidecar `watch-active` is not rewritten, because Rook's program for this sidecar
 exists only in Rook's image.
+
+`live` is an object as the API server returns it. `_mon`, `_mgr` and `_osd` edit the pod spec of
+their daemon in place.
 """
 
 import copy
@@ -33,6 +36,7 @@ LOGGING = [
 
 
 def flags(fsid: str, daemon: str) -> list[str]:
+    """Return the arguments that Rook passes to both mons and mgrs."""
     return [
         f"--fsid={fsid}",
         "--keyring=/etc/ceph/keyring-store/keyring",
@@ -47,11 +51,11 @@ def flags(fsid: str, daemon: str) -> list[str]:
 
 def stripped(live: Mapping[str, Any]) -> Object:
     """Return a copy without the fields and annotations set by the server or this operator."""
-    found = {key: copy.deepcopy(value) for key, value in live.items() if key != "status"}
-    metadata = {k: v for k, v in found["metadata"].items() if k not in SERVER_SIDE}
-    notes = metadata.get("annotations") or {}
-    metadata["annotations"] = {k: v for k, v in notes.items() if not k.startswith(OURS)}
-    return {**found, "metadata": metadata}
+    copied = {key: copy.deepcopy(value) for key, value in live.items() if key != "status"}
+    metadata = {k: v for k, v in copied["metadata"].items() if k not in SERVER_SIDE}
+    annotations = metadata.get("annotations") or {}
+    metadata["annotations"] = {k: v for k, v in annotations.items() if not k.startswith(OURS)}
+    return {**copied, "metadata": metadata}
 
 
 def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, str]) -> Object:
@@ -59,27 +63,27 @@ def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, st
 
     `key_versions` has the resourceVersion of each Secret.
     """
-    found = stripped(live)
-    labels = found["metadata"]["labels"]
+    rewritten = stripped(live)
+    labels = rewritten["metadata"]["labels"]
     kind = labels["app"].removeprefix("rook-ceph-")
     labels |= VERSIONS
-    found["metadata"]["annotations"] |= NOTE
-    template = found["spec"]["template"]
-    notes = template["metadata"].get("annotations") or {}
+    rewritten["metadata"]["annotations"] |= NOTE
+    template = rewritten["spec"]["template"]
+    annotations = template["metadata"].get("annotations") or {}
     template["metadata"]["annotations"] = {
-        key: value for key, value in notes.items() if not key.startswith(OURS)
+        key: value for key, value in annotations.items() if not key.startswith(OURS)
     }
     pod = template["spec"]
     pod["securityContext"] = {}
     if kind in ("mon", "mgr", "mds", "rgw"):
-        template["metadata"]["annotations"][KEY_VERSION] = key_versions[keyring_secret(found)]
+        template["metadata"]["annotations"][KEY_VERSION] = key_versions[keyring_secret(rewritten)]
     if kind != "osd":  # Debian's OSDs look for object classes below the folder that they start in
         for container in pod["containers"]:
             container["workingDir"] = "/var/log/ceph"
     if kind in BUILDERS:
         BUILDERS[kind](pod, fsid, labels["ceph_daemon_id"])
         _probed(pod, kind, labels["ceph_daemon_id"])
-    return found
+    return rewritten
 
 
 def keyring_secret(live: Mapping[str, Any]) -> str:
@@ -90,10 +94,12 @@ def keyring_secret(live: Mapping[str, Any]) -> str:
 
 def _mon(pod: Object, fsid: str, mon: str) -> None:
     (container,) = pod["containers"]
-    address = next(one for one in container["args"] if one.startswith("--public-addr="))
-    make = pod["initContainers"][1]
-    make |= {"command": ["ceph-mon"], "args": [*flags(fsid, mon), address, "--mkfs"]}
-    del make["terminationMessagePolicy"]
+    address = next(
+        argument for argument in container["args"] if argument.startswith("--public-addr=")
+    )
+    mkfs_container = pod["initContainers"][1]
+    mkfs_container |= {"command": ["ceph-mon"], "args": [*flags(fsid, mon), address, "--mkfs"]}
+    del mkfs_container["terminationMessagePolicy"]
     container["args"] = [
         *flags(fsid, mon),
         "--foreground",
@@ -104,7 +110,7 @@ def _mon(pod: Object, fsid: str, mon: str) -> None:
 
 
 def _mgr(pod: Object, fsid: str, mgr: str) -> None:
-    container = next(one for one in pod["containers"] if one["name"] == "mgr")
+    container = next(candidate for candidate in pod["containers"] if candidate["name"] == "mgr")
     ids = ["--client-mount-uid=0", "--client-mount-gid=0"]
     address = "--public-addr=$(ROOK_POD_IP)"
     container["args"] = [*flags(fsid, mgr), *ids, "--foreground", address]
@@ -118,7 +124,9 @@ def _mgr(pod: Object, fsid: str, mgr: str) -> None:
 
 def _osd(pod: Object, fsid: str, osd: str) -> None:
     (container,) = pod["containers"]
-    location = next(one for one in container["args"] if one.startswith("--crush-location="))
+    location = next(
+        argument for argument in container["args"] if argument.startswith("--crush-location=")
+    )
     container["args"] = [
         *("--foreground", "--id", osd, "--fsid", fsid, "--setuser", "ceph", "--setgroup", "ceph"),
         location,
@@ -127,17 +135,26 @@ def _osd(pod: Object, fsid: str, osd: str) -> None:
     ]
     mons = {"name": "CEPH_ARGS", "value": "-m $(ROOK_CEPH_MON_HOST)"}
     container["env"] += [mons, {"name": "TINI_SUBREAPER", "value": ""}]
-    activate = next(one for one in pod["initContainers"] if one["name"] == "activate")
+    activate = next(
+        candidate for candidate in pod["initContainers"] if candidate["name"] == "activate"
+    )
     script = 'ceph-volume raw activate --device "$ROOK_BLOCK_PATH" --no-systemd --no-tmpfs'
-    own = [one for one in container["env"] if one["name"].startswith("ROOK_")]
+    rook_variables = [
+        variable for variable in container["env"] if variable["name"].startswith("ROOK_")
+    ]
     loops = {"name": "CEPH_VOLUME_ALLOW_LOOP_DEVICES", "value": "1"}
-    activate |= {"command": ["/bin/bash", "-c", script], "args": [], "env": [*own, mons, loops]}
+    activate |= {
+        "command": ["/bin/bash", "-c", script],
+        "args": [],
+        "env": [*rook_variables, mons, loops],
+    }
 
 
 BUILDERS: Mapping[str, Callable[[Object, str, str], None]] = {"mon": _mon, "mgr": _mgr, "osd": _osd}
 
 
 def unreachable() -> Object:
+    """Return Rook's toleration, which evicts a pod 5 seconds after its node is unreachable."""
     return {
         "key": "node.kubernetes.io/unreachable",
         "operator": "Exists",
@@ -147,9 +164,10 @@ def unreachable() -> Object:
 
 
 def _probed(pod: Object, kind: str, daemon: str) -> None:
-    container = next(one for one in pod["containers"] if one["name"] == kind)
-    asked = "mon_status" if kind == "mon" else "status"
-    script = f"ceph --admin-daemon /run/ceph/ceph-{kind}.{daemon}.asok {asked} > /dev/null"
+    """Set the daemon's probes to ask its admin socket, as Rook's probes do."""
+    container = next(candidate for candidate in pod["containers"] if candidate["name"] == kind)
+    command = "mon_status" if kind == "mon" else "status"
+    script = f"ceph --admin-daemon /run/ceph/ceph-{kind}.{daemon}.asok {command} > /dev/null"
     for name in ("livenessProbe", "startupProbe"):
         container[name]["exec"] = {"command": ["env", "-i", "sh", "-c", script]}
         container[name]["timeoutSeconds"] = 15  # the machine is shared
@@ -157,13 +175,13 @@ def _probed(pod: Object, kind: str, daemon: str) -> None:
 
 def endpoints(live: Mapping[str, Any]) -> Object:
     """Return the ConfigMap of mon endpoints without labels and with the mons reversed."""
-    found = unlabelled(live)
-    found["data"]["data"] = ",".join(reversed(found["data"]["data"].split(",")))
-    return found
+    config_map = unlabelled(live)
+    config_map["data"]["data"] = ",".join(reversed(config_map["data"]["data"].split(",")))
+    return config_map
 
 
 def unlabelled(live: Mapping[str, Any]) -> Object:
     """Return a copy without labels, because Rook's Secrets and ConfigMaps have no labels."""
-    found = stripped(live)
-    found["metadata"].pop("labels", None)
-    return found
+    copied = stripped(live)
+    copied["metadata"].pop("labels", None)
+    return copied

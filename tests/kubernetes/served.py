@@ -14,7 +14,9 @@ PATIENCE_SECONDS = 1800
 
 
 def apply_filesystem_and_store(site: Site) -> None:
-    by_kind = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
+    by_kind = {
+        manifest["kind"]: manifest for manifest in yaml.safe_load_all(use.RESOURCES.read_text())
+    }
     apply(site, by_kind["CephFilesystem"], by_kind["CephObjectStore"])
 
 
@@ -23,6 +25,7 @@ def delete_filesystem_and_store(site: Site) -> None:
 
 
 def until_ready(site: Site, *names: str) -> None:
+    """Wait until each resource (`kind/name`) is Ready in its current generation."""
     for name in names:
         eventually(partial(site.get, name), PATIENCE_SECONDS, good=_is_ready, pause=5)
 

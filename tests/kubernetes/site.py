@@ -34,18 +34,19 @@ class Site:
         return kubectl.run(self.kubeconfig, *within, *words, stdin=stdin, timeout=timeout)
 
     def get(self, *words: str) -> dict[str, Any]:
-        found: dict[str, Any] = json.loads(self.kubectl("get", *words, "--output", "json"))
-        return found
+        parsed: dict[str, Any] = json.loads(self.kubectl("get", *words, "--output", "json"))
+        return parsed
 
     def names(self, kind: str, selector: str = "") -> list[str]:
         words = ("--selector", selector) if selector else ()
-        return sorted(one["metadata"]["name"] for one in self.get(kind, *words)["items"])
+        return sorted(resource["metadata"]["name"] for resource in self.get(kind, *words)["items"])
 
     def ceph(self, *words: str) -> Any:
         """Run a ceph command in the toolbox and return its JSON."""
         return json.loads(self.toolbox("ceph", *words, "--format", "json"))
 
     def toolbox(self, *words: str, timeout: float = 120) -> str:
+        """Run a command in the toolbox pod and return its output."""
         return self.kubectl("exec", TOOLBOX, "--", *words, timeout=timeout)
 
     def orchestrator(self, *words: str, stdin: str = "", code: int = 0) -> str:
@@ -62,22 +63,32 @@ class Site:
         self.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
 
     def healthy(self) -> dict[str, Any]:
+        """Wait until the cluster is healthy, and return the CephCluster."""
         return demo.wait_healthy(self.kubeconfig, seconds=LONGEST)
 
     def are_pgs_split(self) -> bool:
-        """The mgr splits the PGs of new pools in steps, and some are inactive after each step."""
+        """Return whether all pools have their final number of PGs, and all PGs are clean.
+
+        The mgr splits the PGs of new pools in steps, and some are inactive after each step.
+        """
         advice = self.ceph("osd", "pool", "autoscale-status")
-        if any(one["would_adjust"] and one["pg_autoscale_mode"] == "on" for one in advice):
+        if any(pool["would_adjust"] and pool["pg_autoscale_mode"] == "on" for pool in advice):
             return False
         pools = self.ceph("osd", "pool", "ls", "detail")
         if any(pool["pg_placement_num"] != pool["pg_num_target"] for pool in pools):
             return False
         states = self.ceph("status")["pgmap"]["pgs_by_state"]
-        clean = sum(one["count"] for one in states if one["state_name"].startswith("active+clean"))
+        clean = sum(
+            state["count"] for state in states if state["state_name"].startswith("active+clean")
+        )
         return bool(clean == sum(pool["pg_num"] for pool in pools))
 
     def assert_sound(self) -> None:
-        """A file that ends with the deletion of the cluster is the last of its lab."""
+        """Check that the cluster gets healthy and that `orchestrator plan` exits with 0.
+
+        A test file may end by deleting the cluster, if it is the last one in its lab. Then there is
+        nothing to check.
+        """
         if self.names("cephclusters"):
             self.healthy()
             self.orchestrator("plan")
@@ -85,12 +96,13 @@ class Site:
     def patch(self, spec: dict[str, Any]) -> int:
         """Edit the CephCluster; return the new generation."""
         words = ("cephcluster", demo.NAMESPACE, "--type", "merge", "--output", "json")
-        said = self.kubectl("patch", *words, "--patch", json.dumps({"spec": spec}))
-        return int(json.loads(said)["metadata"]["generation"])
+        output = self.kubectl("patch", *words, "--patch", json.dumps({"spec": spec}))
+        return int(json.loads(output)["metadata"]["generation"])
 
     def status(self) -> dict[str, Any]:
-        found: dict[str, Any] = self.get(demo.NAME).get("status") or {}
-        return found
+        """Return the status of the CephCluster."""
+        status: dict[str, Any] = self.get(demo.NAME).get("status") or {}
+        return status
 
     def metrics(self, pod: str = demo.OPERATOR) -> dict[str, float]:
         """Return the metrics of an operator pod. Each key is a metric name with its labels."""
@@ -103,11 +115,11 @@ class Site:
 
         If `result` is given, count only the passes with that result.
         """
-        wanted = f'result="{result}' if result else "result="
+        label = f'result="{result}' if result else "result="
         return sum(
             value
             for name, value in self.metrics(pod).items()
-            if name.startswith(f"{PASSES}{{") and wanted in name
+            if name.startswith(f"{PASSES}{{") and label in name
         )
 
     def log(self, pod: str = demo.OPERATOR) -> list[dict[str, Any]]:
@@ -120,13 +132,22 @@ class Site:
 
         After a Job is deleted, its pod exists until the node has stopped the pod.
         """
-        found = [*self.get("jobs")["items"], *self.get("pods", "--selector", "job-name")["items"]]
-        return sorted(f"{one['kind']} {one['metadata']['name']}" for one in found)
+        resources = [
+            *self.get("jobs")["items"],
+            *self.get("pods", "--selector", "job-name")["items"],
+        ]
+        return sorted(
+            f"{resource['kind']} {resource['metadata']['name']}" for resource in resources
+        )
 
     def operators(self) -> list[str]:
         """Return the operator's pods, without those that are being deleted."""
-        found = (one["metadata"] for one in self.get("pods", "--selector", OPERATORS)["items"])
-        return sorted(one["name"] for one in found if "deletionTimestamp" not in one)
+        all_metadata = (
+            pod["metadata"] for pod in self.get("pods", "--selector", OPERATORS)["items"]
+        )
+        return sorted(
+            metadata["name"] for metadata in all_metadata if "deletionTimestamp" not in metadata
+        )
 
     def kill(self, pod: str) -> None:
         """Kill a pod's container at once, as if its machine were lost, and then delete the pod.
@@ -140,13 +161,16 @@ class Site:
         """Kill the process of a container with SIGKILL. Its pod stays and restarts it."""
         if self.cluster is None:
             return
-        found = self.get(f"pod/{pod}")
-        (name,) = (one["containerID"] for one in found["status"]["containerStatuses"])
+        live_pod = self.get(f"pod/{pod}")
+        (container_id,) = (
+            container["containerID"] for container in live_pod["status"]["containerStatuses"]
+        )
         kill = ("ctr", "--namespace", "k8s.io", "tasks", "kill", "--signal", "SIGKILL")
-        node = self.cluster.lab.container(found["spec"]["nodeName"])
-        podman.run("exec", node, *kill, name.removeprefix("containerd://"))
+        node = self.cluster.lab.container(live_pod["spec"]["nodeName"])
+        podman.run("exec", node, *kill, container_id.removeprefix("containerd://"))
 
 
+# Fetches the metrics inside the operator's pod with bash, and drops the HTTP headers.
 SCRAPE = (
     "bash",
     "-c",
@@ -155,5 +179,8 @@ SCRAPE = (
 
 
 def until(what: Callable[[], bool], seconds: float, meaning: str, pause: float = PAUSE) -> None:
-    """Wait until something is true. `seconds` is the limit for a machine that isn't busy."""
+    """Wait until `what` returns true. `meaning` describes that state, for the failure message.
+
+    `seconds` is the limit for a machine that isn't busy.
+    """
     eventually(what, min(seconds * BUSY, LONGEST), tell=lambda _: meaning, pause=pause)

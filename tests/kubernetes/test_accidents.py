@@ -1,6 +1,11 @@
 """Deletions that nobody aimed at the data. Clients read all of it afterwards, with their old keys.
 
 The tests follow each other on one cluster.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The fixture
+`read_all` writes data through several clients, and yields a function that checks this data. The
+"policies" are the admission policies that refuse dangerous deletions. `lose_namespace` forces the
+deletion of the namespace, and installs the operator again.
 """
 
 from collections.abc import Iterator
@@ -33,6 +38,7 @@ DAEMONS = "ceph_daemon_id"
 
 
 def apply_all(site: Site) -> None:
+    """Apply the cluster, all its resources and the bucket claim."""
     for path in (demo.EXAMPLE, use.RESOURCES, MORE):
         site.kubectl("apply", "--filename", str(path))
     test_buckets.apply(site, PHOTOS)
@@ -45,7 +51,7 @@ def until_all_ready(site: Site) -> None:
 
 
 def belongings(site: Site) -> dict[str, Any]:
-    """Return what a cluster made anew would have differently."""
+    """Return the ids, keys and contents that would differ if the cluster were created again."""
     secrets = ("rook-ceph-object-user-objects-alice", "far-keys", "rook-ceph-client-app")
     return {
         "fsid": site.ceph("fsid"),
@@ -80,6 +86,7 @@ def find_all(built: Site, lab: Cluster, read_all: Check) -> Iterator[Check]:
 
 
 def refusal(site: Site, *words: str) -> str:
+    """Try `kubectl delete WORDS`. Return the error, or "" if the deletion was accepted."""
     try:
         site.kubectl("delete", "--wait=false", *words)
     except LabError as error:
@@ -88,11 +95,13 @@ def refusal(site: Site, *words: str) -> str:
 
 
 def install(site: Site) -> None:
+    """Install the operator and wait until it runs."""
     site.kubectl("apply", "--kustomize", str(demo.ON_NODES))
     site.kubectl("rollout", "status", demo.OPERATOR, "--timeout=360s", timeout=400)
 
 
 def test_the_demo_refuses_them_and_outlives_its_operator(built: Site, find_all: Check) -> None:
+    """The policies refuse dangerous deletions, and the daemons keep running without an operator."""
     before = pods(built, DAEMONS)
     assert "rook-ceph-deletions" in refusal(built, demo.NAME, "--cascade=foreground")
     assert "rook-ceph-namespaces" in refusal(built, "namespace", built.namespace)
@@ -119,20 +128,22 @@ def test_without_the_policies_all_crds_go_and_no_daemon_stops(built: Site, find_
         for path in (use.RESOURCES, MORE)
         for raw in yaml.safe_load_all(path.read_text())
     }
-    used = [kind.crd for kind in KINDS if kind.has_finalizer and kind.name in kinds]
-    used += ["cephclusters.ceph.rook.io", "objectbucketclaims.objectbucket.io"]
+    crds_in_use = [kind.crd for kind in KINDS if kind.has_finalizer and kind.name in kinds]
+    crds_in_use += ["cephclusters.ceph.rook.io", "objectbucketclaims.objectbucket.io"]
 
     built.kubectl("delete", *CRDS, "--wait=false")
 
     def all_wait() -> bool:
-        objects = built.get(",".join(used), "--all-namespaces")["items"]
+        objects = built.get(",".join(crds_in_use), "--all-namespaces")["items"]
         conditions = [find_condition(raw["status"], DELETION_IS_BLOCKED) for raw in objects]
-        return [entry.get("reason") for entry in conditions] == ["IndirectDeletion"] * len(used)
+        return [entry.get("reason") for entry in conditions] == ["IndirectDeletion"] * len(
+            crds_in_use
+        )
 
     until(all_wait, 120, "each object says why it waits")
     built.kubectl("delete", "pods", "--selector", OPERATORS)
     keep = ("--all", "--all-namespaces", "ceph-orchestrator/deletion=keep-data")
-    kubectl.run(built.kubeconfig, "annotate", ",".join(used), *keep)
+    kubectl.run(built.kubeconfig, "annotate", ",".join(crds_in_use), *keep)
     until(lambda: not built.kubectl("get", *CRDS, "--ignore-not-found"), 180, "the CRDs are gone")
     install(built)
     apply_all(built)

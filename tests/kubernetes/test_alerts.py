@@ -1,4 +1,7 @@
-"""The probe exporter sees an RGW, an NFS server and MDSs fail, while no operator runs."""
+"""The probe exporter sees an RGW, an NFS server and MDSs fail, while no operator runs.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+"""
 
 import json
 from collections.abc import Iterator
@@ -28,6 +31,7 @@ FETCH = "import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read().de
 
 @pytest.fixture
 def watched(built: Site) -> Iterator[Site]:
+    """Yield the cluster with monitoring, a filesystem, an object store and an NFS server."""
     definitions = "\n".join(map(json.dumps, (DEFINITION, RULE_DEFINITION)))
     built.kubectl("apply", "--filename", "-", stdin=definitions)
     built.kubectl("apply", "--filename", str(use.RESOURCES))
@@ -63,6 +67,7 @@ def scrape(site: Site, service: str) -> str:
 
 
 def serving(site: Site) -> dict[str, str]:
+    """Return the probe's result for each daemon: "1" if it serves, otherwise "0"."""
     samples = (line for line in scrape(site, "rook-ceph-probe").splitlines() if line)
     return dict(line.partition('daemon="')[2].split('"} ') for line in samples)
 

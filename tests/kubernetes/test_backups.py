@@ -1,4 +1,9 @@
-"""A backup from a laptop that has only a kubeconfig."""
+"""A backup from a laptop that has only a kubeconfig.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`orchestrator(site, line, codes)` runs the command line on this machine, checks that its exit code
+is in `codes`, and returns its output.
+"""
 
 import json
 from pathlib import Path
@@ -15,6 +20,7 @@ pytestmark = pytest.mark.kubernetes
 
 @pytest.fixture(scope="module")
 def file(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return an encrypted backup of the cluster. Its private key is beside it, in `key`."""
     file = tmp_path_factory.mktemp("backup") / "saved.age"
     private, public = age.new_key()
     file.with_name("key").write_bytes(private)
@@ -23,8 +29,9 @@ def file(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_it_has_the_identity_and_the_status_tells_of_it(built: Site, file: Path):
-    saved = contents.read(age.decrypt(file, file.with_name("key")))
-    items = json.loads(saved.files["kubernetes.json"])["items"]
+    """The backup has the mons' objects and the admin key, and the status has the backup's time."""
+    backup = contents.read(age.decrypt(file, file.with_name("key")))
+    items = json.loads(backup.files["kubernetes.json"])["items"]
     objects = {body["metadata"]["name"]: body for body in items}
     for kind, name, part in (
         ("secret", "rook-ceph-mon", "data"),
@@ -34,9 +41,9 @@ def test_it_has_the_identity_and_the_status_tells_of_it(built: Site, file: Path)
         assert objects[name][part] == built.get(kind, name)[part]
     assert built.get(demo.NAME)["metadata"]["uid"] not in str(items)
     key = built.toolbox("ceph", "auth", "get-key", "client.admin")
-    assert key.encode() in saved.files["keyring"]
+    assert key.encode() in backup.files["keyring"]
     assert key not in built.kubectl("logs", demo.OPERATOR)
-    until(lambda: f"'lastBackup': '{saved.made}'" in str(built.status()), 30, "the status has it")
+    until(lambda: f"'lastBackup': '{backup.made}'" in str(built.status()), 30, "the status has it")
 
 
 @pytest.mark.long

@@ -1,4 +1,8 @@
-"""Crash collectors, Secrets for clients, and the drain of a node."""
+"""Crash collectors, Secrets for clients, and the drain of a node.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). "Budgets" are
+PodDisruptionBudgets, and "drivers" are the CSI drivers.
+"""
 
 import json
 from base64 import b64decode
@@ -19,6 +23,7 @@ pytestmark = pytest.mark.kubernetes
 
 NODES = ("node-1", "node-2", "node-3")
 DRAINED = "node-2"
+# The result of `allowed` while no node is drained: any one OSD may be evicted.
 ONE = {"rook-ceph-osd": 1}
 
 
@@ -28,6 +33,7 @@ def available(site: Site, name: str) -> bool:
 
 
 def test_each_node_collects_crashes_and_none_runs_what_the_image_lacks(built: Site):
+    """Each node has a crash collector. None has an exporter, as the image lacks that program."""
     names = [f"rook-ceph-crashcollector-{node}" for node in NODES]
     assert built.names("deployments", "app=rook-ceph-crashcollector") == names
     until(lambda: all(available(built, name) for name in names), 60, "all collectors run")
@@ -37,6 +43,7 @@ def test_each_node_collects_crashes_and_none_runs_what_the_image_lacks(built: Si
 
 
 def test_a_daemon_that_crashes_is_handed_in(built: Site):
+    """After an OSD is aborted, the crash collector reports the crash to Ceph."""
     node = built.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]["nodeSelector"]
     before = came_up(built, 0)
     built.kubectl("exec", "deployment/rook-ceph-osd-0", "-c", "osd", "--", "sh", "-c", "kill -6 1")
@@ -54,16 +61,18 @@ def came_up(site: Site, osd: int) -> int:
     The epoch shows a restart even if the OSD was down for only a moment.
     """
     return int(
-        next(one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["osd"] == osd)
+        next(entry["up_from"] for entry in site.ceph("osd", "dump")["osds"] if entry["osd"] == osd)
     )
 
 
 def down(site: Site) -> set[int]:
-    return {int(one["osd"]) for one in site.ceph("osd", "dump")["osds"] if not one["up"]}
+    """Return the ids of the OSDs that are down."""
+    return {int(osd["osd"]) for osd in site.ceph("osd", "dump")["osds"] if not osd["up"]}
 
 
 def crashed(site: Site) -> set[str]:
-    return {str(one["entity_name"]) for one in site.ceph("crash", "ls-new")}
+    """Return the daemons that have a new crash report."""
+    return {str(crash["entity_name"]) for crash in site.ceph("crash", "ls-new")}
 
 
 def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
@@ -72,7 +81,7 @@ def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
     built.kubectl("wait", "--for=condition=Established", *crds)
     until(lambda: held(built, "cephconnections") != {}, 30, "the drivers' operator knows the mons")
     services = built.get("services", "--selector", "app=rook-ceph-mon")["items"]
-    mons = sorted(f"{one['spec']['clusterIP']}:6789" for one in services)
+    mons = sorted(f"{service['spec']['clusterIP']}:6789" for service in services)
     assert sorted(held(built, "cephconnections")["monitors"]) == mons
     secrets = held(built, "clientprofiles")["rbd"]["cephCsiSecrets"]
     assert secrets["controllerPublishSecret"]["name"] == "rook-csi-rbd-provisioner"
@@ -80,8 +89,8 @@ def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
 
 def held(site: Site, kind: str) -> dict[str, Any]:
     """Return the spec of the object of this kind that describes the whole cluster."""
-    found = {one["metadata"]["name"]: one["spec"] for one in site.get(kind)["items"]}
-    return found.get(demo.NAMESPACE, {})
+    specs = {resource["metadata"]["name"]: resource["spec"] for resource in site.get(kind)["items"]}
+    return specs.get(demo.NAMESPACE, {})
 
 
 def test_a_driver_finds_its_user_and_the_mons(built: Site):
@@ -103,25 +112,27 @@ def test_rooks_tool_finds_the_cluster_in_the_operators_pod(built: Site):
 
 
 def test_a_kubeconfig_is_enough_for_a_request(built: Site):
-    said = workstation.orchestrator(built, "osd drain 0 --yes")
+    """A workstation with only a kubeconfig can request the drain of an OSD, and cancel it."""
+    output = workstation.orchestrator(built, "osd drain 0 --yes")
     until(lambda: not built.ceph("osd", "info", "0")["in"], 60, "the OSD is out")
     workstation.orchestrator(built, "osd cancel 0 --yes --wait")
 
-    assert "the Job ceph-orchestrator-look-" in said
+    assert "the Job ceph-orchestrator-look-" in output
     assert built.ceph("osd", "info", "0")["in"]
 
 
 def test_the_mons_are_behind_one_name(built: Site):
-    (found,) = built.get(
+    (endpoint_slice,) = built.get(
         "endpointslices", "--selector", "kubernetes.io/service-name=rook-ceph-active-mons"
     )["items"]
-    addresses = sorted(one["addresses"][0] for one in found["endpoints"])
+    addresses = sorted(endpoint["addresses"][0] for endpoint in endpoint_slice["endpoints"])
     services = built.get("services", "--selector", "app=rook-ceph-mon")["items"]
-    assert addresses == sorted(one["spec"]["clusterIP"] for one in services)
+    assert addresses == sorted(service["spec"]["clusterIP"] for service in services)
 
 
 @pytest.fixture
 def budgeted(built: Site) -> Iterator[Site]:
+    """Yield the cluster with managed budgets. Afterwards, undo the test's cordon and edits."""
     spec = built.get(demo.NAME)["spec"]
     selection = spec["storage"].get("deviceFilter")
     built.patch({"disruptionManagement": {"managePodBudgets": True}})
@@ -141,8 +152,10 @@ def test_a_node_is_drained_of_all_its_osds_while_the_image_is_mistyped(budgeted:
     budgeted.kubectl("delete", "service", "rook-ceph-mgr")
 
     drain(budgeted)
-    said = f"{DRAINED} is drained: osd.{min(on(budgeted, DRAINED))}"
-    until(lambda: said in budgeted.status()["message"], 60, "the status names the drain")
+    expected_message = f"{DRAINED} is drained: osd.{min(on(budgeted, DRAINED))}"
+    until(
+        lambda: expected_message in budgeted.status()["message"], 60, "the status names the drain"
+    )
     assert "rook-ceph-mgr" in budgeted.names("services")
     assert budgeted.status()["version"]["image"] == image
     uncordon(budgeted)
@@ -170,6 +183,7 @@ def test_no_other_node_is_drained_during_a_maintenance(budgeted: Site):
 
 
 def may_evict(site: Site, pod: dict[str, Any]) -> bool:
+    """Return whether the budgets allow the eviction of the pod, using a dry run."""
     name = pod["metadata"]["name"]
     body = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
     path = f"/api/v1/namespaces/{site.namespace}/pods/{name}/eviction?dryRun=All"
@@ -183,6 +197,7 @@ def may_evict(site: Site, pod: dict[str, Any]) -> bool:
 
 
 def drain(site: Site) -> None:
+    """Drain the OSDs of DRAINED. Check that it gets `noout`, and that other OSDs are protected."""
     words = ("drain", DRAINED, "--pod-selector", "app=rook-ceph-osd", "--timeout=540s")
     site.kubectl(*words, "--ignore-daemonsets", "--force", timeout=600)
     others = {f"rook-ceph-osd-host-{node}": 0 for node in NODES if node != DRAINED}
@@ -192,17 +207,22 @@ def drain(site: Site) -> None:
 
 
 def uncordon(site: Site) -> None:
+    """Uncordon DRAINED, and check that the usual budget returns and `noout` is cleared."""
     site.kubectl("uncordon", DRAINED)
     until(lambda: allowed(site) == ONE, 180, "one OSD may go again")
     assert site.ceph("osd", "dump")["crush_node_flags"] == {}
 
 
 def on(site: Site, node: str) -> set[int]:
-    found = site.get("deployments", "--selector", f"topology-location-host={node}")["items"]
-    return {int(one["metadata"]["labels"]["ceph-osd-id"]) for one in found}
+    """Return the ids of the OSDs on a node."""
+    deployments = site.get("deployments", "--selector", f"topology-location-host={node}")["items"]
+    return {int(deployment["metadata"]["labels"]["ceph-osd-id"]) for deployment in deployments}
 
 
 def allowed(site: Site) -> dict[str, int]:
-    found = site.get("poddisruptionbudgets")["items"]
-    osds = [one for one in found if one["metadata"]["name"].startswith("rook-ceph-osd")]
-    return {one["metadata"]["name"]: one["spec"]["maxUnavailable"] for one in osds}
+    """Return the `maxUnavailable` of each budget for OSDs, by name."""
+    budgets = site.get("poddisruptionbudgets")["items"]
+    osd_budgets = [
+        budget for budget in budgets if budget["metadata"]["name"].startswith("rook-ceph-osd")
+    ]
+    return {budget["metadata"]["name"]: budget["spec"]["maxUnavailable"] for budget in osd_budgets}

@@ -1,6 +1,8 @@
 """A cluster is created while its operator is killed and its manifest is edited.
 
 The tests run in order on one cluster. At the end, the cluster matches the example.
+
+`watched` polls the mons, and collects pairs of the monmap's size and the quorum's size.
 """
 
 import json
@@ -87,8 +89,8 @@ def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made
 def whole(site: Site) -> dict[str, str]:
     """Return the state (up or down, in or out) of each OSD id that Ceph has assigned."""
     return {
-        f"osd.{one['osd']}": f"{'up' if one['up'] else 'down'} {'in' if one['in'] else 'out'}"
-        for one in site.ceph("osd", "dump")["osds"]
+        f"osd.{osd['osd']}": f"{'up' if osd['up'] else 'down'} {'in' if osd['in'] else 'out'}"
+        for osd in site.ceph("osd", "dump")["osds"]
     }
 
 
@@ -98,23 +100,25 @@ def labelled(site: Site) -> list[str]:
         return sorted(uuids(site))
     os.sync()
     heads = [head(path) for _, path in footprint.images(site.cluster)]
-    return sorted(one.split(b"\n")[1].decode() for one in heads if one != bytes(HEAD))
+    return sorted(label.split(b"\n")[1].decode() for label in heads if label != bytes(HEAD))
 
 
 def head(disk: Path) -> bytes:
+    """Return the first bytes of a disk, where BlueStore has its label."""
     with disk.open("rb") as file:
         return file.read(HEAD)
 
 
 def uuids(site: Site) -> list[str]:
-    return sorted(one["uuid"] for one in site.ceph("osd", "dump")["osds"])
+    """Return the uuids of the OSDs that Ceph knows."""
+    return sorted(osd["uuid"] for osd in site.ceph("osd", "dump")["osds"])
 
 
 def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(begun: Site):
     begun.healthy()
     identity, before = fsid(begun), uuids(begun)
     canceled = begun.passes(result="canceled")
-    with watched(begun) as seen:
+    with watched(begun) as mon_counts:
         first = begun.patch({"mon": {"count": 3}})
         until(lambda: exists(begun, "deployment/rook-ceph-mon-b"), 120, "the second mon is made")
         last = begun.patch({"mgr": {"count": 2}, "storage": {"devices": DISKS}})
@@ -134,8 +138,8 @@ def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(beg
     assert (first, "converged") not in results
     assert status["observedGeneration"] == last
     assert fsid(begun) == identity
-    assert [one for one in seen if one[0] == one[1]] == [(1, 1), (2, 2), (3, 3)]
-    assert all(2 * present > members for members, present in seen)
+    assert [counts for counts in mon_counts if counts[0] == counts[1]] == [(1, 1), (2, 2), (3, 3)]
+    assert all(2 * present > members for members, present in mon_counts)
     assert begun.names("deployments", "app=rook-ceph-mgr") == ["rook-ceph-mgr-a", "rook-ceph-mgr-b"]
     assert whole(begun) == {f"osd.{number}": "up in" for number in range(2 * NODES)}
     assert labelled(begun) == uuids(begun)
@@ -156,6 +160,9 @@ def test_an_interrupted_creation_ends_in_the_whole_example(begun: Site):
 def made(site: Site) -> dict[str, tuple[str, int]]:
     """Return the uid and the generation of every Deployment."""
     return {
-        one["metadata"]["name"]: (one["metadata"]["uid"], one["metadata"]["generation"])
-        for one in site.get("deployments")["items"]
+        deployment["metadata"]["name"]: (
+            deployment["metadata"]["uid"],
+            deployment["metadata"]["generation"],
+        )
+        for deployment in site.get("deployments")["items"]
     }

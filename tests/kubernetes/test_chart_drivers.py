@@ -29,6 +29,7 @@ def test_the_chart_brings_drivers_only_where_they_are_wanted(new_control_plane, 
     releases = helm.Config(kubeconfig_path=config, namespace="default")
 
     def brought():
+        """Return whether the CSI operator's Deployment and the setting CREATE_DRIVERS exist."""
         listed = kubectl.run(config, "get", "deployments,configmaps", "--output=json")
         return "ceph-csi-controller-manager" in listed, "CREATE_DRIVERS" in listed
 

@@ -49,17 +49,21 @@ def dashboard_page(site: Site) -> str:
 def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, name: str) -> None:
     example = rook_examples.clusters()[name]
     storage_class = example["spec"]["mon"]["volumeClaimTemplate"]["spec"]["storageClassName"]
-    wanted = rook_examples.for_lab(example, demo.EXAMPLE)
+    manifest = rook_examples.for_lab(example, demo.EXAMPLE)
 
-    with cluster_on_volumes(site, nodes, wanted, storage_class):
+    with cluster_on_volumes(site, nodes, manifest, storage_class):
         site.healthy()
 
-        assert [one["status"]["phase"] for one in site.get("pvc")["items"]] == ["Bound"] * 6
+        assert [claim["status"]["phase"] for claim in site.get("pvc")["items"]] == ["Bound"] * 6
         osds = eventually(
             lambda: site.get("deployments", "--selector", "app=rook-ceph-osd")["items"],
-            good=lambda found: [one["status"].get("readyReplicas") for one in found] == [1] * 3,
+            good=lambda found: (
+                [deployment["status"].get("readyReplicas") for deployment in found] == [1] * 3
+            ),
             pause=2,
         )
-        used = sorted(one["metadata"]["labels"]["ceph.rook.io/pvc"] for one in osds)
-        assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
+        used_claims = sorted(
+            deployment["metadata"]["labels"]["ceph.rook.io/pvc"] for deployment in osds
+        )
+        assert used_claims == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
         eventually(lambda: dashboard_page(site), good=lambda page: "<html" in page, pause=2)

@@ -1,6 +1,10 @@
 """Mons and OSDs on static local volumes, with the manifest of the guide.
 
 The tests follow each other. They replace the example's cluster, and make it again in the end.
+
+A "claim" is a PVC, and a "set" is an entry of `storageClassDeviceSets`. `pods` returns the uids of
+pods by name, so an equal result means that no pod was replaced. "AsDescribed" in the status means
+that the cluster matches its manifest.
 """
 
 import json
@@ -33,13 +37,14 @@ OSDS = "app=rook-ceph-osd"
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
     """The guide's cluster, with a mistake that the first test corrects."""
-    wanted = rook_examples.for_lab(GUIDE, demo.EXAMPLE)
-    wanted["spec"]["mon"] = {**wanted["spec"]["mon"], **mon_class("nosuch")}
-    with without_cluster(site) as made, cluster_on_volumes(site, made, wanted):
+    manifest = rook_examples.for_lab(GUIDE, demo.EXAMPLE)
+    manifest["spec"]["mon"] = {**manifest["spec"]["mon"], **mon_class("nosuch")}
+    with without_cluster(site) as made, cluster_on_volumes(site, made, manifest):
         yield made
 
 
 def mon_class(name: str) -> dict[str, Any]:
+    """Return the part of `spec.mon` that selects the storage class of the mons' claims."""
     return {"volumeClaimTemplate": {"spec": {"storageClassName": name}}}
 
 
@@ -48,17 +53,20 @@ def until_status(site: Site, text: str) -> None:
 
 
 def until_warned(site: Site, code: str, text: str) -> None:
+    """Wait for a Warning Event with the reason `code` that contains the text."""
     chosen = f"--field-selector=type=Warning,reason={code}"
     until(lambda: text in str(site.get("events", chosen)), 90, f"an Event {code} says: {text}")
 
 
 def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
+    """Return an entry of `volumeClaimTemplates`."""
     spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
     metadata = {"name": name, "annotations": {"crushDeviceClass": "nvme"}}
     return {"metadata": metadata, "spec": {**spec, "storageClassName": storage_class}}
 
 
 def fast_set(size: str = "10Gi") -> dict[str, Any]:
+    """Return a set of one portable OSD with separate claims for its database and its WAL."""
     beside = [template(name, "fast") for name in ("metadata", "wal")]
     return {
         "name": "fast",
@@ -71,12 +79,13 @@ def fast_set(size: str = "10Gi") -> dict[str, Any]:
 
 
 def set_sets(site: Site, *sets: dict[str, Any]) -> None:
+    """Replace the device sets of the CephCluster."""
     site.patch({"storage": {"storageClassDeviceSets": list(sets)}})
 
 
 def claims(site: Site, selector: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = site.get("pvc", "--selector", selector)["items"]
-    return found
+    items: list[dict[str, Any]] = site.get("pvc", "--selector", selector)["items"]
+    return items
 
 
 def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> None:
@@ -87,12 +96,15 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.renew_toolbox()
 
-    assert site.names("pvc", "app=rook-ceph-mon") == [f"rook-ceph-mon-{one}" for one in "abc"]
-    assert {one["status"]["phase"] for one in site.get("pvc")["items"]} == {"Bound"}
-    labels = [one["metadata"]["labels"] for one in site.get("deploy", "--selector", OSDS)["items"]]
-    used = sorted(one["ceph.rook.io/pvc"] for one in labels)
+    assert site.names("pvc", "app=rook-ceph-mon") == [f"rook-ceph-mon-{mon}" for mon in "abc"]
+    assert {claim["status"]["phase"] for claim in site.get("pvc")["items"]} == {"Bound"}
+    labels = [
+        deployment["metadata"]["labels"]
+        for deployment in site.get("deploy", "--selector", OSDS)["items"]
+    ]
+    used = sorted(osd_labels["ceph.rook.io/pvc"] for osd_labels in labels)
     assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
-    assert sorted(one["topology-location-host"] for one in labels) == nodes.nodes[:3]
+    assert sorted(osd_labels["topology-location-host"] for osd_labels in labels) == nodes.nodes[:3]
     pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
     assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
@@ -102,6 +114,7 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
 @pytest.mark.usefixtures("nodes")
 def test_a_set_without_volumes_can_be_corrected_and_taken_back(site: Site) -> None:
     def ask(count: int, storage_class: str) -> None:
+        """Request the set `big` with 50 GiB claims, which no volume of the lab can satisfy."""
         templates = [template("data", storage_class, "50Gi")]
         set_sets(site, SET, {"name": "big", "count": count, "volumeClaimTemplates": templates})
 
@@ -149,8 +162,8 @@ def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> No
     assert "running, but" not in str(site.status())
 
     labels = {**claim["metadata"]["labels"], "ceph.rook.io/setIndex": "9"}
-    again = {**claim, "metadata": {"name": name, "labels": labels}, "status": {}}
-    site.kubectl("create", "--filename", "-", stdin=json.dumps(again))
+    recreated_claim = {**claim, "metadata": {"name": name, "labels": labels}, "status": {}}
+    site.kubectl("create", "--filename", "-", stdin=json.dumps(recreated_claim))
     released = json.dumps({"spec": {"claimRef": {"uid": None}}})
     site.kubectl("patch", "pv", claim["spec"]["volumeName"], "--type=merge", "--patch", released)
     until_status(site, "AsDescribed")
@@ -172,17 +185,17 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
         head = content.read(1 << 20)
     used = {"name": "used", "count": 1, "volumeClaimTemplates": [template("data", "used")]}
 
-    at_birth = {f"bluestore_min_alloc_size_{kind}": "8192" for kind in ("hdd", "ssd")}
-    site.patch({"cephConfig": {"osd": at_birth}})
+    mkfs_options = {f"bluestore_min_alloc_size_{kind}": "8192" for kind in ("hdd", "ssd")}
+    site.patch({"cephConfig": {"osd": mkfs_options}})
     set_sets(site, SET, fast_set(), used)
 
     until(lambda: site.ceph("osd", "stat")["num_up_osds"] == 4, 300, "the new OSD is up")
     until(lambda: "the data volume holds swap" in str(site.status()), 120, "the status says why")
     with file.open("rb") as content:
         assert content.read(1 << 20) == head
-    about = site.ceph("osd", "metadata", "3")
-    assert (about["bluefs_dedicated_db"], about["bluefs_dedicated_wal"]) == ("1", "1")
-    assert about["bluestore_min_alloc_size"] == "8192"
+    osd_metadata = site.ceph("osd", "metadata", "3")
+    assert (osd_metadata["bluefs_dedicated_db"], osd_metadata["bluefs_dedicated_wal"]) == ("1", "1")
+    assert osd_metadata["bluestore_min_alloc_size"] == "8192"
     (data,) = site.names("pvc", "ceph.rook.io/DeviceSetPVCId=fast-data-0")
     assert site.ceph("osd", "find", "3")["crush_location"]["host"] == data
     assert site.ceph("osd", "crush", "class", "ls-osd", "nvme") == [3]
@@ -208,8 +221,9 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
     site.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
 
     def gibibytes() -> float:
-        found = {one["id"]: one for one in site.ceph("osd", "tree")["nodes"]}
-        return float(found[3]["crush_weight"] * 1024)
+        """Return the CRUSH weight of osd.3 in GiB."""
+        crush_items = {item["id"]: item for item in site.ceph("osd", "tree")["nodes"]}
+        return float(crush_items[3]["crush_weight"] * 1024)
 
     until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
     site.healthy()
@@ -222,6 +236,7 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
 @pytest.mark.usefixtures("nodes")
 def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
     def boot() -> int:
+        """Return the epoch in which osd.0 came up, or 0 if it is down."""
         osd = site.ceph("osd", "dump")["osds"][0]
         return int(osd["up_from"] if osd["up"] else 0)
 

@@ -1,4 +1,7 @@
-"""A whole cluster on real nodes: built, used, left alone, repaired and grown."""
+"""A whole cluster on real nodes: built, used, left alone, repaired and grown.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+"""
 
 from typing import Any
 
@@ -16,15 +19,18 @@ MONS, MGRS, OSDS = 3, 2, 6
 def running(site: Site) -> dict[str, tuple[str, int]]:
     """Return the uid and the generation of every Deployment."""
     return {
-        one["metadata"]["name"]: (one["metadata"]["uid"], one["metadata"]["generation"])
-        for one in site.get("deployments")["items"]
+        deployment["metadata"]["name"]: (
+            deployment["metadata"]["uid"],
+            deployment["metadata"]["generation"],
+        )
+        for deployment in site.get("deployments")["items"]
     }
 
 
 def pods(site: Site) -> dict[str, str]:
     """Return the uid of every Ceph pod that does not belong to a Job."""
-    found = site.get("pods", "--selector", "rook_cluster=rook-ceph,!job-name")["items"]
-    return {one["metadata"]["name"]: one["metadata"]["uid"] for one in found}
+    items = site.get("pods", "--selector", "rook_cluster=rook-ceph,!job-name")["items"]
+    return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
 
 
 def in_quorum(site: Site) -> list[str]:
@@ -50,7 +56,7 @@ def test_daemons_are_deployments_with_rooks_names(built: Site):
         f"rook-ceph-osd-{number}" for number in range(OSDS)
     ]
     mons = built.get("pods", "--selector", "app=rook-ceph-mon")["items"]
-    assert len({one["spec"]["nodeName"] for one in mons}) == MONS
+    assert len({pod["spec"]["nodeName"] for pod in mons}) == MONS
 
 
 def test_ceph_agrees(built: Site):
@@ -77,22 +83,24 @@ def prepare_pods(site: Site) -> list[Any]:
 
 
 def test_the_operator_has_the_program_for_rules_with_steps_of_their_own(built: Site):
-    said = built.kubectl("exec", "deployment/rook-ceph-operator", "--", "crushtool", "--help")
-    assert "--compile" in said
+    """The operator's image has crushtool, which is needed for CRUSH rules with custom steps."""
+    output = built.kubectl("exec", "deployment/rook-ceph-operator", "--", "crushtool", "--help")
+    assert "--compile" in output
 
 
 def test_a_client_needs_only_rooks_secrets_to_write_and_read(built: Site):
     built.toolbox("ceph", "osd", "pool", "create", "bench", "8")
     built.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
     small = ("-b", "4096", "--max-objects", "100", "--no-cleanup")
-    said = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
-    assert figure(said, "Total writes made") > 0
+    output = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
+    assert figure(output, "Total writes made") > 0
     assert figure(built.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads") > 0
     destroy = ("ceph", "osd", "pool", "rm", "bench", "bench", "--yes-i-really-really-mean-it")
     built.toolbox(*destroy)
 
 
 def figure(said: str, name: str) -> float:
+    """Return the number on the line of the output `said` that starts with `name`."""
     line = next(line for line in said.splitlines() if line.startswith(name))
     return float(line.rpartition(":")[2])
 
@@ -124,8 +132,9 @@ def test_a_mon_deployment_that_was_deleted_comes_back(built: Site):
 
 
 def back(site: Site, gone: str) -> bool:
-    found: list[dict[str, Any]] = site.get("deployments", "--selector", "mon=b")["items"]
-    return any(one["metadata"]["uid"] != gone for one in found)
+    """Return whether mon b has a Deployment other than the deleted one with the uid `gone`."""
+    deployments: list[dict[str, Any]] = site.get("deployments", "--selector", "mon=b")["items"]
+    return any(deployment["metadata"]["uid"] != gone for deployment in deployments)
 
 
 @pytest.mark.long  # test_birth.py and test_hotplug.py add disks too
@@ -143,4 +152,5 @@ def test_a_disk_that_is_added_becomes_an_osd(built: Site, lab: Cluster):
 
 
 def devices(names: list[dict[str, Any]]) -> str:
-    return "[" + ", ".join(f'{{"name": "{one["name"]}"}}' for one in names) + "]"
+    """Return the devices as a JSON list, with only their names."""
+    return "[" + ", ".join(f'{{"name": "{device["name"]}"}}' for device in names) + "]"

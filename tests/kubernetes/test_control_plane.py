@@ -1,4 +1,8 @@
-"""Tests the lab's Kubernetes control plane, which the tests of the operator depend on."""
+"""Tests the lab's Kubernetes control plane, which the tests of the operator depend on.
+
+A control plane runs only etcd and the API server by default. WHOLE adds the controller manager and
+the scheduler.
+"""
 
 import json
 import signal

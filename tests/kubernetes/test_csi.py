@@ -2,6 +2,8 @@
 
 The drivers' manifests and images are taken by their published names. An image that podman has
 already is not pulled, and git's `url.*.insteadOf` can lead to copies of the repositories.
+
+MADE is this file's own lab. Its "guest" is a node with its own kernel, on which the pods run.
 """
 
 import json
@@ -43,6 +45,7 @@ ON_GUEST = {
 
 @pytest.fixture(scope="module")
 def own():
+    """Yield a Kubernetes of this file's own, with a small Ceph cluster and the guest node."""
     present = podman.run("images", "--format={{.Repository}}:{{.Tag}}").split()
     for image in (image for image in IMAGES if image not in present):
         try:
@@ -65,6 +68,7 @@ def own():
 
 
 def small_spec():
+    """Return the example's spec, reduced to one mon, one mgr, one disk and one replica."""
     spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
     spec["cephConfig"]["global"] |= {"osd_pool_default_size": "1", "mon_max_pg_per_osd": "1000"}
     del spec["storage"]["devices"][1:]
@@ -72,6 +76,7 @@ def small_spec():
 
 
 def run(site, *words, documents=()):
+    """Run kubectl without selecting a namespace. `documents` are passed as its manifests."""
     given = ["--filename=-"] if documents else []
     return kubectl.run(
         site.kubeconfig, *words, *given, stdin=yaml.safe_dump_all(documents), timeout=660
@@ -79,15 +84,16 @@ def run(site, *words, documents=()):
 
 
 def start(site, example, pod):
-    storage, use = (
+    """Apply an example of examples/storage, and wait until its pod is ready on the guest node."""
+    storage, pod_manifests = (
         list(yaml.safe_load_all((ROOT / "examples/storage" / f"{name}.yaml").read_text()))
         for name in (example, f"{example}-pod")
     )
     run(site, "apply", documents=guides.with_single_copies(storage))
     if storage[0]["kind"].startswith("Ceph"):
         run(site, "wait", "--for=condition=Ready", "--timeout=600s", documents=storage[:1])
-    use[-1]["spec"] |= ON_GUEST
-    run(site, "apply", documents=use)
+    pod_manifests[-1]["spec"] |= ON_GUEST
+    run(site, "apply", documents=pod_manifests)
     run(site, "wait", "--for=condition=Ready", f"pod/{pod}", "--timeout=600s")
 
 
@@ -142,6 +148,7 @@ def test_a_pod_gets_a_bucket(own):
 
 def test_deleted_claims_leave_nothing_in_ceph(own):
     def left():
+        """Return the RBD images and the CephFS subvolumes of the CSI drivers."""
         subvolumes = own.ceph("fs", "subvolume", "ls", "shared", "csi")
         return own.toolbox("rbd", "ls", "volumes").split() + subvolumes
 

@@ -1,4 +1,8 @@
-"""The commands of every day from a workstation with kubectl, and a renewed certificate."""
+"""The commands of every day from a workstation with kubectl, and a renewed certificate.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`pem.secret(days)` returns the data of a TLS Secret whose certificate has that many days left.
+"""
 
 import json
 import tarfile
@@ -14,11 +18,13 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
 def ask(site: Site, line: str, code: int = 0) -> str:
-    said = orchestrator(site, line, (code,), kubectl=True)
-    return "\n".join(line for line in said.splitlines() if not line.startswith("note:"))
+    """Run `orchestrator LINE`, check its exit code, and return its output without notes."""
+    output = orchestrator(site, line, (code,), kubectl=True)
+    return "\n".join(line for line in output.splitlines() if not line.startswith("note:"))
 
 
 def give(site: Site, values: dict[str, str]) -> None:
+    """Create or update the TLS Secret `s3`, which has the gateways' certificate."""
     secret = {
         "apiVersion": "v1",
         "kind": "Secret",
@@ -30,6 +36,7 @@ def give(site: Site, values: dict[str, str]) -> None:
 
 @pytest.fixture(scope="module", autouse=True)
 def store(built: Site):
+    """Create a filesystem, and an object store with two gateways that serve HTTPS."""
     give(built, pem.secret(5))
     served.apply_filesystem_and_store(built)
     patch = {"spec": {"gateway": {"instances": 2, "securePort": 8443, "sslCertificateRef": "s3"}}}
@@ -62,9 +69,9 @@ def test_the_operator_restarts_what_is_asked(built: Site):
 def test_a_bundle_has_no_key(built: Site, tmp_path):
     assert json.loads(ask(built, f"bundle {tmp_path}/b.tgz -o json"))["missing"] == {}
     with tarfile.open(tmp_path / "b.tgz") as archive:
-        text = "".join(archive.extractfile(one).read().decode() for one in archive)
+        text = "".join(archive.extractfile(member).read().decode() for member in archive)
     assert "starting handler: beast" in text
-    assert [one for one in built.ceph("auth", "ls")["auth_dump"] if one["key"] in text] == []
+    assert [user for user in built.ceph("auth", "ls")["auth_dump"] if user["key"] in text] == []
 
 
 def test_only_a_good_certificate_is_taken_up(built: Site):

@@ -28,14 +28,15 @@ COLUMNS = "NAME DATADIRHOSTPATH MONCOUNT AGE PHASE MESSAGE HEALTH EXTERNAL FSID"
 
 
 def cephclusters(path: Path) -> list[dict[str, Any]]:
-    found = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
-    return [one for one in found if one and one["kind"] == "CephCluster"]
+    """Return the CephClusters in a YAML file."""
+    documents = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
+    return [document for document in documents if document and document["kind"] == "CephCluster"]
 
 
 MANIFESTS = [
-    pytest.param(one, id=f"{path.parent.name}-{path.stem}")
+    pytest.param(cluster, id=f"{path.parent.name}-{path.stem}")
     for path in EXAMPLES
-    for one in cephclusters(path)
+    for cluster in cephclusters(path)
 ] + [pytest.param(cluster, id=shape) for shape, cluster in rook_examples.clusters().items()]
 
 
@@ -72,31 +73,38 @@ def lacking(given: Any, kept: Any, path: str = "") -> Iterator[str]:
 def without_empty(value: Any) -> Any:
     """Return the value without the keys whose value is None or an empty string."""
     if isinstance(value, dict):
-        return {k: without_empty(one) for k, one in value.items() if one is not None and one != ""}
-    return [without_empty(one) for one in value] if isinstance(value, list) else value
+        return {
+            k: without_empty(inner)
+            for k, inner in value.items()
+            if inner is not None and inner != ""
+        }
+    return [without_empty(inner) for inner in value] if isinstance(value, list) else value
 
 
 def applied(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
     """Return the manifest as the API server would store it, using a dry run."""
     words = ("apply", "--dry-run=server", "--output", "json", "--filename", "-")
-    kept: dict[str, Any] = json.loads(kubectl.run(server, *words, stdin=json.dumps(manifest)))
-    return kept
+    stored: dict[str, Any] = json.loads(kubectl.run(server, *words, stdin=json.dumps(manifest)))
+    return stored
 
 
 @pytest.mark.parametrize("manifest", MANIFESTS)
 def test_nothing_of_a_manifest_is_refused_or_dropped(server: Path, manifest: dict[str, Any]):
-    wanted = without_empty(manifest)
-    kept = applied(server, manifest)
-    assert list(lacking(wanted["spec"], kept["spec"])) == []
+    sent = without_empty(manifest)
+    stored = applied(server, manifest)
+    assert list(lacking(sent["spec"], stored["spec"])) == []
 
 
 def test_deploy_is_accepted_whole(server: Path):
     listed = yaml.safe_load((DEPLOY / "kustomization.yaml").read_text())["resources"]
-    said = kubectl.run(server, "apply", "--dry-run=server", "--kustomize", str(DEPLOY))
+    output = kubectl.run(server, "apply", "--dry-run=server", "--kustomize", str(DEPLOY))
     expected = sum(
-        1 for name in listed for one in yaml.safe_load_all((DEPLOY / name).read_text()) if one
+        1
+        for name in listed
+        for document in yaml.safe_load_all((DEPLOY / name).read_text())
+        if document
     )
-    assert said.count("(server dry run)") == expected == len(said.splitlines())
+    assert output.count("(server dry run)") == expected == len(output.splitlines())
 
 
 def test_the_short_name_and_the_columns_are_rooks(server: Path):
@@ -118,10 +126,10 @@ def test_status_is_a_subresource(server: Path):
     live = kubectl.get(server, "ceph/status")
     written = {**live, "spec": {}, "status": {"phase": "Ready"}}
     kubectl.run(server, *put, stdin=json.dumps(written))
-    found = kubectl.get(server, "ceph/status")
-    assert found["status"]["phase"] == "Ready"
-    assert found["spec"] == live["spec"]
-    assert found["metadata"]["generation"] == live["metadata"]["generation"]
+    updated = kubectl.get(server, "ceph/status")
+    assert updated["status"]["phase"] == "Ready"
+    assert updated["spec"] == live["spec"]
+    assert updated["metadata"]["generation"] == live["metadata"]["generation"]
 
 
 PATH_OF_STATUS = "/apis/ceph.rook.io/v1/namespaces/default/cephclusters/status/status"
@@ -147,6 +155,7 @@ def test_after_helm_uninstall_a_cluster_keeps_its_accounts_and_its_guards(new_co
     releases.uninstall("ceph")
 
     def refusal(*words: str) -> str:
+        """Try a deletion as a dry run. Return the error, or "" if it would be accepted."""
         try:
             call("delete", "--dry-run=server", *words)
         except LabError as error:

@@ -2,6 +2,9 @@
 
 The tests follow each other. They have their own Kubernetes, with a node that has the device-mapper.
 LAB_KEEP=1 leaves it up.
+
+The node with the device-mapper is the "guest". Each device set has one OSD, and is named after the
+place of its key. A parameter `name` is the name of a set, except in `add_secret`.
 """
 
 import base64
@@ -35,12 +38,13 @@ MADE = Cluster(ROOT / ".lab-encryption")
 
 @pytest.fixture(scope="module")
 def own() -> Iterator[Site]:
+    """Yield a Kubernetes of this file's own, with the operator and the guest node."""
     try:
         MADE.lab.remember(Options(disks=0))
-        found = Site(demo.prepare(MADE, nodes=1), MADE)
+        site = Site(demo.prepare(MADE, nodes=1), MADE)
         if guest_node.NAME not in hosts.states(MADE.lab):
             guest_node.add(MADE, volumes.CLASS, disks=5)
-        yield found
+        yield site
     finally:
         if not os.environ.get("LAB_KEEP"):
             cluster.down(MADE)
@@ -67,17 +71,24 @@ def add_secret(site: Site, name: str, content: dict[str, str]) -> None:
 
 
 def device_set(name: str, *roles: str, size: str = "10Gi") -> dict[str, Any]:
+    """Return a set of one OSD. `roles` names its claims besides `data`, such as `wal`."""
     spec = {**SET["volumeClaimTemplates"][0]["spec"], "resources": {"requests": {"storage": size}}}
-    templates = [{"metadata": {"name": one}, "spec": spec} for one in ("data", *roles)]
+    templates = [{"metadata": {"name": role}, "spec": spec} for role in ("data", *roles)]
     placement = {"tolerations": [guest_node.TOLERATION]}
-    own = {"name": name, "count": 1, "placement": placement, "volumeClaimTemplates": templates}
-    return {**SET, **own}
+    overrides = {
+        "name": name,
+        "count": 1,
+        "placement": placement,
+        "volumeClaimTemplates": templates,
+    }
+    return {**SET, **overrides}
 
 
 SETS = [device_set("in-secret", "metadata", "wal"), device_set("in-kmip"), device_set("in-vault")]
 
 
 def apply_cluster(site: Site, sets: list[dict[str, Any]], kms: dict[str, Any]) -> None:
+    """Apply a small CephCluster with these device sets and this `security.kms`."""
     example = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
     example["cephConfig"]["global"] |= {"osd_pool_default_size": "1"}
     small = {
@@ -92,6 +103,7 @@ def apply_cluster(site: Site, sets: list[dict[str, Any]], kms: dict[str, Any]) -
 
 
 def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
+    """Return the guide's `security.kms` for the test's Vault, with `more` connection details."""
     kms = GUIDE["spec"]["security"]["kms"]
     here = {"VAULT_ADDR": server.url, "VAULT_TLS_SERVER_NAME": "localhost", **more}
     return {**kms, "connectionDetails": {**kms["connectionDetails"], **here}}
@@ -99,19 +111,22 @@ def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
 
 def claims(site: Site, name: str) -> list[dict[str, Any]]:
     """Return the claims of a set. The data claim is the first."""
-    found = site.get("pvc", "--selector", f"ceph.rook.io/DeviceSet={name}")["items"]
-    return sorted(found, key=lambda one: one["metadata"]["name"])
+    items = site.get("pvc", "--selector", f"ceph.rook.io/DeviceSet={name}")["items"]
+    return sorted(items, key=lambda one: one["metadata"]["name"])
 
 
 def files(site: Site, name: str) -> list[Path]:
-    return [volumes.image(MADE.lab, one["spec"]["volumeName"]) for one in claims(site, name)]
+    """Return the files behind the volumes of a set. The data volume is the first."""
+    return [volumes.image(MADE.lab, claim["spec"]["volumeName"]) for claim in claims(site, name)]
 
 
 def key_name(site: Site, name: str) -> str:
+    """Return the name that a set's key has as a Secret or in Vault."""
     return KEY.format(claims(site, name)[0]["metadata"]["name"])
 
 
 def in_secret(site: Site, name: str) -> str:
+    """Return the value in a set's Secret: the key, or with KMIP the key's id."""
     return base64.b64decode(
         site.get("secret", key_name(site, name))["data"]["dmcrypt-key"]
     ).decode()
@@ -123,6 +138,7 @@ def key_in_vault(site: Site, server: key_stores.Vault) -> str:
 
 
 def opens(file: Path, key: str) -> bool:
+    """Return whether the key unlocks the LUKS volume in the file."""
     command = ["cryptsetup", "open", "--test-passphrase", "--disable-locks", "--key-file=-"]
     done = proc.attempt([*command, str(file)], stdin=key)
     assert done.returncode in {0, 2}, done.stderr
@@ -131,7 +147,7 @@ def opens(file: Path, key: str) -> bool:
 
 def boots(site: Site) -> list[int]:
     """Return the epoch in which each OSD has started, or 0 if it is down."""
-    return [one["up_from"] if one["up"] else 0 for one in site.ceph("osd", "dump")["osds"]]
+    return [osd["up_from"] if osd["up"] else 0 for osd in site.ceph("osd", "dump")["osds"]]
 
 
 def until_up(site: Site, count: int) -> None:
@@ -139,6 +155,7 @@ def until_up(site: Site, count: int) -> None:
 
 
 def stored_text(site: Site) -> str:
+    """Read the object that the first test has written."""
     return site.toolbox("rados", "--pool=data", "get", "text", "-", timeout=600)
 
 
@@ -152,10 +169,10 @@ def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site)
     own.toolbox("sh", "-ec", f"printf '{TEXT}' | rados -p data put text -", timeout=600)
 
     assert stored_text(own) == TEXT
-    about, key = own.ceph("osd", "metadata", "0"), in_secret(own, "in-secret")
-    assert (about["bluefs_dedicated_db"], about["bluefs_dedicated_wal"]) == ("1", "1")
-    assert [opens(one, key) for one in files(own, "in-secret")] == [True, True, True]
-    assert [shows(one, TEXT) for one in files(own, "in-secret")] == [False, False, False]
+    osd_metadata, key = own.ceph("osd", "metadata", "0"), in_secret(own, "in-secret")
+    assert (osd_metadata["bluefs_dedicated_db"], osd_metadata["bluefs_dedicated_wal"]) == ("1", "1")
+    assert [opens(file, key) for file in files(own, "in-secret")] == [True, True, True]
+    assert [shows(file, TEXT) for file in files(own, "in-secret")] == [False, False, False]
     assert "ownerReferences" not in own.get("secret", key_name(own, "in-secret"))["metadata"]
     until_protected(own, "pvc")
     until_protected(own, "secrets", "--selector=pvc_name")
@@ -239,13 +256,13 @@ def test_all_keys_are_rotated_while_the_osds_run(own: Site, vault: key_stores.Va
     assert not set(old) & set(new)
     for name, place in (("in-secret", 0), ("in-vault", 2)):
         assert all(
-            opens(one, new[place]) and not opens(one, old[place]) for one in files(own, name)
+            opens(file, new[place]) and not opens(file, old[place]) for file in files(own, name)
         )
     assert pods(own, OSDS) == before
     started = own.names("pods", "app!=rook-discover")  # the guest lacks the image of that one
-    logs = [own.kubectl("logs", one, "--all-containers") for one in started]
-    seen = json.dumps([logs, own.get("pods,jobs,deployments,events,cephclusters,pvc")])
-    assert not any(key in seen for key in (old[0], old[2], new[0], new[2]))
+    logs = [own.kubectl("logs", pod, "--all-containers") for pod in started]
+    visible_text = json.dumps([logs, own.get("pods,jobs,deployments,events,cephclusters,pvc")])
+    assert not any(key in visible_text for key in (old[0], old[2], new[0], new[2]))
 
 
 @pytest.mark.usefixtures("kmip", "vault")
@@ -274,10 +291,11 @@ def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own: Si
 
 
 def open_mappings(site: Site) -> list[str]:
-    there = {"spec": {"nodeName": guest_node.NAME, "tolerations": [guest_node.TOLERATION]}}
+    """Return the names of the guest's device-mapper devices, as a temporary pod lists them."""
+    on_guest = {"spec": {"nodeName": guest_node.NAME, "tolerations": [guest_node.TOLERATION]}}
     image = f"--image={GUIDE['spec']['cephVersion']['image']}"
     script = "cat /sys/devices/virtual/block/dm-*/dm/name 2>/dev/null || true"
-    options = (image, "--restart=Never", f"--overrides={json.dumps(there)}")
+    options = (image, "--restart=Never", f"--overrides={json.dumps(on_guest)}")
     site.kubectl("run", "look", *options, "--", "sh", "-c", script)
     ended = ("--for=jsonpath={.status.phase}=Succeeded", "--timeout=600s")
     site.kubectl("wait", "pod/look", *ended, timeout=700)

@@ -1,6 +1,10 @@
 """The mon of a lost node is replaced. Then the mon count is lowered and raised.
 
 The tests run in order on one cluster. The node is back before the last two tests.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `mons` returns
+the node of each mon. `watched` polls the mons, and collects pairs of the monmap's size and the
+quorum's size.
 """
 
 from typing import Any
@@ -21,6 +25,7 @@ TIMEOUT = {"daemonHealth": {"mon": {"timeout": "45s"}}}
 
 @pytest.fixture(scope="module")
 def lost(built: Site, lab: Cluster) -> str:
+    """Allow several mons on a node, switch off a node, and return its name."""
     built.healthy()
     # Make room for the mon of a lost node. This change restarts all mons, one at a time.
     built.patch({"mon": {"allowMultiplePerNode": True}})
@@ -40,7 +45,7 @@ def before(built: Site, lost: str) -> dict[str, Any]:
 def test_after_the_timeout_the_mon_fails_over_to_another_place(
     built: Site, lost: str, before: dict[str, Any]
 ):
-    with watched(built) as seen:
+    with watched(built) as mon_counts:
         built.patch({"healthCheck": TIMEOUT})
         until(
             lambda: before["mon"] not in mons(built) and len(in_quorum(built)) == MONS,
@@ -52,8 +57,8 @@ def test_after_the_timeout_the_mon_fails_over_to_another_place(
     assert placed[new] != lost
     assert in_quorum(built) == set(placed)
     assert {name for name in placed if name != new} == before["mons"].keys() - {before["mon"]}
-    assert all(2 * present > members for members, present in seen)
-    assert max(members for members, _ in seen) == MONS + 1
+    assert all(2 * present > members for members, present in mon_counts)
+    assert max(members for members, _ in mon_counts) == MONS + 1
 
 
 def test_the_cluster_is_healthy_when_the_node_is_back(
@@ -69,14 +74,14 @@ def test_the_cluster_is_healthy_when_the_node_is_back(
 
 
 def test_three_mons_become_two_and_never_one(built: Site, lost: str, before: dict[str, Any]):
-    with watched(built) as seen:
+    with watched(built) as mon_counts:
         built.patch({"mon": {"count": 1}})
         until(lambda: len(mons(built)) == MONS - 1, 120, "a mon is gone")
         built.healthy()
     assert len(set(mons(built).values())) == len(mons(built)) == MONS - 1
     assert in_quorum(built) == set(mons(built))
-    assert min(members for members, _ in seen) == MONS - 1
-    assert all(2 * present > members for members, present in seen)
+    assert min(members for members, _ in mon_counts) == MONS - 1
+    assert all(2 * present > members for members, present in mon_counts)
 
 
 def test_two_mons_become_three_again_each_on_a_node_of_its_own(
@@ -84,10 +89,10 @@ def test_two_mons_become_three_again_each_on_a_node_of_its_own(
 ):
     built.patch({"mon": {"count": MONS}, "healthCheck": {"daemonHealth": None}})
     built.healthy()
-    with watched(built) as seen:  # all three start again, and not while one of them is away
+    with watched(built) as mon_counts:  # all three start again, and not while one of them is away
         built.patch({"mon": {"allowMultiplePerNode": None}})
         built.healthy()
-    assert min(present for _, present in seen) >= MONS - 1
+    assert min(present for _, present in mon_counts) >= MONS - 1
     assert len(set(mons(built).values())) == len(mons(built)) == MONS
     assert lost in mons(built).values()
     assert in_quorum(built) == set(mons(built))

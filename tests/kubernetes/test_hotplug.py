@@ -1,4 +1,9 @@
-"""The operator reacts to a newly attached disk, without any change to the manifest."""
+"""The operator reacts to a newly attached disk, without any change to the manifest.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The lab names
+its disks by letters. A "look" is a scan of a node's disks by a Job. `filesystem` writes an ext2
+superblock to a disk's file.
+"""
 
 import json
 from typing import Any
@@ -31,33 +36,36 @@ def awaited(built: Site, lab: Cluster) -> int:
 
 
 def next_letters(made: Cluster) -> str:
+    """Return the letters that the next two disks of NODE will get."""
     taken = disks.letters(made.lab, NODE)
     return "".join(letter for letter in "abcdefgh" if letter not in taken)[:2]
 
 
 def told(site: Site, node: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = json.loads(site.get(TOLD.format(node))["data"]["devices"])
-    return found
+    """Return the devices that the discovery pod of a node has reported."""
+    devices: list[dict[str, Any]] = json.loads(site.get(TOLD.format(node))["data"]["devices"])
+    return devices
 
 
 def up(site: Site) -> int:
+    """Return the number of OSDs that are up."""
     return int(site.ceph("osd", "stat")["num_up_osds"])
 
 
 def test_a_pod_without_privileges_reports_the_disks_of_each_node(built: Site, lab: Cluster):
     for node in lab.nodes:
         listed = told(built, node)
-        links = {link for one in listed for link in one["devLinks"].split()}
+        links = {link for device in listed for link in device["devLinks"].split()}
         assert {BY_ID.format(letter) for letter in disks.letters(lab.lab, node)} <= links
-        assert {one["type"] for one in listed} == {"loop"}
+        assert {device["type"] for device in listed} == {"loop"}
     pods = built.get("pods", "--selector", "app=rook-discover")["items"]
     assert len(pods) == len(lab.nodes)
-    contexts = [one["spec"]["containers"][0]["securityContext"] for one in pods]
-    assert {one.get("privileged", False) for one in contexts} == {False}
+    contexts = [pod["spec"]["containers"][0]["securityContext"] for pod in pods]
+    assert {context.get("privileged", False) for context in contexts} == {False}
 
 
 def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awaited: int):
-    before, notes = up(built), noted(built, lab)
+    before, reports = up(built), noted(built, lab)
     pods = daemons(built)
     link = cluster.add_disk(lab, NODE, None)
     until(lambda: up(built) == before + 1, 240, f"the OSD on {link} is up")
@@ -69,7 +77,7 @@ def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awa
     )
     assert pods.items() <= daemons(built).items()
     until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")
-    changed = {node for node, note in noted(built, lab).items() if notes[node] != note}
+    changed = {node for node, report in noted(built, lab).items() if reports[node] != report}
     assert changed == {NODE}
 
 
@@ -79,8 +87,9 @@ def noted(site: Site, made: Cluster) -> dict[str, str]:
 
 
 def daemons(site: Site) -> dict[str, str]:
-    found = site.get("pods", "--selector", "app in (rook-ceph-mon,rook-ceph-osd)")["items"]
-    return {one["metadata"]["name"]: one["metadata"]["uid"] for one in found}
+    """Return the uid of each pod of a mon or an OSD, by name."""
+    items = site.get("pods", "--selector", "app in (rook-ceph-mon,rook-ceph-osd)")["items"]
+    return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
 
 
 def test_a_disk_that_is_now_in_use_causes_no_new_look(built: Site, lab: Cluster, awaited: int):
@@ -102,22 +111,27 @@ def scans(site: Site) -> set[str]:
 
 
 def empty(site: Site, letter: str) -> bool:
-    (one,) = (one for one in told(site, NODE) if BY_ID.format(letter) in one["devLinks"].split())
-    return bool(one["empty"])
+    """Return whether the discovery reports this disk of NODE as empty."""
+    (device,) = (
+        candidate
+        for candidate in told(site, NODE)
+        if BY_ID.format(letter) in candidate["devLinks"].split()
+    )
+    return bool(device["empty"])
 
 
 def test_a_disk_that_holds_something_is_looked_at_and_left_as_it_is(
     built: Site, lab: Cluster, awaited: int
 ):
     del awaited
-    before, notes = up(built), noted(built, lab)
+    before, reports = up(built), noted(built, lab)
     letter = disks.add(lab.lab, NODE, "6G")
     image = disks.image(lab.lab, NODE, letter)
     filesystem(image)
-    held = footprint.all_disks(lab)[f"{NODE}-{letter}"]
+    digest = footprint.all_disks(lab)[f"{NODE}-{letter}"]
     hosts.rescan_disks(lab.lab, NODE)
-    until(lambda: noted(built, lab)[NODE] != notes[NODE], 120, "the node was looked at")
+    until(lambda: noted(built, lab)[NODE] != reports[NODE], 120, "the node was looked at")
     until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")
     assert up(built) == before
-    assert footprint.all_disks(lab)[f"{NODE}-{letter}"] == held
+    assert footprint.all_disks(lab)[f"{NODE}-{letter}"] == digest
     built.healthy()

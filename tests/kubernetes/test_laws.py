@@ -1,4 +1,8 @@
-"""Every kind keeps the five laws under the operator. The cases are in tests/laws/rows."""
+"""Every kind keeps the five laws under the operator. The cases are in tests/laws/rows.
+
+A "row" describes the test object of one kind, and a "step" checks a law on it. tests/README.md
+explains the laws. `Trial.hold` creates the row's object if necessary, and runs the step.
+"""
 
 import pytest
 

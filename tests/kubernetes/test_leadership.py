@@ -1,4 +1,7 @@
-"""If nothing has to be done, the operator changes nothing. The same holds for its successor."""
+"""If nothing has to be done, the operator changes nothing. The same holds for its successor.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+"""
 
 import time
 from datetime import UTC, datetime
@@ -21,15 +24,20 @@ PODS = "rook_cluster=rook-ceph"
 
 def written(site: Site) -> dict[str, str]:
     """Return the version of each object of the cluster. Each write changes it."""
-    found = [
+    resources = [
         *site.get(OBJECTS)["items"],
         *site.get("pods", "--selector", PODS)["items"],
     ]
-    ours = (one for one in found if one["metadata"]["name"] != "rook-ceph-operator")
-    return {f"{one['kind']} {one['metadata']['name']}": version(one) for one in ours}
+    ours = (
+        resource for resource in resources if resource["metadata"]["name"] != "rook-ceph-operator"
+    )
+    return {
+        f"{resource['kind']} {resource['metadata']['name']}": version(resource) for resource in ours
+    }
 
 
 def changed(before: dict[str, str], after: dict[str, str]) -> list[str]:
+    """Return the objects that differ between two results of `written`."""
     names = before.keys() | after.keys()
     return sorted(name for name in names if before.get(name) != after.get(name))
 
@@ -39,10 +47,12 @@ def version(raw: dict[str, Any]) -> str:
 
 
 def holder(site: Site) -> str:
+    """Return the name of the operator pod that holds the Lease."""
     return str(site.get(LEASE)["spec"].get("holderIdentity") or "")
 
 
 def checked(site: Site) -> datetime:
+    """Return the time at which the operator last checked Ceph's status."""
     return datetime.fromisoformat(site.status()["ceph"]["lastChecked"])
 
 
@@ -78,14 +88,20 @@ def is_still(site: Site) -> bool:
 
 
 def is_ready(pod: dict[str, Any]) -> bool:
-    conditions = {one["type"]: one["status"] for one in pod["status"].get("conditions", [])}
+    conditions = {
+        condition["type"]: condition["status"] for condition in pod["status"].get("conditions", [])
+    }
     return conditions.get("Ready") == "True" and "deletionTimestamp" not in pod["metadata"]
 
 
 def started(site: Site) -> set[str]:
     """Return the names of the Kubernetes events that are about Jobs, such as pod starts."""
     events = site.get("events")["items"]
-    return {one["metadata"]["name"] for one in events if one["involvedObject"].get("kind") == "Job"}
+    return {
+        event["metadata"]["name"]
+        for event in events
+        if event["involvedObject"].get("kind") == "Job"
+    }
 
 
 @pytest.mark.long

@@ -23,7 +23,7 @@ def test_one_command_builds_an_image_whose_programs_start():
     proc.run([*make, *operator_image.make_variables()], timeout=1200)
     try:
         shell = ("--rm", "--network=none", *podman.limits(), "--entrypoint=sh")
-        said = podman.run("run", *shell, IMAGE, "-ec", PROGRAMS)
+        output = podman.run("run", *shell, IMAGE, "-ec", PROGRAMS)
     finally:
         podman.run("rmi", IMAGE)
-    assert version("ceph-orchestrator") in said.splitlines()[0]
+    assert version("ceph-orchestrator") in output.splitlines()[0]

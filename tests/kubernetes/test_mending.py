@@ -1,4 +1,8 @@
-"""Objects that were deleted or edited by hand are restored, unless they have a certain label."""
+"""Objects that were deleted or edited by hand are restored, unless they have a certain label.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The "map of
+mons" is the ConfigMap ENDPOINTS, and "the label" is SKIP.
+"""
 
 import json
 from collections.abc import Iterator
@@ -22,8 +26,12 @@ CLUSTER = "cephcluster/rook-ceph"
 
 def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
     """Return the uid of each matching pod that is not being deleted."""
-    found = (one["metadata"] for one in site.get("pods", "--selector", selector)["items"])
-    return {one["name"]: one["uid"] for one in found if "deletionTimestamp" not in one}
+    all_metadata = (pod["metadata"] for pod in site.get("pods", "--selector", selector)["items"])
+    return {
+        metadata["name"]: metadata["uid"]
+        for metadata in all_metadata
+        if "deletionTimestamp" not in metadata
+    }
 
 
 def patch(site: Site, name: str, **body: Any) -> None:
@@ -32,17 +40,19 @@ def patch(site: Site, name: str, **body: Any) -> None:
 
 
 def there(site: Site, name: str) -> bool:
-    kind, _slash, own = name.partition("/")
-    return own in site.names(kind)
+    """Return whether the object `kind/name` exists."""
+    kind, _slash, object_name = name.partition("/")
+    return object_name in site.names(kind)
 
 
 def quiet(site: Site) -> None:
     """Wait until no reconcile pass is running or due, so that the test causes the next pass."""
-    seen = [-1.0, 0.0]
+    pass_counts = [-1.0, 0.0]
 
     def still() -> bool:
-        seen.append(site.passes())
-        return len(set(seen[-4:])) == 1
+        """Return whether the number of finished passes was the same in the last four polls."""
+        pass_counts.append(site.passes())
+        return len(set(pass_counts[-4:])) == 1
 
     until(still, SECONDS, "the operator is quiet")
 
@@ -87,7 +97,7 @@ def test_deleted_objects_come_back_and_no_daemon_restarts(built: Site) -> None:
 def test_edited_objects_are_restored(built: Site) -> None:
     before = pods(built)
     mon = built.names("services", "app=rook-ceph-mon")[0]
-    was = {
+    original_specs = {
         name: built.get(name)["spec"]
         for name in (f"service/{mon}", "service/rook-ceph-mgr", "pdb/rook-ceph-osd")
     }
@@ -97,7 +107,7 @@ def test_edited_objects_are_restored(built: Site) -> None:
     patch(built, "service/rook-ceph-mgr", spec={"selector": wrong})
     patch(built, "pdb/rook-ceph-osd", spec={"maxUnavailable": 3})
     patch(built, CONFIG, stringData={"mon_host": "[v2:127.0.0.1:1]"})
-    for name, spec in was.items():
+    for name, spec in original_specs.items():
         until(lambda n=name, s=spec: built.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
     until(lambda: built.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
     assert pods(built) == before
@@ -130,12 +140,12 @@ def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
 @pytest.mark.parametrize("kind", ["mgr", "osd"])
 def test_a_deployment_that_was_deleted_or_edited_runs_again(built: Site, kind: str) -> None:
     name = built.names("deployments", f"app=rook-ceph-{kind}")[-1]
-    was = built.get(f"deployment/{name}")
+    original = built.get(f"deployment/{name}")
     others = {pod: uid for pod, uid in pods(built).items() if not pod.startswith(name)}
     built.kubectl("delete", "deployment", name)
     until(lambda: there(built, f"deployments/{name}"), SECONDS, f"{name} is back")
     built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
-    assert built.get(f"deployment/{name}")["spec"] == was["spec"]
+    assert built.get(f"deployment/{name}")["spec"] == original["spec"]
     patch(built, f"deployment/{name}", spec={"replicas": 0})
     until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
     built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
@@ -160,14 +170,15 @@ def test_an_osd_whose_key_was_changed_in_ceph_starts_anew_with_it(built: Site) -
     built.healthy()
     quiet(built)
     after = pods(built)
-    assert {one for one in before if after.get(one) != before[one]} == {
-        one for one in before if one.startswith("rook-ceph-osd-0-")
+    assert {pod for pod in before if after.get(pod) != before[pod]} == {
+        pod for pod in before if pod.startswith("rook-ceph-osd-0-")
     }
 
 
 def up_from(site: Site) -> int:
-    (found,) = (one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["osd"] == 0)
-    return int(found)
+    """Return the OSD map epoch in which osd.0 last came up."""
+    (epoch,) = (osd["up_from"] for osd in site.ceph("osd", "dump")["osds"] if osd["osd"] == 0)
+    return int(epoch)
 
 
 @pytest.mark.long  # the cluster with the label is tested below
@@ -195,7 +206,8 @@ def test_a_cluster_with_the_label_is_left_as_it_is(built: Site) -> None:
 
 
 def told(site: Site, reason: str) -> bool:
-    return any(one["reason"] == reason for one in site.get("events")["items"])
+    """Return whether there is an Event with this reason."""
+    return any(event["reason"] == reason for event in site.get("events")["items"])
 
 
 @pytest.mark.long
@@ -221,6 +233,7 @@ def test_two_clusters_in_a_namespace_harm_neither(built: Site) -> None:
 
 
 def complains(site: Site, name: str, other: str) -> bool:
+    """Return whether the status of the CephCluster `name` reports the CephCluster `other`."""
     message = (site.get(f"cephcluster/{name}").get("status") or {}).get("message", "")
     return f"the namespace has other CephClusters too: {other}" in message
 

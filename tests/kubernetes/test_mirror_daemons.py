@@ -15,7 +15,9 @@ PODS = "app in (rook-ceph-fs-mirror,rook-ceph-rbd-mirror)"
 
 def test_the_daemons_join_ceph_with_rooks_names_and_leave_with_their_resources(built: Site) -> None:
     def phases() -> set[str]:
-        return {one.get("status", {}).get("phase") for one in built.get(*RESOURCES)["items"]}
+        return {
+            resource.get("status", {}).get("phase") for resource in built.get(*RESOURCES)["items"]
+        }
 
     def services() -> set[str]:
         return set(built.ceph("service", "dump")["services"])

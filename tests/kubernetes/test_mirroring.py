@@ -1,4 +1,9 @@
-"""The objects of docs/mirroring.md in Kubernetes. The tests follow each other."""
+"""The objects of docs/mirroring.md in Kubernetes. The tests follow each other.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `secret`
+returns the decoded data of a Secret. `assert_hidden` checks that a text is neither in the
+operator's log nor in an Event.
+"""
 
 import base64
 import json
@@ -24,6 +29,7 @@ PROJECTS, ARCHIVE = "cephfilesystem/projects", "cephfilesystem/archive"
 
 @pytest.fixture(scope="module")
 def mirrored(built: Site) -> Iterator[None]:
+    """Create a pool, a RADOS namespace and a filesystem that have mirroring enabled."""
     apply(built, POOL, NAMESPACE, FILESYSTEM)
     try:
         until_ready(built, VMS, TENANT, PROJECTS)
@@ -32,7 +38,7 @@ def mirrored(built: Site) -> Iterator[None]:
         built.kubectl("delete", "--ignore-not-found", TENANT, VMS, PROJECTS, timeout=300)
         built.kubectl("delete", "--ignore-not-found", ARCHIVE, timeout=300)
         built.kubectl("delete", "--ignore-not-found", "secret/cluster-peer-token-rook-ceph")
-    assert not [one for one in built.ceph("config-key", "ls") if "intents/mirroring" in one]
+    assert not [key for key in built.ceph("config-key", "ls") if "intents/mirroring" in key]
     built.toolbox("sh", "-c", "ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
     built.healthy()
 
@@ -43,9 +49,15 @@ def status(site: Site, name: str) -> dict[str, Any]:
 
 def until_ready(site: Site, *names: str) -> None:
     def is_ready(name: str) -> bool:
-        found = site.get(name)
-        now, generation = found.get("status") or {}, found["metadata"]["generation"]
-        return (now.get("phase"), now.get("observedGeneration", generation)) == (
+        resource = site.get(name)
+        current_status, generation = (
+            resource.get("status") or {},
+            resource["metadata"]["generation"],
+        )
+        return (
+            current_status.get("phase"),
+            current_status.get("observedGeneration", generation),
+        ) == (
             "Ready",
             generation,
         )
@@ -54,20 +66,26 @@ def until_ready(site: Site, *names: str) -> None:
 
 
 def test_rooks_secrets_have_tokens_that_open_the_cluster(built: Site) -> None:
-    pool = secret(built, status(built, VMS)["info"]["rbdMirrorBootstrapPeerSecretName"])
-    files = secret(built, status(built, PROJECTS)["info"]["fsMirrorBootstrapPeerSecretName"])
-    token = json.loads(base64.b64decode(pool["token"]))
+    pool_secret = secret(built, status(built, VMS)["info"]["rbdMirrorBootstrapPeerSecretName"])
+    filesystem_secret = secret(
+        built, status(built, PROJECTS)["info"]["fsMirrorBootstrapPeerSecretName"]
+    )
+    token = json.loads(base64.b64decode(pool_secret["token"]))
     words = ("--id", token["client_id"], "--key", token["key"], "--mon-host", token["mon_host"])
 
-    assert (pool["pool"], files["fs"], token["namespace"]) == ("vms", "projects", "rook-ceph")
-    assert json.loads(base64.b64decode(files["token"]))["filesystem"] == "projects"
-    whole = {"cluster": "rook-ceph", "token": pool["token"]}
-    assert secret(built, "cluster-peer-token-rook-ceph") == whole
+    assert (pool_secret["pool"], filesystem_secret["fs"], token["namespace"]) == (
+        "vms",
+        "projects",
+        "rook-ceph",
+    )
+    assert json.loads(base64.b64decode(filesystem_secret["token"]))["filesystem"] == "projects"
+    cluster_secret = {"cluster": "rook-ceph", "token": pool_secret["token"]}
+    assert secret(built, "cluster-peer-token-rook-ceph") == cluster_secret
     assert "image" in built.toolbox(
         "rbd", "--conf=/dev/null", *words, "mirror", "pool", "info", "vms"
     )
     assert "rook-ceph-mds-projects-a-keyring" in built.names("secrets")
-    assert_hidden(built, pool["token"])
+    assert_hidden(built, pool_secret["token"])
     assert_hidden(built, token["key"])
 
 
@@ -102,13 +120,14 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(built: Site) -> None:
 
     peers = built.ceph("fs", "snapshot", "mirror", "peer_list", "projects")
     (schedule,) = status(built, PROJECTS)["snapshotScheduleStatus"]["snapshotSchedules"]
-    assert [one["fs_name"] for one in peers.values()] == ["archive"]
+    assert [peer["fs_name"] for peer in peers.values()] == ["archive"]
     assert (schedule["path"], schedule["retention"]) == ("/work", {"h": 24})
     assert_hidden(built, secret(built, "fs-peer-token-archive")["token"])
 
 
 def test_a_directory_without_a_daemon_is_stuck(built: Site) -> None:
     def is_told(name: str) -> bool:
+        """Return whether the object's condition Replicating reports the missing daemon."""
         condition = find_condition(status(built, name), "Replicating")
         return condition.get("status") == "False" and "no cephfs-mirror" in condition["message"]
 

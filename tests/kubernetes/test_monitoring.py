@@ -1,4 +1,8 @@
-"""A running cluster gets ServiceMonitors and other limits for warnings about full OSDs."""
+"""A running cluster gets ServiceMonitors and other limits for warnings about full OSDs.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KIND is the CRD
+of ServiceMonitors, and DEFINITION is its manifest. The kind is "served" once this CRD is installed.
+"""
 
 import json
 from collections.abc import Iterator
@@ -26,12 +30,14 @@ def watched(built: Site) -> Iterator[Site]:
 
 
 def ratio(site: Site) -> float:
+    """Return Ceph's nearfull ratio."""
     return round(float(site.ceph("osd", "dump")["nearfull_ratio"]), 6)
 
 
 def warnings(site: Site) -> set[str]:
-    found: list[dict[str, Any]] = site.get("events")["items"]
-    return {one["reason"] for one in found if one["type"] == "Warning"}
+    """Return the reasons of all Warning Events."""
+    events: list[dict[str, Any]] = site.get("events")["items"]
+    return {event["reason"] for event in events if event["type"] == "Warning"}
 
 
 def monitors(site: Site) -> list[str]:
@@ -58,11 +64,15 @@ def test_a_ratio_is_set_and_service_monitors_come_once_they_are_served(watched: 
     watched.kubectl("apply", "--filename", "-", stdin=json.dumps(DEFINITION))
     watched.kubectl("wait", "--for=condition=Established", KIND, "--timeout=60s")
     again(watched, "served")
-    wanted = ["rook-ceph-exporter", "rook-ceph-mgr"]
-    until(lambda: monitors(watched) == wanted, 180, "there are ServiceMonitors")
+    expected_monitors = ["rook-ceph-exporter", "rook-ceph-mgr"]
+    until(lambda: monitors(watched) == expected_monitors, 180, "there are ServiceMonitors")
     watched.kubectl("delete", "servicemonitors.monitoring.coreos.com", "rook-ceph-mgr")
     again(watched, "deleted")  # the kind came after the operator: it may not be watched yet
-    until(lambda: monitors(watched) == wanted, 180, "the one that was deleted is there again")
+    until(
+        lambda: monitors(watched) == expected_monitors,
+        180,
+        "the one that was deleted is there again",
+    )
 
     watched.patch({"monitoring": {"enabled": False}})
     until(lambda: monitors(watched) == [], 180, "there are none any more")

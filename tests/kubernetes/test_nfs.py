@@ -26,10 +26,12 @@ def until_ready(site: Site, name: str) -> None:
 
 
 def objects(site: Site, server: str) -> list[str]:
-    return [kind for kind in KINDS if any(f"nfs-{server}" in one for one in site.names(kind))]
+    """Return those of KINDS of which the NFS server has an object."""
+    return [kind for kind in KINDS if any(f"nfs-{server}" in name for name in site.names(kind))]
 
 
 def url(site: Site, server: str, path: str) -> str:
+    """Return the libnfs URL of a path, at the server's Service."""
     address = site.get("service", f"rook-ceph-nfs-{server}")["spec"]["clusterIP"]
     return f"nfs://{address}{path}?version=4&uid=0&gid=0"  # the toolbox does not run as root
 
@@ -41,21 +43,29 @@ def scale(site: Site, active: int) -> None:
 
 
 def members(site: Site) -> list[str]:
+    """Return the servers in Ganesha's grace database."""
     return site.toolbox("rados", "-p", ".nfs", "-N", "shares", "listomapkeys", "grace").split()
 
 
 def sessions(site: Site) -> set[int]:
+    """Return the ids of the MDS sessions that belong to NFS servers."""
     listed = site.ceph("tell", "mds.files:0", "session", "ls")
-    return {one["id"] for one in listed if one["client_metadata"]["entity_id"].startswith("nfs.")}
+    return {
+        session["id"]
+        for session in listed
+        if session["client_metadata"]["entity_id"].startswith("nfs.")
+    }
 
 
 def is_in_grace(site: Site) -> bool:
+    """Return whether a grace period is running: then the second epoch in `grace` is not 0."""
     epochs = site.toolbox("sh", "-c", "rados -p .nfs -N shares get grace - | od -A n -t u8")
     return epochs.split()[1] != "0"
 
 
 @pytest.fixture(scope="module")
 def served(built: Site) -> Iterator[Site]:
+    """Yield the cluster with a filesystem and the CephNFS `shares`."""
     apply(built, FILESYSTEM, SMALLEST)
     try:
         until_ready(built, "shares")
@@ -83,19 +93,19 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
 
 
 def test_a_second_server_comes_and_goes(served: Site) -> None:
-    of_the_first = sessions(served)
+    first_sessions = sessions(served)
     scale(served, 2)
 
     until(lambda: not is_in_grace(served), 120, "the grace period has ended")
     assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
-    assert set() < of_the_first < sessions(served)
+    assert set() < first_sessions < sessions(served)
 
     scale(served, 1)
 
     assert objects(served, "shares-b") == []
     assert members(served) == ["shares.a"]
     assert not is_in_grace(served)
-    assert sessions(served) == of_the_first
+    assert sessions(served) == first_sessions
 
 
 def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
@@ -109,7 +119,7 @@ def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
         until_ready(served, "secure")
         files = ("krb5.conf", "krb5.conf.rook/realm", "idmapd.conf", "krb5.keytab", "hostname")
         inside = ("exec", "deployment/rook-ceph-nfs-secure-a", "--container=nfs-ganesha", "--")
-        text = served.kubectl(*inside, "cat", *(f"/etc/{one}" for one in files))
+        text = served.kubectl(*inside, "cat", *(f"/etc/{file}" for file in files))
     finally:
         served.kubectl("delete", "configmap/krb5-conf", "secret/keytab")
 
@@ -119,7 +129,7 @@ def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
 
 def test_a_deletion_leaves_the_exports_of_ceph_nfs(served: Site) -> None:
     (pod,) = served.get("pods", "--selector", "ceph_nfs=shares")["items"]
-    assert [one["restartCount"] for one in pod["status"]["containerStatuses"]] == [0, 0]
+    assert [container["restartCount"] for container in pod["status"]["containerStatuses"]] == [0, 0]
 
     served.kubectl("delete", "cephnfs", "shares", timeout=300)
 

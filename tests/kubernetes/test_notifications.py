@@ -1,6 +1,9 @@
 """The topics and notifications of docs/notifications.md in Kubernetes.
 
 The store has HTTPS, because Ceph takes passwords only over it. The tests follow each other.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `events.IN_URI`
+is the password in a topic's URI, and `events.IN_SECRET` is the one in the Secret for Kafka.
 """
 
 import base64
@@ -59,6 +62,7 @@ def create_secrets(site: Site, folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def applied(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Start the receiver, and apply the store and the tenant's claim, topics and notifications."""
     manifests = events.of_guide(start_receiver(built))
     create_secrets(built, tmp_path_factory.mktemp("certificate"))
     store, storage_class, *of_tenant = manifests.values()
@@ -83,8 +87,8 @@ def put(built: Site, lab: Cluster) -> Put:
 
     def put_and_look(key: str) -> list[str]:
         as_application(built, lab, [put_object.__file__], bucket(built), key)
-        found = eventually(lambda: received(built, key), 30, pause=0.5)
-        return sorted(found)
+        notifications = eventually(lambda: received(built, key), 30, pause=0.5)
+        return sorted(notifications)
 
     return put_and_look
 
@@ -100,8 +104,9 @@ def as_application(site: Site, lab: Cluster, program: list[str], *arguments: str
 
 
 def received(site: Site, key: str) -> list[str]:
-    found = events.keys_by_notification(site.kubectl("logs", RECEIVER))
-    return [name for name, keys in found.items() if key in keys]
+    """Return the notifications from which the receiver has an event about the object `key`."""
+    keys_by_name = events.keys_by_notification(site.kubectl("logs", RECEIVER))
+    return [name for name, keys in keys_by_name.items() if key in keys]
 
 
 def bucket(site: Site) -> str:
@@ -109,36 +114,43 @@ def bucket(site: Site) -> str:
 
 
 def admin(site: Site, *words: str) -> Any:
+    """Run radosgw-admin in the store's zone and return its JSON."""
     return json.loads(site.toolbox("radosgw-admin", *words, *ZONE))
 
 
 def configured(site: Site) -> list[str]:
-    found = admin(site, "notification", "list", f"--bucket={bucket(site)}")["notifications"]
-    return sorted(one["Id"] for one in found)
+    """Return the notifications that Ceph has for the bucket."""
+    notifications = admin(site, "notification", "list", f"--bucket={bucket(site)}")["notifications"]
+    return sorted(notification["Id"] for notification in notifications)
 
 
 def statuses(site: Site) -> dict[str, Any]:
-    found = site.get(*OURS, *TENANT)["items"]
-    return {one["metadata"]["name"]: one.get("status", {}) for one in found}
+    """Return the status of each topic and notification, by name."""
+    resources = site.get(*OURS, *TENANT)["items"]
+    return {resource["metadata"]["name"]: resource.get("status", {}) for resource in resources}
 
 
 def test_a_pod_receives_an_event(built: Site, put: Put) -> None:
     def ready(found: dict[str, Any]) -> bool:
-        return {one.get("phase") for one in found.values()} == {"Ready"}
+        return {status.get("phase") for status in found.values()} == {"Ready"}
 
-    found = eventually(lambda: statuses(built), 240, good=ready, pause=2)
+    status_by_name = eventually(lambda: statuses(built), 240, good=ready, pause=2)
 
-    assert found["hook"]["ARN"] == "arn:aws:sns:buckets::hook"
-    assert [one["name"] for one in found["stream"]["secrets"]] == ["kafka-login"]
+    assert status_by_name["hook"]["ARN"] == "arn:aws:sns:buckets::hook"
+    assert [secret["name"] for secret in status_by_name["stream"]["secrets"]] == ["kafka-login"]
     assert put("first.jpg") == ["changes", "pictures"]
 
 
 def test_passwords_reach_ceph_and_nothing_else(built: Site) -> None:
     stream = admin(built, "topic", "get", "--topic=stream")["dest"]
     assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
-    told = built.kubectl("get", "events", "--all-namespaces", "--output", "json")
-    for text in (told, built.kubectl("logs", demo.OPERATOR), json.dumps(statuses(built))):
-        assert not [one for one in (events.IN_URI, events.IN_SECRET) if one in text]
+    kubernetes_events = built.kubectl("get", "events", "--all-namespaces", "--output", "json")
+    for text in (
+        kubernetes_events,
+        built.kubectl("logs", demo.OPERATOR),
+        json.dumps(statuses(built)),
+    ):
+        assert not [password for password in (events.IN_URI, events.IN_SECRET) if password in text]
 
 
 def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
@@ -150,7 +162,7 @@ def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
 def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(built: Site) -> None:
     built.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
     assert configured(built) == []
-    assert [one["name"] for one in admin(built, "topic", "list")] == ["hook"]
+    assert [topic["name"] for topic in admin(built, "topic", "list")] == ["hook"]
 
 
 def test_a_tenant_cannot_change_or_delete_an_applications_topic(built: Site, lab: Cluster) -> None:

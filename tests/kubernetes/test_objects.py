@@ -1,4 +1,9 @@
-"""A cluster's objects are created, left unchanged, repaired and removed on a real API server."""
+"""A cluster's objects are created, left unchanged, repaired and removed on a real API server.
+
+The tests call the functions of our Ansible modules directly, and no pod runs. `raw` is the
+CephCluster as a dict. A "record" is a text that a module stores on an object; its value does not
+matter here. In a result, `actions` lists the changes, and `written` the objects that were written.
+"""
 
 import base64
 import json
@@ -76,12 +81,14 @@ def api(raw: dict[str, Any]) -> kubernetes_api.Api:
 
 
 def identity(raw: dict[str, Any], **more: Any) -> dict[str, Any]:
+    """Write the cluster's fsid, its keys and the mons a, b and c. `more` overrides parameters."""
     mons = [{"name": name, "host": f"node-{name}", "address": ""} for name in "abc"]
     parameters = {"cluster": raw, "fsid": FSID, **KEYS, "mons": mons, **more}
     return ceph_kubernetes_identity._write_identity(parameters, check=False)
 
 
 def daemons(raw: dict[str, Any], *wanted: dict[str, Any], node: str = "node-a") -> dict[str, Any]:
+    """Run the module `ceph_kubernetes_daemon` for these daemons, and return its result."""
     parameters = {
         "cluster": raw,
         "node": node,
@@ -144,11 +151,12 @@ def test_a_lost_service_comes_back_with_its_address(
 
 
 def test_a_quorum_is_noted_and_stays_so(raw: dict[str, Any], api: kubernetes_api.Api) -> None:
+    """`highest` is the highest index of a mon that was in quorum (2 for `c`). It never falls."""
     identity(raw)
-    noted = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a", "c"]}, check=False)
-    assert (noted["changed"], noted["highest"]) == (True, 2)
-    less = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a"]}, check=False)
-    assert (less["changed"], less["highest"]) == (False, 2)
+    first = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a", "c"]}, check=False)
+    assert (first["changed"], first["highest"]) == (True, 2)
+    second = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a"]}, check=False)
+    assert (second["changed"], second["highest"]) == (False, 2)
     stored = api.get("ConfigMap", "rook-ceph-mon-endpoints") or {}
     assert kubernetes_identity.parse_mon_map(stored["data"]).formed
     assert stored["metadata"]["finalizers"] == ["ceph.rook.io/disaster-protection"]
@@ -158,20 +166,20 @@ def test_daemons_that_are_as_described_are_not_written(
     raw: dict[str, Any], api: kubernetes_api.Api
 ) -> None:
     wanted = (MON, MGR, OSD, MDS)
-    made = daemons(raw, *wanted)
-    assert made["changed"]
+    result = daemons(raw, *wanted)
+    assert result["changed"]
     before = versions(api)
-    names = {f"rook-ceph-{one['type']}-{one['id']}" for one in wanted}
+    names = {f"rook-ceph-{daemon['type']}-{daemon['id']}" for daemon in wanted}
     assert names <= set(before)
     assert daemons(raw, *wanted)["actions"] == []
     assert versions(api) == before
-    assert [kubernetes_drift.edited_paths(one) for one in api.list("Deployment")] == [
+    assert [kubernetes_drift.edited_paths(deployment) for deployment in api.list("Deployment")] == [
         [],
         [],
         [],
         [],
     ]
-    assert {one["metadata"]["name"] for one in api.list("PodDisruptionBudget")} == {
+    assert {budget["metadata"]["name"] for budget in api.list("PodDisruptionBudget")} == {
         "rook-ceph-mds-files",
         "rook-ceph-mgr-pdb",
         "rook-ceph-mon-pdb",
@@ -179,11 +187,12 @@ def test_daemons_that_are_as_described_are_not_written(
 
 
 def versions(api: kubernetes_api.Api) -> dict[str, str]:
+    """Return the resourceVersion of each object, by name. Each write changes it."""
     kinds = ("Deployment", "Service", "Secret", "PodDisruptionBudget")
     return {
-        one["metadata"]["name"]: one["metadata"]["resourceVersion"]
+        resource["metadata"]["name"]: resource["metadata"]["resourceVersion"]
         for kind in kinds
-        for one in api.list(kind)
+        for resource in api.list(kind)
     }
 
 
@@ -194,15 +203,15 @@ def test_an_edit_by_hand_is_seen_and_undone(raw: dict[str, Any], api: kubernetes
     live["spec"]["replicas"] = 0
     api.replace(live)
     cluster = kubernetes_cluster.parse(raw)
-    known = kubernetes_daemons.Snapshot(
+    snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
         identity=kubernetes_identity.Identity(fsid=FSID),
         mons=kubernetes_identity.MonMap(),
         deployments=api.list("Deployment"),
-        budgets={one["metadata"]["name"]: one for one in api.list("PodDisruptionBudget")},
+        budgets={budget["metadata"]["name"]: budget for budget in api.list("PodDisruptionBudget")},
     )
-    (seen,) = kubernetes_daemons.list_on_node(known, "node-a", first=False)
-    assert seen["drifted"] == ["Deployment rook-ceph-mon-a was edited: spec.replicas"]
+    (mon_facts,) = kubernetes_daemons.list_on_node(snapshot, "node-a", first=False)
+    assert mon_facts["drifted"] == ["Deployment rook-ceph-mon-a was edited: spec.replicas"]
     assert daemons(raw, MON)["actions"] == ["change Deployment rook-ceph-mon-a"]
     repaired = api.get("Deployment", "rook-ceph-mon-a")
     assert repaired is not None
@@ -212,23 +221,28 @@ def test_an_edit_by_hand_is_seen_and_undone(raw: dict[str, Any], api: kubernetes
 def test_the_result_of_a_preparation_is_read_and_deleted(
     raw: dict[str, Any], api: kubernetes_api.Api, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    seen = []
-    kept = kubernetes_api.Api.delete
+    """The ConfigMap with the status of an OSD's preparation has the OSD, and is then deleted."""
+    deleted_data = []
+    real_delete = kubernetes_api.Api.delete
 
     def delete(self: kubernetes_api.Api, kind: str, name: str, uid: str = "") -> bool:
-        seen.append((self.get(kind, name) or {}).get("data"))
-        return kept(self, kind, name, uid)
+        deleted_data.append((self.get(kind, name) or {}).get("data"))
+        return real_delete(self, kind, name, uid)
 
     monkeypatch.setattr(kubernetes_api.Api, "delete", delete)
     daemons(raw, OSD)
-    (data,) = seen
-    told = json.loads(data["status"])
-    assert (told["status"], told["osds"][0]["id"], told["osds"][0]["uuid"]) == (
+    (data,) = deleted_data
+    preparation = json.loads(data["status"])
+    assert (
+        preparation["status"],
+        preparation["osds"][0]["id"],
+        preparation["osds"][0]["uuid"],
+    ) == (
         "completed",
         3,
         "u-3",
     )
-    assert told["osds"][0]["location"] == "root=default host=node-a"
+    assert preparation["osds"][0]["location"] == "root=default host=node-a"
     assert api.get("ConfigMap", "rook-ceph-osd-node-a-status") is None
 
 
@@ -237,8 +251,8 @@ def test_an_osd_that_may_not_be_stopped_keeps_its_pods(
 ) -> None:
     daemons(raw, OSD)
     newer = {**raw, "spec": {**raw["spec"], "cephVersion": {"image": "quay.io/ceph/ceph:v21"}}}
-    held = daemons(newer, {**OSD, "restart": False})
-    assert (held["actions"], held["waiting"]) == ([], ["osd.3"])
+    postponed = daemons(newer, {**OSD, "restart": False})
+    assert (postponed["actions"], postponed["waiting"]) == ([], ["osd.3"])
     allowed = daemons(newer, {**OSD, "restart": True})
     assert allowed["actions"] == ["change Deployment rook-ceph-osd-3"]
     assert allowed["daemons"][0]["restarted"]
@@ -259,11 +273,12 @@ def test_a_deployment_with_the_label_is_left_alone(
 def test_a_mon_that_goes_for_good_takes_its_service_and_place(
     raw: dict[str, Any], api: kubernetes_api.Api
 ) -> None:
+    """A mon's Service and its endpoint are removed only if its data is set aside too."""
     identity(raw)
     daemons(raw, MON)
     cluster = kubernetes_cluster.parse(raw)
-    kept = kubernetes_absence.remove_daemons(api, cluster, [{"type": "mon", "id": "a"}], 0.0)
-    assert kept == ["delete Deployment rook-ceph-mon-a"]
+    actions = kubernetes_absence.remove_daemons(api, cluster, [{"type": "mon", "id": "a"}], 0.0)
+    assert actions == ["delete Deployment rook-ceph-mon-a"]
     assert api.get("Service", "rook-ceph-mon-a")
     gone = [{"type": "mon", "id": "a", "data": "aside"}]
     kubernetes_absence.remove_daemons(api, cluster, gone, 0.0)
@@ -299,10 +314,11 @@ def test_two_new_mgrs_agree_on_the_dashboards_password(
 
 
 def services(raw: dict[str, Any], node: str, state: str = "present") -> list[str]:
+    """Put a node's crash collector and exporter into this state, and return the actions."""
     wanted = [{"name": name, "state": state, "record": "r"} for name in ("crash", "exporter")]
     parameters = {"cluster": raw, "node": node, "services": wanted}
-    found: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
-    return found
+    actions: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
+    return actions
 
 
 def test_services_of_nodes_are_made_repaired_and_removed(
@@ -337,8 +353,8 @@ def test_a_deleted_clusters_services_go_with_its_daemons(
     daemons(raw, MON)
     services(raw, "node-a")
     gone = {**raw, "metadata": {**raw["metadata"], "deletionTimestamp": "2030-01-02T03:04:05Z"}}
-    done = daemons(gone, {**MON, "state": "absent"})["actions"]
-    assert done == [
+    actions = daemons(gone, {**MON, "state": "absent"})["actions"]
+    assert actions == [
         "delete Deployment rook-ceph-mon-a",
         "delete Deployment rook-ceph-crashcollector-node-a",
         "delete Deployment rook-ceph-exporter-node-a",
@@ -347,6 +363,7 @@ def test_a_deleted_clusters_services_go_with_its_daemons(
 
 
 def keyrings(raw: dict[str, Any], *entries: dict[str, str]) -> dict[str, Any]:
+    """Write or remove the Secrets of these Ceph users, and return the module's result."""
     return ceph_kubernetes_keyring._reconcile(
         {"cluster": raw, "keyrings": list(entries)}, check=False
     )
@@ -365,30 +382,43 @@ def test_drivers_find_their_users_and_the_mons(
         "userKey": "S0VZ",
     }
     csi = {"cluster": raw, "node": "node-a", "services": [{"name": "csi", "record": "r"}]}
-    made = ceph_kubernetes_service._reconcile(csi, check=False)
-    assert made["actions"] == [
+    result = ceph_kubernetes_service._reconcile(csi, check=False)
+    assert result["actions"] == [
         "create EndpointSlice rook-ceph-active-mons-ipv4",
         "create ConfigMap rook-ceph-csi-config",
     ]
     slices = api.get("EndpointSlice", "rook-ceph-active-mons-ipv4") or {}
-    assert [one["addresses"] for one in slices["endpoints"]] == [[one] for one in addresses]
+    assert [endpoint["addresses"] for endpoint in slices["endpoints"]] == [
+        [address] for address in addresses
+    ]
     assert ceph_kubernetes_service._reconcile(csi, check=False)["actions"] == []
-    found = api.get("ConfigMap", "rook-ceph-csi-config") or {}
-    (entry,) = json.loads(found["data"]["csi-cluster-config-json"])
+    config_map = api.get("ConfigMap", "rook-ceph-csi-config") or {}
+    (entry,) = json.loads(config_map["data"]["csi-cluster-config-json"])
     assert entry["monitors"] == [f"{address}:6789" for address in addresses]
     assert keyrings(raw, {**user, "state": "absent"})["removed"] == ["rook-csi-rbd-node"]
 
 
 def budgets(raw: dict[str, Any], state: str = "present", **about: Any) -> list[str]:
-    asked = {"name": "budgets", "state": state, "record": "r", "about": {"level": "host", **about}}
-    parameters = {"cluster": raw, "node": "node-a", "services": [asked]}
-    found: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
-    return found
+    """Reconcile the PodDisruptionBudgets, and return the actions.
+
+    In `about`, `draining` is the drained host, `domains` are the other hosts, `most` is the number
+    of OSDs that may be evicted together, and `mons_away` are the mons in maintenance.
+    """
+    service = {
+        "name": "budgets",
+        "state": state,
+        "record": "r",
+        "about": {"level": "host", **about},
+    }
+    parameters = {"cluster": raw, "node": "node-a", "services": [service]}
+    actions: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
+    return actions
 
 
 def of_osds(api: kubernetes_api.Api) -> dict[str, int]:
-    found = api.list("PodDisruptionBudget")
-    return {one["metadata"]["name"]: one["spec"]["maxUnavailable"] for one in found}
+    """Return the `maxUnavailable` of each PodDisruptionBudget by name, including the mons'."""
+    items = api.list("PodDisruptionBudget")
+    return {budget["metadata"]["name"]: budget["spec"]["maxUnavailable"] for budget in items}
 
 
 def test_budgets_of_osds_follow_a_drain(raw: dict[str, Any], api: kubernetes_api.Api) -> None:
@@ -398,8 +428,8 @@ def test_budgets_of_osds_follow_a_drain(raw: dict[str, Any], api: kubernetes_api
     drained = {"draining": "node-a", "most": 0, "domains": ["node-b", "node-c"], "noout": True}
     budgets(raw, **drained)
     assert of_osds(api) == {"rook-ceph-osd-host-node-b": 0, "rook-ceph-osd-host-node-c": 0}
-    noted = (api.get("ConfigMap", "rook-ceph-pdbstatemap") or {})["data"]
-    assert (noted["draining-failure-domain"], noted["set-no-out"]) == ("node-a", "true")
+    drain_state = (api.get("ConfigMap", "rook-ceph-pdbstatemap") or {})["data"]
+    assert (drain_state["draining-failure-domain"], drain_state["set-no-out"]) == ("node-a", "true")
     assert budgets(raw, **drained) == []
     budgets(raw, draining="", most=2)
     assert of_osds(api) == {"rook-ceph-osd": 2}
@@ -429,21 +459,21 @@ def test_a_daemon_starts_again_by_a_new_pod(raw: dict[str, Any], api: kubernetes
         "automountServiceAccountToken": False,
         "containers": [{"name": "mon", "image": "x"}],
     }
-    for name, own in (("mine", labels), ("other", {**labels, "mon": "b"})):
-        metadata = {"name": name, "labels": own}
+    for name, pod_labels in (("mine", labels), ("other", {**labels, "mon": "b"})):
+        metadata = {"name": name, "labels": pod_labels}
         api.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": pod})
-    asked = {"cluster": raw, "daemons": [{"type": "mon", "id": "a"}], "wait": 0.0}
-    told = ceph_kubernetes_restart._restart_daemons(asked, check=True)
-    assert told["actions"][0] == "delete Pod mine"
+    parameters = {"cluster": raw, "daemons": [{"type": "mon", "id": "a"}], "wait": 0.0}
+    dry_run = ceph_kubernetes_restart._restart_daemons(parameters, check=True)
+    assert dry_run["actions"][0] == "delete Pod mine"
     assert api.get("Pod", "mine")
-    ceph_kubernetes_restart._restart_daemons(asked, check=False)
+    ceph_kubernetes_restart._restart_daemons(parameters, check=False)
     assert api.get("Pod", "mine") is None
     assert api.get("Pod", "other")
 
 
 def test_objects_that_all_daemons_share_are_few() -> None:
     raw = {"metadata": {"name": "c", "namespace": "n"}, "spec": {"mon": {"count": 3}}}
-    found = kubernetes_desired.shared_objects(
+    shared = kubernetes_desired.shared_objects(
         kubernetes_cluster.parse(raw), {"mon", "mgr"}, "policy/v1"
     )
-    assert [one["metadata"]["name"] for one in found] == ["rook-ceph-mgr"]
+    assert [resource["metadata"]["name"] for resource in shared] == ["rook-ceph-mgr"]

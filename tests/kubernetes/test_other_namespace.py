@@ -1,6 +1,8 @@
 """The operator builds a cluster in another namespace, and nobody writes rights by hand.
 
 ROOK_CLUSTER_CHART names the folder or archive of Rook's chart rook-ceph-cluster.
+
+`shown.run` runs shell blocks from the docs. The blocks marked `nodes` are those for this lab.
 """
 
 import json
@@ -27,6 +29,7 @@ CHART = os.environ.get("ROOK_CLUSTER_CHART", "")
 
 
 def destroy(site: Site) -> None:
+    """Delete the cluster with its resources and its data, and wait until it is gone."""
     policy = {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
     site.patch({"cleanupPolicy": policy})
     site.kubectl("delete", KINDS, "--all", "--wait=false")
@@ -40,6 +43,7 @@ def watch_only_own_namespace(site: Site, value: str) -> None:
 
 @pytest.fixture(scope="module")
 def everywhere(site: Site):
+    """Yield the site with an operator that watches all namespaces, and without a Ceph cluster."""
     if site.cluster is None:
         pytest.skip("it needs the disks of the example's cluster")
     had_example = not gone(site)
@@ -56,6 +60,7 @@ def everywhere(site: Site):
 
 
 def small_spec() -> dict:
+    """Return the example's spec, reduced to one mon, one disk on each node and few PGs."""
     spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
     del spec["storage"]["devices"][1:]
     spec["storage"]["useAllDevices"] = False
@@ -66,11 +71,14 @@ def small_spec() -> dict:
 
 
 def until_served(site: Site) -> None:
+    """Wait until all resources are Ready and one mgr's pod is labelled as active."""
     served.until_ready(site, *site.kubectl("get", KINDS, "--output=name").split())
     until(lambda: len(site.names("pods", "mgr_role=active")) == 1, 60, "a mgr labels its pod")
 
 
 def assert_the_status_keeps_naming_the_image(site: Site, operator: Site) -> None:
+    """Check that the status reports the failed pull of the image throughout two more passes."""
+
     def is_named() -> bool:
         return "ImagePullBackOff" in site.status().get("message", "")
 

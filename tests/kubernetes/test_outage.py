@@ -1,6 +1,9 @@
 """Tests the loss of a node: what is reported, what still works, and how the node returns.
 
 The tests run in order on one cluster. The node is back at the end.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `mons` returns
+the node of each mon.
 """
 
 import json
@@ -28,10 +31,12 @@ def placed(built: Site) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 def lost(built: Site, placed: dict[str, str], lab: Cluster) -> str:
+    """Switch off a node and return its name."""
     return lose_a_node(built)
 
 
 def details(site: Site) -> set[str]:
+    """Return the names of the Ceph health checks in the CephCluster's status."""
     return set(site.status()["ceph"].get("details") or {})
 
 
@@ -52,8 +57,8 @@ def test_the_status_reports_the_outage_in_time(built: Site, lost: str, placed: d
 
 
 def test_no_daemon_of_the_lost_node_is_called_running(built: Site, lost: str):
-    said = orchestrator(built, "daemons --type mon -o json", (0,), kubectl=True)
-    rows = json.JSONDecoder().raw_decode(said[said.index("{") :])[0]["daemons"]
+    output = orchestrator(built, "daemons --type mon -o json", (0,), kubectl=True)
+    rows = json.JSONDecoder().raw_decode(output[output.index("{") :])[0]["daemons"]
     assert sorted((row["host"] == lost, row["state"]) for row in rows) == [
         (False, "running"),
         (False, "running"),

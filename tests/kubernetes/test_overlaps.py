@@ -1,4 +1,11 @@
-"""Edits and deletions meet cordons, taints and drains, while a client writes."""
+"""Edits and deletions meet cordons, taints and drains, while a client writes.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). These helpers
+come from test_beside.py: `budgeted` is the cluster with managed PodDisruptionBudgets. `drain` and
+`uncordon` act on the node DRAINED. `on` returns the OSD ids of a node, and `down` those that are
+down. `allowed` returns the `maxUnavailable` of each budget for OSDs; it equals ONE if any one OSD
+may be evicted.
+"""
 
 import time
 from functools import partial
@@ -18,6 +25,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 @pytest.fixture(scope="module", autouse=True)
 def client(built):
+    """Keep a client writing to a pool while the tests of this file run."""
     shell = partial(built.toolbox, "bash", "-c")
     witness.create_pool(shell)
     with witness.writing(shell):
@@ -35,6 +43,8 @@ def health(site):
 
 
 def settled(site, generation):
+    """Wait until the CephCluster is Ready in this generation."""
+
     def is_ready():
         status = site.status()
         return (status["observedGeneration"], status["phase"]) == (generation, "Ready")
@@ -56,6 +66,7 @@ def test_no_mon_restarts_while_a_node_is_cordoned(built):
 
 
 def pods_on(site, node):
+    """Return the pods of the mons and OSDs on a node."""
     words = ("--selector=app in (rook-ceph-mon,rook-ceph-osd)", "--output=name")
     return set(
         site.kubectl("get", "pods", *words, f"--field-selector=spec.nodeName={node}").split()
@@ -63,6 +74,7 @@ def pods_on(site, node):
 
 
 def pending(site):
+    """Return the message of the condition PodsPending, or ""."""
     conditions = site.status()["conditions"]
     return "".join(entry["message"] for entry in conditions if entry["type"] == "PodsPending")
 
@@ -111,13 +123,14 @@ def test_a_wrong_mgr_role_is_corrected(built):
     def active():
         return built.names("pods", "app=rook-ceph-mgr,mgr_role=active")
 
-    (right,) = active()
+    (active_pod,) = active()
     built.kubectl("label", "pods", "--selector=app=rook-ceph-mgr", "--overwrite", "mgr_role=active")
-    built.kubectl("label", "pod", right, "--overwrite", "mgr_role=standby")
-    until(lambda: active() == [right], 10, "the Service leads to the active mgr")
+    built.kubectl("label", "pod", active_pod, "--overwrite", "mgr_role=standby")
+    until(lambda: active() == [active_pod], 10, "the Service leads to the active mgr")
 
 
 def test_a_drain_meets_a_roll_of_osds(budgeted):
+    """A node is drained during a rolling restart of the OSDs, which still completes."""
     before = pods(budgeted, "osd")
     generation = budgeted.patch({"labels": {"osd": {"team": "storage"}}})
     until(lambda: pods(budgeted, "osd") - before, 120, "the roll has begun")
@@ -134,6 +147,7 @@ def test_a_drain_meets_a_roll_of_osds(budgeted):
 
 def test_a_drain_takes_the_mon_that_restarts(budgeted):
     def there():
+        """Return the mon's pod on the node DRAINED."""
         words = ("--selector=app=rook-ceph-mon", f"--field-selector=spec.nodeName={DRAINED}")
         return budgeted.kubectl("get", "pods", *words, "--output=name")
 
@@ -166,6 +180,7 @@ def test_no_node_is_drained_while_an_osd_of_another_is_down(budgeted):
 
 def test_a_foreground_deletion_takes_no_daemon_away(built):
     def refusal(*words):
+        """Try to delete the CephCluster in the foreground. Return the error, or ""."""
         try:
             built.kubectl("delete", demo.NAME, "--cascade=foreground", "--wait=false", *words)
         except LabError as error:

@@ -1,6 +1,12 @@
 """The example's cluster in Kubernetes exchanges data with a cluster on one host.
 
 The manifests are those of docs/mirroring.md and docs/multisite.md. The tests follow each other.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `thrown_away`
+creates a temporary lab of hosts. `checked` asserts that a command has succeeded. `Data` reads and
+writes the mirrored image and directory. `from_guide` returns a command after checking that the
+guide has it. QUICK has Ceph options that speed up replication. `sites.once_synced` repeats an S3
+request until the gateway accepts it.
 """
 
 import json
@@ -54,11 +60,13 @@ class Toolbox:
 
 
 def opaque(name: str, values: Mapping[str, str]) -> dict[str, Any]:
+    """Return a Secret with these values."""
     return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": values}
 
 
 def names(documents: list[dict[str, Any]]) -> list[str]:
-    return [f"{one['kind']}/{one['metadata']['name']}" for one in documents]
+    """Return `kind/name` for each manifest."""
+    return [f"{document['kind']}/{document['metadata']['name']}" for document in documents]
 
 
 def delete(site: Site, *what: str) -> None:
@@ -73,8 +81,8 @@ def host(built: Site, lab: Cluster) -> Iterator[SmallCluster]:
     """
     with thrown_away("peer", "--hosts", "1", "--disks", "1") as site:
         cluster = small_clusters.built(site, "east")
-        for one in (cluster, Toolbox(built)):
-            set_client_options(one, QUICK)
+        for side in (cluster, Toolbox(built)):
+            set_client_options(side, QUICK)
         cluster.run(ON_HOST)
         yield cluster
     Toolbox(built).ssh(*(f"ceph config rm client {name};" for name in QUICK))
@@ -111,9 +119,9 @@ def test_an_image_arrives_in_kubernetes(built: Site, host: SmallCluster) -> None
 
 @pytest.mark.usefixtures("mirrored")
 def test_a_directory_arrives_from_kubernetes(built: Site, host: SmallCluster) -> None:
-    pods = Data(Toolbox(built))
-    pods.write_file("first", "one")
-    pods.snapshot("early")
+    kubernetes_data = Data(Toolbox(built))
+    kubernetes_data.write_file("first", "one")
+    kubernetes_data.snapshot("early")
 
     until(lambda: "early" in Data(host).snapshots())
     assert Data(host).files() == {"first": "one"}
@@ -134,6 +142,7 @@ def test_the_image_is_promoted_in_kubernetes_and_sent_back(built: Site, host: Sm
 
 @pytest.fixture(scope="module")
 def realm_keys(host: SmallCluster) -> dict[str, str]:
+    """Return the keys of the realm, which the cluster on the host has created."""
     path = host.folder / "realm.yml"
     words = ("credentials", "CephObjectRealm/world", "--file", str(path))
     checked(host.orchestrator(*words, documents=ON_HOST))
@@ -142,6 +151,7 @@ def realm_keys(host: SmallCluster) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 def paris(host: SmallCluster) -> str:
+    """Return the URL of the master zone, which is on the host."""
     return f"http://{host.address}:{PORT}"
 
 
@@ -164,16 +174,19 @@ def berlin(
 
 
 def at_master(host: SmallCluster, command: str) -> Any:
+    """Run a radosgw-admin command in the master zone and return its JSON."""
     where = "--rgw-realm=world --rgw-zonegroup=europe --rgw-zone=paris"
     return json.loads(host.ssh(f"radosgw-admin {command} {where}"))
 
 
 def endpoints(host: SmallCluster) -> dict[str, list[str]]:
+    """Return the endpoints of each zone, as the master zone knows them."""
     (group,) = at_master(host, "period get")["period_map"]["zonegroups"]
-    return {one["name"]: one["endpoints"] for one in group["zones"]}
+    return {zone["name"]: zone["endpoints"] for zone in group["zones"]}
 
 
 def as_marie(host: SmallCluster, url: str) -> Any:
+    """Return an S3 client for the gateway at `url`, with the keys of the master zone's user."""
     (keys,) = at_master(host, "user info --uid=marie")["keys"]
     return sites.s3(url, keys["access_key"], keys["secret_key"])
 
@@ -181,11 +194,11 @@ def as_marie(host: SmallCluster, url: str) -> Any:
 def test_a_user_and_an_object_arrive_in_the_pulled_realm(
     built: Site, host: SmallCluster, paris: str, berlin: str, realm_keys: dict[str, str]
 ) -> None:
-    here, there = as_marie(host, paris), as_marie(host, berlin)
-    sites.once_synced(lambda: here.create_bucket(Bucket="photos"))
-    here.put_object(Bucket="photos", Key="tower", Body=b"from paris")
+    at_paris, at_berlin = as_marie(host, paris), as_marie(host, berlin)
+    sites.once_synced(lambda: at_paris.create_bucket(Bucket="photos"))
+    at_paris.put_object(Bucket="photos", Key="tower", Body=b"from paris")
 
-    assert sites.text_of(there, "tower") == b"from paris"
+    assert sites.text_of(at_berlin, "tower") == b"from paris"
     assert_hidden(built, realm_keys["secret-key"])
 
 
@@ -207,8 +220,10 @@ def test_an_object_leaves_kubernetes_through_a_custom_endpoint(
     built.kubectl("patch", "cephobjectzone/berlin", "--type", "merge", "--patch", patch)
     until(lambda: endpoints(host) == {"paris": [paris], "berlin": [berlin]})
 
-    there = as_marie(host, berlin)
-    sites.once_synced(lambda: there.put_object(Bucket="photos", Key="gate", Body=b"from berlin"))
+    at_berlin = as_marie(host, berlin)
+    sites.once_synced(
+        lambda: at_berlin.put_object(Bucket="photos", Key="gate", Body=b"from berlin")
+    )
     assert sites.text_of(as_marie(host, paris), "gate") == b"from berlin"
 
 
@@ -216,6 +231,7 @@ def test_sync_that_rook_had_switched_off_is_on_again(
     built: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
     def switch(*, off: bool) -> None:
+        """Switch the gateways' sync traffic off or on, and wait until their old pods end."""
         pods = ("get", "pods", "--selector=rgw=berlin-s3", "--output=name")
         old = built.kubectl(*pods).split()
         patch = json.dumps({"spec": {"gateway": {"disableMultisiteSyncTraffic": off}}})
@@ -234,10 +250,10 @@ def test_sync_that_rook_had_switched_off_is_on_again(
 def test_a_zone_with_the_only_copy_waits_for_a_confirmation(
     built: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
-    zone, there = "cephobjectzone/berlin", as_marie(host, berlin)
+    zone, at_berlin = "cephobjectzone/berlin", as_marie(host, berlin)
     as_marie(host, paris).create_bucket(Bucket="drafts")
     host.ssh("radosgw-admin bucket sync disable --bucket=drafts --rgw-realm=world --rgw-zone=paris")
-    sites.once_synced(lambda: there.put_object(Bucket="drafts", Key="novel", Body=b"only here"))
+    sites.once_synced(lambda: at_berlin.put_object(Bucket="drafts", Key="novel", Body=b"only here"))
     try:
         delete(built, "--wait=false", *names(sites.second_site(paris)[2:]))
         until(lambda: "[drafts (only here: 'novel')]" in json.dumps(built.get(zone)["status"]))

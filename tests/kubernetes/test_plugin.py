@@ -1,4 +1,8 @@
-"""The commands of `kubectl rook-ceph`. What a client has stored is still there after each."""
+"""The commands of `kubectl rook-ceph`. What a client has stored is still there after each.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `pods` returns
+the uid of each daemon's pod, and `owned` the objects that the CephCluster owns.
+"""
 
 import json
 
@@ -18,6 +22,7 @@ POOL = "cephblockpool/plugin"
 
 @pytest.fixture(scope="module")
 def pool(built: Site):
+    """Create a pool with an RBD image that contains "hello"."""
     small = {"pg_num": "8", "pg_autoscale_mode": "off"}
     apply(built, document("CephBlockPool", "plugin", replicated={"size": 3}, parameters=small))
     served.until_ready(built, POOL)
@@ -29,6 +34,7 @@ def pool(built: Site):
 
 @pytest.fixture(autouse=True)
 def client(built: Site, pool):
+    """Check after each test that the image still has its content."""
     yield
     assert built.toolbox("rbd", "export", "plugin/greeting", "-").strip() == "hello"
 
@@ -113,17 +119,26 @@ def test_only_a_dead_osd_is_purged(built: Site):
 
 
 def test_the_quorum_is_restored_from_one_mon_and_grows_again(built: Site):
-    good, *lost = built.ceph("quorum_status")["quorum_names"]
-    held = {"labels": {"ceph.rook.io/do-not-reconcile": "true"}}
-    stop = json.dumps({"metadata": held, "spec": {"replicas": 0}})
+    survivor, *lost = built.ceph("quorum_status")["quorum_names"]
+    unmanaged = {"labels": {"ceph.rook.io/do-not-reconcile": "true"}}
+    stop = json.dumps({"metadata": unmanaged, "spec": {"replicas": 0}})
     built.kubectl("patch", "deployment", *(f"rook-ceph-mon-{mon}" for mon in lost), "--patch", stop)
-    ask = ("exec", f"deployment/rook-ceph-mon-{good}", "--", "ceph", "daemon", f"mon.{good}")
-    until(lambda: '"probing"' in built.kubectl(*ask, "mon_status"), 60, "the quorum is lost")
+    admin_socket = (
+        "exec",
+        f"deployment/rook-ceph-mon-{survivor}",
+        "--",
+        "ceph",
+        "daemon",
+        f"mon.{survivor}",
+    )
+    until(
+        lambda: '"probing"' in built.kubectl(*admin_socket, "mon_status"), 60, "the quorum is lost"
+    )
 
-    plugin.call(built, f"mons restore-quorum {good}")
+    plugin.call(built, f"mons restore-quorum {survivor}")
     until_operator_is_back(built)
     built.renew_toolbox()
 
     quorum = set(built.ceph("quorum_status")["quorum_names"])
     assert len(quorum) == 3
-    assert quorum & {good, *lost} == {good}
+    assert quorum & {survivor, *lost} == {survivor}

@@ -36,12 +36,17 @@ def manifest(days: int) -> dict[str, Any]:
 
 
 def played(days: int, folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
+    """Run the play for the pruner with `daysToRetain: days`. `own` has the node's variables."""
     hosts = {NODE: {"host_services": ["pruner"], **own}}
     return plays.services(manifest(days), folder, plane, hosts)
 
 
 def looked(days: int) -> dict[str, Any]:
-    """Return the state of the CronJob, as it is reported when facts are collected."""
+    """Return the state of the CronJob, as it is reported when facts are collected.
+
+    `enabled` says whether it exists, `record` is the `pruner_record` that the play has stored on
+    it, and `drifted` lists how it differs from a manifest with `daysToRetain: days`.
+    """
     cluster = kubernetes_cluster.parse(manifest(days))
     live = kubernetes_api.Api("default").get("CronJob", kubernetes_pruner.OBJECT)
     return kubernetes_pruner.report_state(cluster, live)
@@ -55,8 +60,8 @@ def test_it_follows_the_manifest_and_goes_with_it(
     assert looked(30)["enabled"] is False
 
     assert played(30, tmp_path, plane, pruner_record="r1").failures == ()
-    found = looked(30)
-    assert (found["record"], found["drifted"]) == ("r1", [])
+    facts = looked(30)
+    assert (facts["record"], facts["drifted"]) == ("r1", [])
 
     assert looked(7)["drifted"] != []
     assert played(7, tmp_path, plane, pruner_record="r1").failures == ()

@@ -1,4 +1,10 @@
-"""While an edit of a store waits, and after it has failed, all that we publish is true."""
+"""While an edit of a store waits, and after it has failed, all that we publish is true.
+
+"Published" are the store's URLs and the expiry date of its certificate. `built` is the example's
+healthy cluster, as a `Site` (see conftest.py and site.py). `give` stores a certificate in the
+Secret `s3`. `pem.secret(days)` makes a certificate with that many days left. LABEL on the gateways'
+Deployment makes an edit wait.
+"""
 
 import base64
 import json
@@ -41,11 +47,13 @@ def _store(built: Site) -> Iterator[None]:
 
 
 def edit(site: Site, **gateway: Any) -> None:
+    """Change fields of the store's `spec.gateway`."""
     patch = json.dumps({"spec": {"gateway": gateway}})
     site.kubectl("patch", STORE, "--type=merge", "--patch", patch)
 
 
 def until_not_ready(site: Site, words: str) -> None:
+    """Wait until a condition of the store has these words, and check that it is not Ready."""
     until(lambda: words in str(site.get(STORE)["status"]["conditions"]), 400, words)
     assert site.get(STORE)["status"]["phase"] != "Ready"
 
@@ -66,14 +74,15 @@ def certificate_at_service(site: Site) -> str:
 
 
 def assert_date_is_served(site: Site, values: dict[str, str]) -> None:
+    """Check that the gateways serve this certificate, and that the status has its expiry date."""
     dates = [{"secret": "s3", "expires": certificates.read(values["tls.crt"]).expires}]
     until(lambda: site.status()["overview"].get("certificates") == dates, 120, "the date is there")
     assert certificate_at_service(site) == values["tls.crt"].strip()
 
 
 def test_the_status_names_the_operators_version(built: Site):
-    wanted = f"jsonpath={{.status.orchestratorVersion}}={__version__}"
-    assert "condition met" in built.kubectl("wait", "cephcluster", "--all", "--for", wanted)
+    condition = f"jsonpath={{.status.orchestratorVersion}}={__version__}"
+    assert "condition met" in built.kubectl("wait", "cephcluster", "--all", "--for", condition)
 
 
 def test_https_is_published_only_when_it_answers(built: Site):

@@ -1,6 +1,11 @@
 """A lost quorum and a deleted namespace. Clients read their data afterwards, with their old keys.
 
 The tests follow each other. The backup is the operator's own, and is outdated when it is needed.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`orchestrator(site, line, codes)` runs the command line on this machine, checks that its exit code
+is in `codes`, and returns its output. `mons` returns the node of each mon. `footprint.on` runs a
+script on a node. A "store" is the database of a mon.
 """
 
 import base64
@@ -41,6 +46,7 @@ def merge(site: Site, name: str, patch: object) -> None:
 
 
 def until_served(site: Site) -> None:
+    """Wait until the cluster is healthy, a new toolbox runs, and all resources are Ready."""
     site.healthy()
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.renew_toolbox()
@@ -72,6 +78,7 @@ def read_all(built: Site, lab: Cluster) -> Iterator[Check]:
         assert secret(built, "rook-ceph-client-app", "userKey") in app
 
     shell(f"seq 200000 | {rados} put letter -; seq 200000 | rbd {app} import - {image}")
+    # The writer of files runs until its marker file is removed, so remove it once it appears.
     shell(f"(until rm {use.MARK}; do sleep 1; done) >/dev/null 2>&1 &")
     with s3().writing():
         count = use.files(shell, "write", use.MARK)
@@ -83,10 +90,12 @@ def read_all(built: Site, lab: Cluster) -> Iterator[Check]:
 
 @pytest.fixture(scope="module")
 def laptop(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a folder that keeps the backup and its key for later tests."""
     return tmp_path_factory.mktemp("laptop")
 
 
 def kill_when(site: Site, line: str, moment: Callable[[], object]) -> None:
+    """Start `orchestrator LINE`, and kill it as soon as `moment` returns true."""
     words = (Path(sys.executable).with_name("orchestrator"), *line.split())
     with subprocess.Popen([*words, "--kubeconfig", site.kubeconfig]) as command:
         until(lambda: bool(moment()) or command.poll() is not None, 120, "it is time", pause=0.05)
@@ -96,6 +105,7 @@ def kill_when(site: Site, line: str, moment: Callable[[], object]) -> None:
 
 
 def copies(lab: Cluster, node: str) -> list[str]:
+    """Return the copies of mon data that recoveries have left on a node."""
     return footprint.on(lab, node, f"find {footprint.DATA}/mon-* -name 'before-recovery-*'").split()
 
 
@@ -105,12 +115,12 @@ def stop_operator(site: Site) -> None:
 
 
 def lose_namespace(site: Site) -> None:
-    """Delete it with all finalizers, and install the operator again."""
+    """Delete the namespace, removing the finalizers in it, and install the operator again."""
     demo.remove_policies(site.kubeconfig)
     site.kubectl("delete", "namespace", site.namespace, "--wait=false")
     kinds = site.kubectl("api-resources", "--api-group=ceph.rook.io", "--output=name").split()
-    held = site.kubectl("get", ",".join(kinds), "--output=name").split()
-    for name in ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints", *held):
+    resources = site.kubectl("get", ",".join(kinds), "--output=name").split()
+    for name in ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints", *resources):
         merge(site, name, {"metadata": {"finalizers": None}})
     until(lambda: site.namespace not in site.names("namespaces"), 300, "the namespace is gone")
     site.kubectl("apply", "--kustomize", str(demo.ON_NODES))
@@ -158,17 +168,17 @@ def test_one_mon_gives_a_quorum_again(built: Site, lab: Cluster, read_all: Check
     hosts.kill(lab.lab, placed[away])
     until(lambda: "NotReady" in built.kubectl("get", "nodes"), 120, "the node is missed")
     until(lambda: "quorum" in str(built.status()), 120, "the status tells of it")
-    said = orchestrator(built, f"recover --yes --lost {damaged}", (3,))
-    assert f"mon.{damaged} cannot be read" in said
-    assert f"if it is gone for good: --lost mon.{away}\n" in said
+    output = orchestrator(built, f"recover --yes --lost {damaged}", (3,))
+    assert f"mon.{damaged} cannot be read" in output
+    assert f"if it is gone for good: --lost mon.{away}\n" in output
 
     line = f"recover --yes --lost mon.{damaged} --lost mon.{away}"
     before = copies(lab, placed[good])
     kill_when(built, line, lambda: len(mons(built)) < len(placed))
     kill_when(built, line, lambda: copies(lab, placed[good]) != before)
-    said = orchestrator(built, f"{line} --timeout 30", (3,))
-    assert "if the operator runs, it goes on" in said
-    assert max(copies(lab, placed[good])) in said
+    output = orchestrator(built, f"{line} --timeout 30", (3,))
+    assert "if the operator runs, it goes on" in output
+    assert max(copies(lab, placed[good])) in output
 
     cluster.start(lab, placed[away])
     until(lambda: len(mons(built)) == len(placed), 300, "there are three mons again")
@@ -190,8 +200,8 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     until(lambda: "`orchestrator recover`" in str(built.status()), 180, "the status names it")
 
     before = footprint.folders(lab, "mon-*")
-    said = orchestrator(built, f"{line} --check", (10,))
-    assert "restore  ConfigMap rook-config-override" in said
+    output = orchestrator(built, f"{line} --check", (10,))
+    assert "restore  ConfigMap rook-config-override" in output
     of_cluster = "app!=rook-ceph-operator"
     assert footprint.folders(lab, "mon-*") == before
     assert built.names("services,secrets", of_cluster) == []
@@ -199,9 +209,9 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     old_copies = copies(lab, lab.nodes[1])
     kill_when(built, f"{line} --yes", lambda: built.names("services", of_cluster))
     kill_when(built, f"{line} --yes", lambda: copies(lab, lab.nodes[1]) != old_copies)
-    said = orchestrator(built, f"{line} --yes")
-    assert new_key not in said
-    assert "user client.admin is newer than the backup" in said
+    output = orchestrator(built, f"{line} --yes")
+    assert new_key not in output
+    assert "user client.admin is newer than the backup" in output
 
     read_all()
     assert mons(built) == placed
@@ -232,7 +242,7 @@ def test_it_also_comes_back_without_a_backup_and_without_one_store(
 
 
 def lose_all_stores(site: Site, lab: Cluster) -> None:
-    """The pods of the mons start again, with empty folders."""
+    """Empty the data folders of all mons, and wait until the status advises a recovery."""
     placed = mons(site)
     for node in placed.values():
         footprint.on(lab, node, f"rm -rf {footprint.DATA}/mon-*/data/*")
@@ -256,7 +266,7 @@ def test_the_mons_are_rebuilt_with_a_backup(
     assert "began with a backup" in orchestrator(built, "recover --check", (10,))
     assert "comes back from its OSDs" in orchestrator(built, line)
     assert all(
-        "active" in one["state_name"] for one in built.ceph("status")["pgmap"]["pgs_by_state"]
+        "active" in state["state_name"] for state in built.ceph("status")["pgmap"]["pgs_by_state"]
     )
     read_all()
     assert built.ceph("auth", "ls") == users

@@ -1,6 +1,9 @@
 """Pools, a filesystem and an object store in Kubernetes: created, used, and deleted.
 
 The tests follow each other, and the last one deletes all resources.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `use` has the
+manifests of the resources, and the clients that write and check data.
 """
 
 import base64
@@ -36,6 +39,7 @@ IMPOSSIBLE = {
 
 @pytest.fixture(scope="module")
 def created(built: Site) -> None:
+    """Apply a pool that cannot be placed, then the other resources, and wait for those."""
     apply(built, IMPOSSIBLE)
     built.kubectl("apply", *FILE)
     until_ready(built)
@@ -43,16 +47,20 @@ def created(built: Site) -> None:
 
 @pytest.fixture
 def shell(built: Site) -> use.Shell:
+    """Return a function that runs a bash script in the toolbox."""
     return partial(built.toolbox, "bash", "-c", timeout=600)
 
 
 @pytest.fixture
 def s3(built: Site, lab: Cluster) -> use.S3:
     """Return an S3 client in a node's network, where it reaches the Service as pods do."""
-    found = secret(built, "rook-ceph-object-user-objects-alice")
-    assert found.keys() == {"AccessKey", "SecretKey", "Endpoint"}
-    assert found["Endpoint"] == ENDPOINT
-    keys = {"AWS_ACCESS_KEY_ID": found["AccessKey"], "AWS_SECRET_ACCESS_KEY": found["SecretKey"]}
+    user_secret = secret(built, "rook-ceph-object-user-objects-alice")
+    assert user_secret.keys() == {"AccessKey", "SecretKey", "Endpoint"}
+    assert user_secret["Endpoint"] == ENDPOINT
+    keys = {
+        "AWS_ACCESS_KEY_ID": user_secret["AccessKey"],
+        "AWS_SECRET_ACCESS_KEY": user_secret["SecretKey"],
+    }
     address = built.get(f"service/{GATEWAY}")["spec"]["clusterIP"]
     pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
     return use.S3(f"http://{address}:8000", keys, ("nsenter", "--target", pid.strip(), "--net"))
@@ -64,7 +72,11 @@ def secret(site: Site, name: str) -> dict[str, str]:
 
 
 def statuses(site: Site) -> dict[str, Any]:
-    return {one["metadata"]["name"]: one.get("status", {}) for one in site.get(*FILE)["items"]}
+    """Return the status of each resource, by name."""
+    return {
+        resource["metadata"]["name"]: resource.get("status", {})
+        for resource in site.get(*FILE)["items"]
+    }
 
 
 def until_ready(site: Site) -> None:
@@ -75,25 +87,30 @@ def until_ready(site: Site) -> None:
 
 
 def until_blocked(site: Site, name: str, condition: str, words: str) -> None:
+    """Wait until a condition of the resource is True and has these words in its message."""
+
     def blocked(status: dict[str, Any]) -> bool:
         listed = status.get("conditions", ())
-        held = {one["type"]: one.get("message", "") for one in listed if one["status"] == "True"}
-        return words in held.get(condition, "")
+        messages = {
+            entry["type"]: entry.get("message", "") for entry in listed if entry["status"] == "True"
+        }
+        return words in messages.get(condition, "")
 
     eventually(lambda: site.get(name)["status"], 300, good=blocked, pause=2)
 
 
 def assert_hidden(site: Site, key: str) -> None:
+    """Check that the key is neither in the operator's log nor in an Event."""
     assert key not in site.kubectl("logs", demo.OPERATOR)
     assert key not in site.kubectl("get", "events", "--output", "json")
 
 
 def test_each_resource_has_its_status_and_a_broken_one_harms_nobody(built: Site) -> None:
-    found = statuses(built)
-    pools = {one["poolname"]: one["poolnum"] for one in built.ceph("osd", "lspools")}
-    assert {status["observedGeneration"] for status in found.values()} == {1}
-    assert found["images"]["poolID"] == pools["images"]
-    assert found["objects"]["info"]["endpoint"] == ENDPOINT
+    status_by_name = statuses(built)
+    pools = {pool["poolname"]: pool["poolnum"] for pool in built.ceph("osd", "lspools")}
+    assert {status["observedGeneration"] for status in status_by_name.values()} == {1}
+    assert status_by_name["images"]["poolID"] == pools["images"]
+    assert status_by_name["objects"]["info"]["endpoint"] == ENDPOINT
     assert built.ceph("fs", "subvolumegroup", "info", "files", "team-a")["bytes_quota"] == 1024**3
     assert "impossible" not in pools
     assert built.get("cephblockpool/impossible")["status"]["phase"] == "Failure"
@@ -111,9 +128,15 @@ def test_a_client_stores_an_image_and_is_refused_elsewhere(built: Site, shell: u
 
 def test_a_second_pass_changes_nothing(built: Site) -> None:
     def written() -> dict[str, Any]:
+        """Return the generation or version of the daemons' Deployments and of all Secrets."""
         deployments = built.get("deployments", "--selector", DAEMONS)["items"]
-        found = [one["metadata"] for one in (*deployments, *built.get("secrets")["items"])]
-        return {one["name"]: one.get("generation", one["resourceVersion"]) for one in found}
+        all_metadata = [
+            resource["metadata"] for resource in (*deployments, *built.get("secrets")["items"])
+        ]
+        return {
+            metadata["name"]: metadata.get("generation", metadata["resourceVersion"])
+            for metadata in all_metadata
+        }
 
     before = written()
     same = '{"spec": {"failureDomain": "host"}}'  # the default, as a new generation
@@ -123,6 +146,7 @@ def test_a_second_pass_changes_nothing(built: Site) -> None:
 
 
 def test_a_pool_with_data_gets_no_size_that_has_no_places(built: Site) -> None:
+    """A pool's size is not raised to 4, because there are only three hosts."""
     size = '{"spec": {"replicated": {"size": %d}}}'
     built.kubectl("patch", POOL, "--type", "merge", "--patch", size % 4)
     try:
@@ -134,8 +158,8 @@ def test_a_pool_with_data_gets_no_size_that_has_no_places(built: Site) -> None:
 
 
 def test_the_audit_needs_only_kubectl_and_finds_the_nodes_of_the_mons(built: Site) -> None:
-    said = workstation.orchestrator(built, "audit", codes=(0, 3), kubectl=True)
-    assert (" OSDs on " in said, "where the mons" in said) == (True, False), said
+    output = workstation.orchestrator(built, "audit", codes=(0, 3), kubectl=True)
+    assert (" OSDs on " in output, "where the mons" in output) == (True, False), output
 
 
 def test_nothing_is_lost_when_the_mds_and_the_gateway_are_killed(
@@ -158,8 +182,11 @@ def test_what_if_says_that_clients_go_on_without_one_osd(built: Site) -> None:
 
 def test_what_was_deleted_or_edited_by_hand_comes_back(built: Site, shell: use.Shell) -> None:
     def replicas() -> dict[str, int]:
-        found = built.get("deployments", "--selector", DAEMONS)["items"]
-        return {one["metadata"]["name"]: one["spec"]["replicas"] for one in found}
+        deployments = built.get("deployments", "--selector", DAEMONS)["items"]
+        return {
+            deployment["metadata"]["name"]: deployment["spec"]["replicas"]
+            for deployment in deployments
+        }
 
     before = replicas()
     built.kubectl("delete", f"service/{GATEWAY}", "deployment/rook-ceph-mds-files-a")
@@ -175,6 +202,8 @@ def patch(site: Site, name: str, **spec: Any) -> None:
 
 
 def until_applied(site: Site, *names: str) -> None:
+    """Wait until the status of each resource is that of its current generation."""
+
     def applied(resource: dict[str, Any]) -> bool:
         return bool(resource["status"]["observedGeneration"] == resource["metadata"]["generation"])
 
@@ -187,6 +216,7 @@ def test_a_bad_edit_stops_at_most_one_daemon_of_a_set_until_it_is_undone(
     built: Site, shell: use.Shell, s3: use.S3
 ) -> None:
     def until_told(name: str, words: str) -> None:
+        """Wait until the resource's status has these words, and check that it is not Ready."""
         eventually(
             lambda: str(built.get(name)["status"]), 400, good=lambda text: words in text, pause=2
         )

@@ -29,6 +29,7 @@ MANAGED = (
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+    """Yield the kubeconfig of an API server with the accounts and roles of deploy/rbac."""
     plane = ControlPlane(where=Where(folder=tmp_path_factory.mktemp("rights")), bound=True)
     try:
         plane.up()
@@ -53,8 +54,8 @@ def may(server: Path, account: str, verb: str, what: str, namespace: str = HERE)
     user = f"system:serviceaccount:{HERE}:{account}"
     review = {"spec": {"user": user, "resourceAttributes": attributes}}
     with config.new_client_from_config(str(server)) as connection:
-        asked = client.AuthorizationV1Api(connection).create_subject_access_review(review)
-    return bool(asked.status.allowed)
+        answer = client.AuthorizationV1Api(connection).create_subject_access_review(review)
+    return bool(answer.status.allowed)
 
 
 @pytest.mark.parametrize("what", MANAGED)
@@ -159,7 +160,7 @@ def test_the_discovery_may_do_nothing_until_the_operator_names_its_configmaps(se
 
 def test_an_osd_may_rotate_its_key_but_gets_no_token_by_default(server: Path):
     verbs = ("get", "list", "create", "update", "delete")
-    assert [one for one in verbs if may(server, "rook-ceph-osd", one, "secrets")] == [
+    assert [verb for verb in verbs if may(server, "rook-ceph-osd", verb, "secrets")] == [
         "get",
         "update",
     ]
@@ -178,6 +179,7 @@ def test_daemons_that_need_no_rights_have_none(server: Path, account: str):
 
 
 def has_token(server: Path, account: str) -> bool:
+    """Return whether pods with this account get its token by default."""
     mounted = ("get", "serviceaccount", account, "--namespace", HERE)
     words = ("--output", "jsonpath={.automountServiceAccountToken}")
     return kubectl.run(server, *mounted, *words) != "false"

@@ -2,6 +2,10 @@
 
 The session's cluster becomes one that Rook made: every object is written as Rook writes it, and
 what only this operator has is taken away. Then the operator starts, as after Rook's was removed.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KEEP_SETTINGS
+to GIVE_BACK are the guide's shell blocks. RECORD is the annotation that this operator puts on each
+Deployment that it manages.
 """
 
 import json
@@ -21,7 +25,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 GUIDE = ROOT / "docs" / "from-rook.md"
 KEEP_SETTINGS, STOP_ROOK, DEPLOY, AWAIT_TAKE_OVER, GIVE_BACK = (
-    one for one in blocks(GUIDE) if one.run == "nodes"
+    block for block in blocks(GUIDE) if block.run == "nodes"
 )
 APPS = [f"rook-ceph-{kind}" for kind in ("mon", "mgr", "osd", "mds", "rgw", "crashcollector")]
 KINDS = f"app in ({','.join(APPS)})"
@@ -41,6 +45,7 @@ def before() -> dict[str, Any]:
 
 @pytest.fixture(scope="module", autouse=True)
 def rooks(built: Site, before: dict[str, Any]) -> None:
+    """Make the cluster look like Rook's, save its state in `before`, and take it over."""
     served.apply_filesystem_and_store(built)
     served.until_ready(built, *served.SERVED)
     before["fsid"] = built.ceph("status")["fsid"]
@@ -71,9 +76,9 @@ def read_from_a_workstation(site: Site) -> dict[str, tuple[str, list[str]]]:
     results = {}
     for line in READING:
         old = workstation.all_objects(site)
-        said = workstation.orchestrator(site, line, codes=(0, 10))
+        output = workstation.orchestrator(site, line, codes=(0, 10))
         new = workstation.all_objects(site)
-        results[line] = said, [name for name in old | new if old.get(name) != new.get(name)]
+        results[line] = output, [name for name in old | new if old.get(name) != new.get(name)]
     return results
 
 
@@ -100,9 +105,12 @@ def deploy_operator(site: Site) -> None:
 
 
 def key_versions(site: Site) -> dict[str, str]:
-    found = (one["metadata"] for one in site.get("secrets")["items"])
+    """Return the resourceVersion of each keyring Secret."""
+    all_metadata = (secret["metadata"] for secret in site.get("secrets")["items"])
     return {
-        one["name"]: one["resourceVersion"] for one in found if one["name"].endswith("-keyring")
+        metadata["name"]: metadata["resourceVersion"]
+        for metadata in all_metadata
+        if metadata["name"].endswith("-keyring")
     }
 
 
@@ -114,22 +122,23 @@ def rewrite(site: Site, fsid: str) -> None:
     versions = key_versions(site)
     put(
         site,
-        *(rook.deployment(one, fsid, versions) for one in deployments),
+        *(rook.deployment(deployment, fsid, versions) for deployment in deployments),
         *(
-            rook.stripped(one)
-            for one in site.get("services", "--selector", "rook_cluster")["items"]
+            rook.stripped(service)
+            for service in site.get("services", "--selector", "rook_cluster")["items"]
         ),
         rook.unlabelled(site.get("configmap/rook-config-override")),
         rook.endpoints(site.get("configmap/rook-ceph-mon-endpoints")),
     )
-    noted = [name for name in site.names("configmaps") if name.startswith(NOTES)]
-    site.kubectl("delete", "configmaps", *noted)
+    our_config_maps = [name for name in site.names("configmaps") if name.startswith(NOTES)]
+    site.kubectl("delete", "configmaps", *our_config_maps)
     for key in site.ceph("config-key", "ls"):
         if "orchestrator" in key:
             site.toolbox("ceph", "config-key", "rm", key)
 
 
 def put(site: Site, *objects: dict[str, Any]) -> None:
+    """Replace these objects in the API server."""
     listed = {"apiVersion": "v1", "kind": "List", "items": list(objects)}
     site.kubectl("replace", "--filename", "-", stdin=json.dumps(listed))
 
@@ -148,22 +157,22 @@ def look(site: Site) -> dict[str, Any]:
     osds = site.ceph("osd", "dump")["osds"]
     return {
         "pods": {
-            one["metadata"]["uid"]: sum(
-                container["restartCount"] for container in one["status"]["containerStatuses"]
+            pod["metadata"]["uid"]: sum(
+                container["restartCount"] for container in pod["status"]["containerStatuses"]
             )
-            for one in site.get("pods", "--selector", KINDS)["items"]
-            if "deletionTimestamp" not in one["metadata"]
+            for pod in site.get("pods", "--selector", KINDS)["items"]
+            if "deletionTimestamp" not in pod["metadata"]
         },
         "deployments": {
-            one["metadata"]["name"]: (one["metadata"]["uid"], one["spec"])
-            for one in site.get("deployments", "--selector", KINDS)["items"]
+            deployment["metadata"]["name"]: (deployment["metadata"]["uid"], deployment["spec"])
+            for deployment in site.get("deployments", "--selector", KINDS)["items"]
         },
         "services": {
-            one["metadata"]["name"]: one["spec"]["clusterIP"]
-            for one in site.get("services", "--selector", "rook_cluster")["items"]
+            service["metadata"]["name"]: service["spec"]["clusterIP"]
+            for service in site.get("services", "--selector", "rook_cluster")["items"]
         },
         "monmap": site.ceph("mon", "dump")["epoch"],
-        "osds": {one["osd"]: (one["uuid"], one["up_from"]) for one in osds},
+        "osds": {osd["osd"]: (osd["uuid"], osd["up_from"]) for osd in osds},
         "secrets": {name: site.get(f"secret/{name}")["data"] for name in SECRETS[:3]},
         "key_versions": key_versions(site),
     }
@@ -206,21 +215,23 @@ def test_the_drivers_of_an_old_rook_stay(built: Site) -> None:
 
 
 def records(site: Site) -> list[str]:
-    found = site.get("deployments", "--selector", KINDS)["items"]
-    return [one["metadata"]["annotations"].get(RECORD, "") for one in found]
+    """Return the annotation RECORD of each daemon's Deployment, or "" where it is missing."""
+    deployments = site.get("deployments", "--selector", KINDS)["items"]
+    return [deployment["metadata"]["annotations"].get(RECORD, "") for deployment in deployments]
 
 
 def converged(site: Site) -> bool:
+    """Return whether the operator has finished a pass and the cluster is UpToDate."""
     conditions = site.get("cephcluster/rook-ceph")["status"].get("conditions") or []
-    told = {one["type"]: one["status"] for one in conditions}
-    return site.passes() > 0 and told.get("UpToDate") == "True"
+    status_by_type = {condition["type"]: condition["status"] for condition in conditions}
+    return site.passes() > 0 and status_by_type.get("UpToDate") == "True"
 
 
 def test_disks_were_looked_at_and_nothing_was_prepared(built: Site, before: dict[str, Any]) -> None:
     assert built.get("jobs")["items"] == []
     assert built.ceph("osd", "stat")["num_osds"] == len(before["osds"])
-    noted = built.names("configmaps", "app=ceph-orchestrator-devices")
-    assert len(noted) == len(built.get("nodes")["items"])
+    scan_reports = built.names("configmaps", "app=ceph-orchestrator-devices")
+    assert len(scan_reports) == len(built.get("nodes")["items"])
 
 
 def test_its_mons_keep_their_places_whatever_the_order_of_rooks_lists(
@@ -261,6 +272,7 @@ def test_an_edit_by_hand_is_undone_with_rooks_template(built: Site, before: dict
 
 
 def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(built: Site) -> None:
+    """Subvolumes block the deletion of a filesystem even if its pool lacks this operator's tag."""
     name, subvolume = "cephfilesystem/files", ("files", "home")
     built.toolbox("ceph", "fs", "subvolume", "create", *subvolume)
     differing = json.dumps({"spec": {"metadataPool": {"deviceClass": "none"}}})

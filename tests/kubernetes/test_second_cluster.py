@@ -1,6 +1,10 @@
 """A new cluster with host networking replaces a deleted cluster. Then a node is added.
 
 The tests run in order on one cluster.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). CONFIRMED is
+the `cleanupPolicy` that allows destroying the data. `pods` returns the uid of each daemon's pod,
+and `works` lists the Jobs and their pods.
 """
 
 from typing import Any
@@ -22,7 +26,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 def old(built: Site, lab: Cluster) -> dict[str, Any]:
     """Delete the existing cluster with its data, and return its spec, fsid and OSD count."""
     built.healthy()
-    found = {
+    old_cluster = {
         "spec": built.get(demo.NAME)["spec"],
         "fsid": built.ceph("status")["fsid"],
         "osds": built.ceph("osd", "stat")["num_osds"],
@@ -30,7 +34,7 @@ def old(built: Site, lab: Cluster) -> dict[str, Any]:
     built.patch(CONFIRMED)
     delete(built)
     until_gone(built)
-    return found
+    return old_cluster
 
 
 def test_a_new_cluster_is_built_on_the_hosts_network(
@@ -42,17 +46,17 @@ def test_a_new_cluster_is_built_on_the_hosts_network(
     built.renew_toolbox()
     assert built.ceph("status")["fsid"] != old["fsid"]
     addresses = {
-        one["address"]
+        address["address"]
         for node in built.get("nodes")["items"]
-        for one in node["status"]["addresses"]
-        if one["type"] == "InternalIP"
+        for address in node["status"]["addresses"]
+        if address["type"] == "InternalIP"
     }
     mons = built.ceph("mon", "dump")["mons"]
-    assert {one["addr"].partition(":")[0] for one in mons} <= addresses
+    assert {mon["addr"].partition(":")[0] for mon in mons} <= addresses
     assert built.names("services", "app=rook-ceph-mon") == []
     daemons = built.get("pods", "--selector", ALL)["items"]
-    assert {one["spec"].get("hostNetwork") for one in daemons} == {True}
-    assert {one["status"]["podIP"] for one in daemons} <= addresses
+    assert {pod["spec"].get("hostNetwork") for pod in daemons} == {True}
+    assert {pod["status"]["podIP"] for pod in daemons} <= addresses
     osds = built.ceph("osd", "stat")
     assert osds["num_up_osds"] == osds["num_osds"] == old["osds"]
     before = pods(built)
@@ -70,8 +74,8 @@ def test_a_new_node_wakes_the_operator(built: Site, lab: Cluster, old: dict[str,
     cluster.up(lab, len(lab.nodes) + 1, lab.lab.options() or Options())
     images.load(lab.lab, lab.nodes, *operator_image.ensure())
     letters = disks.letters(lab.lab, lab.nodes[-1])
-    wanted = before + len(letters)
-    until(lambda: built.ceph("osd", "stat")["num_up_osds"] == wanted, 600, "its OSDs are up")
+    expected_osds = before + len(letters)
+    until(lambda: built.ceph("osd", "stat")["num_up_osds"] == expected_osds, 600, "its OSDs are up")
     built.healthy()
     assert built.get(demo.NAME)["metadata"]["generation"] == generation
     until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")

@@ -31,17 +31,23 @@ NODE = HostName("node-a")
 
 
 def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
+    """Run the play for the ServiceMonitors of the CephCluster `raw`, with the variables `own`."""
     hosts = {NODE: {"host_services": ["monitors"], **own}}
     return plays.services(raw, folder, plane, hosts)
 
 
 def looked(raw: dict[str, Any]) -> dict[str, Any]:
-    """Return the state of the ServiceMonitors, as it is reported when facts are collected."""
+    """Return the state of the ServiceMonitors, as it is reported when facts are collected.
+
+    `installed` says whether their CRD exists, and `enabled` whether the mgr's monitor does.
+    `record` is the `monitors_record` that the play has stored, and `drifted` lists the differences
+    from the manifest.
+    """
     cluster = kubernetes_cluster.parse(raw)
     api = kubernetes_api.Api(cluster.namespace)
     selector = f"rook_cluster={cluster.namespace}"
-    found = api.custom(kubernetes_monitors.VERSION, kubernetes_monitors.PLURAL, selector)
-    return kubernetes_monitors.report_state(cluster, found)
+    monitors = api.custom(kubernetes_monitors.VERSION, kubernetes_monitors.PLURAL, selector)
+    return kubernetes_monitors.report_state(cluster, monitors)
 
 
 def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
@@ -58,12 +64,13 @@ def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
     }
     assert looked(raw)["installed"] is False
 
+    # Install the CRD of ServiceMonitors.
     serve(plane.kubeconfig)
     assert looked(raw)["installed"] is True
-    done = played(raw, tmp_path, plane, monitors_record="r1")
-    assert done.failures == ()
-    found = looked(raw)
-    assert (found["record"], found["drifted"]) == ("r1", [])
+    outcome = played(raw, tmp_path, plane, monitors_record="r1")
+    assert outcome.failures == ()
+    facts = looked(raw)
+    assert (facts["record"], facts["drifted"]) == ("r1", [])
     api = kubernetes_api.Api("default")
     live = api.get("ServiceMonitor", "rook-ceph-mgr") or {}
     assert live["spec"]["endpoints"] == [

@@ -26,6 +26,7 @@ NODES = (HostName("node-a"), HostName("node-b"))
 
 @pytest.fixture
 def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
+    """Yield a CephCluster for a new namespace, as a dict that is not stored in the API server."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     namespace = f"play-{uuid.uuid4().hex[:8]}"
     client = kubernetes_api.Api(namespace)
@@ -38,19 +39,24 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
 
 
 def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
-    """Run the play for the nodes, as the operator does."""
-    given = {"host_services": sorted({name.partition("_")[0] for name in own}), **own}
-    return plays.services(raw, folder, plane, dict.fromkeys(NODES, given))
+    """Run the play for the nodes, as the operator does.
+
+    `own` has the variables of each node. The first word of a variable's name selects a service:
+    `budgets_most` belongs to `budgets`.
+    """
+    variables = {"host_services": sorted({name.partition("_")[0] for name in own}), **own}
+    return plays.services(raw, folder, plane, dict.fromkeys(NODES, variables))
 
 
 def test_the_plays_of_the_namespace_are_made_and_taken_away(
     raw: dict[str, Any], control_plane: ControlPlane, tmp_path: Path
 ) -> None:
+    """The play creates the OSDs' disruption budget and the CSI config, then removes the budget."""
     api = kubernetes_api.Api(raw["metadata"]["namespace"])
-    about = {"budgets_draining": "", "budgets_most": 1, "budgets_record": "r"}
+    budgets = {"budgets_draining": "", "budgets_most": 1, "budgets_record": "r"}
     drivers = {"csi_users": False, "csi_record": "r"}
-    gone = {"crash_state": "absent", "exporter_state": "absent"}
-    outcome = played(raw, tmp_path, control_plane, **about, **drivers, **gone)
+    absent_services = {"crash_state": "absent", "exporter_state": "absent"}
+    outcome = played(raw, tmp_path, control_plane, **budgets, **drivers, **absent_services)
     assert outcome.failures == ()
     assert outcome.ok
     (budget,) = api.list("PodDisruptionBudget")
@@ -58,7 +64,7 @@ def test_the_plays_of_the_namespace_are_made_and_taken_away(
     stored = api.get("ConfigMap", "rook-ceph-csi-config") or {}
     (entry,) = json.loads(stored["data"]["csi-cluster-config-json"])
     assert entry["clusterID"] == raw["metadata"]["namespace"]
-    again = played(raw, tmp_path, control_plane, budgets_state="absent", **gone)
+    again = played(raw, tmp_path, control_plane, budgets_state="absent", **absent_services)
     assert again.failures == ()
     assert api.list("PodDisruptionBudget") == []
 
@@ -68,6 +74,6 @@ def test_a_play_that_needs_a_user_of_ceph_says_that_there_is_none(
 ) -> None:
     outcome = played(raw, tmp_path, control_plane, crash_state="present")
     assert not outcome.ok
-    assert {one.task for one in outcome.failures} == {"Say why there is no key"}
+    assert {failure.task for failure in outcome.failures} == {"Say why there is no key"}
     api = kubernetes_api.Api(raw["metadata"]["namespace"])
     assert api.list("Deployment") == []

@@ -1,6 +1,8 @@
 """The first site of docs/multisite.md in Kubernetes: created, used, and deleted.
 
 The tests follow each other, and the last one deletes all resources.
+
+`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
 """
 
 import base64
@@ -21,6 +23,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created"), pytest
 
 SERVICE = "rook-ceph-rgw-paris-s3"
 ADMIN = ("radosgw-admin", "--rgw-realm=world", "--rgw-zonegroup=europe", "--rgw-zone=paris")
+# Removes the realm's config-keys, and the pool .rgw.root if no other store has pools.
 CLEANUP = """set -e
 for key in $(ceph config-key ls | grep -oE 'ceph-orchestrator/[^"]*/(world|europe)'); do
   ceph config-key rm $key
@@ -32,17 +35,22 @@ fi"""
 
 
 def manifests() -> str:
+    """Return the YAML of the first site and an account. Deleting the zone deletes its pools."""
     documents = [*sites.first_site(), *sites.account("paris-s3")]
     documents[2]["spec"]["preservePoolsOnDelete"] = False
     return yaml.safe_dump_all(documents)
 
 
 def statuses(site: Site) -> dict[str, Any]:
+    """Return the status of each resource that exists, by name."""
     listed = site.kubectl(
         "get", "--filename=-", "--ignore-not-found", "--output=json", stdin=manifests()
     )
-    found = json.loads(listed or '{"items": []}')
-    return {one["metadata"]["name"]: one.get("status", {}) for one in found.get("items", [found])}
+    parsed = json.loads(listed or '{"items": []}')
+    return {
+        resource["metadata"]["name"]: resource.get("status", {})
+        for resource in parsed.get("items", [parsed])
+    }
 
 
 def secret(site: Site, name: str) -> dict[str, str]:
@@ -52,12 +60,13 @@ def secret(site: Site, name: str) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 def created(built: Site) -> Iterator[None]:
+    """Apply the resources, wait until they are Ready, and delete them after the last test."""
     built.kubectl("apply", "--filename=-", stdin=manifests())
     try:
         eventually(
             lambda: statuses(built),
             360,
-            good=lambda found: {one.get("phase") for one in found.values()} == {"Ready"},
+            good=lambda found: {status.get("phase") for status in found.values()} == {"Ready"},
             pause=2,
         )
         yield
@@ -72,8 +81,8 @@ def created(built: Site) -> Iterator[None]:
 def test_the_zone_has_its_service_as_endpoint_and_the_keys_of_the_secret(built: Site) -> None:
     (group,) = json.loads(built.toolbox(*ADMIN, "period", "get"))["period_map"]["zonegroups"]
     assert group["zones"][0]["endpoints"] == [f"http://{SERVICE}.rook-ceph.svc:8000"]
-    used = json.loads(built.toolbox(*ADMIN, "zone", "get"))["system_key"]
-    keys = {"access-key": used["access_key"], "secret-key": used["secret_key"]}
+    system_key = json.loads(built.toolbox(*ADMIN, "zone", "get"))["system_key"]
+    keys = {"access-key": system_key["access_key"], "secret-key": system_key["secret_key"]}
     assert secret(built, "world-keys") == keys
 
     built.kubectl("delete", "secret/world-keys")
@@ -82,8 +91,11 @@ def test_the_zone_has_its_service_as_endpoint_and_the_keys_of_the_secret(built: 
 
 
 def test_the_store_serves_its_user(built: Site, lab: Cluster) -> None:
-    found = secret(built, "rook-ceph-object-user-paris-s3-marie")
-    keys = {"AWS_ACCESS_KEY_ID": found["AccessKey"], "AWS_SECRET_ACCESS_KEY": found["SecretKey"]}
+    user_secret = secret(built, "rook-ceph-object-user-paris-s3-marie")
+    keys = {
+        "AWS_ACCESS_KEY_ID": user_secret["AccessKey"],
+        "AWS_SECRET_ACCESS_KEY": user_secret["SecretKey"],
+    }
     address = built.get(f"service/{SERVICE}")["spec"]["clusterIP"]
     pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
     s3 = use.S3(f"http://{address}:8000", keys, ("nsenter", "--target", pid.strip(), "--net"))
