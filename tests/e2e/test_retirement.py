@@ -1,4 +1,15 @@
-"""Disks and hosts are removed from a real cluster while a client writes and checks data."""
+"""Disks and hosts are removed from a real cluster while a client writes and checks data.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `ask` runs a
+command line of the orchestrator. A finished command has `code`, `out`, `err`, and both outputs as
+`text`. `checked` asserts exit code 0 and returns stdout. Exit code 3 means blocked.
+`witness.writing` runs a client during a block, and fails if an acknowledged write is lost.
+
+`osds` returns the entries of `ceph osd dump` by id. `osd_on` returns the first OSD of a host, and
+`verdict` a disk's entry in `orchestrator devices`. `set_pace` sets the manifest's annotations that
+throttle moves of data, or clears them. `firmware` starts hosts again that reboot, and keeps listing
+which are down.
+"""
 
 import re
 from collections.abc import Iterator
@@ -34,10 +45,10 @@ def site() -> Iterator[Site]:
         manifest = lab.changed_manifest(
             "cluster", cephConfig=config, mgr={"count": 1}, crashCollector={"disable": True}
         )
-        found = replace(lab, manifest=manifest)
-        checked(found.orchestrator("run"))
-        witness.create_pool(partial(found.ssh, "ceph-1"))
-        yield found
+        cluster = replace(lab, manifest=manifest)
+        checked(cluster.orchestrator("run"))
+        witness.create_pool(partial(cluster.ssh, "ceph-1"))
+        yield cluster
 
 
 @pytest.fixture(autouse=True)
@@ -47,17 +58,20 @@ def _client(site: Site) -> Iterator[None]:
 
 
 def has_label(site: Site, host: str, letter: str) -> bool:
+    """Return whether the disk with this letter begins with a BlueStore label."""
     return site.ssh(host, f"head -c 9 {DISK}{letter}") == "bluestore"
 
 
 def noout(site: Site) -> list[str]:
+    """Return the CRUSH buckets that have flags. Assert that `noout` is not set cluster-wide."""
     dump = site.ceph("osd", "dump")
     assert "noout" not in dump["flags"]
     return list(dump["crush_node_flags"])
 
 
 def buckets(site: Site) -> set[str]:
-    return {one["name"] for one in site.ceph("osd", "tree")["nodes"] if one["type"] == "host"}
+    """Return the names of the hosts in the CRUSH map."""
+    return {node["name"] for node in site.ceph("osd", "tree")["nodes"] if node["type"] == "host"}
 
 
 def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
@@ -73,7 +87,7 @@ def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
     assert after.keys() == before.keys()
     assert (after[osd]["up"], after[osd]["in"]) == (1, 1)
     assert after[osd]["uuid"] != before[osd]["uuid"]
-    weights = {one["id"]: one.get("crush_weight") for one in site.ceph("osd", "tree")["nodes"]}
+    weights = {node["id"]: node.get("crush_weight") for node in site.ceph("osd", "tree")["nodes"]}
     assert weights[osd] == pytest.approx(8 / 1024, rel=0.05)
     assert has_label(site, "ceph-2", "a")
     assert verdict(site, "ceph-2", "a")["code"] == "RemovedOsd"
@@ -91,13 +105,14 @@ def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
 
 
 def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: Site) -> None:
+    """A throttled drain prints how much it moves, and cleans up its upmaps and its request."""
     osd = osd_on(site, "ceph-3")
     set_pace(site, share="30%")
     site.ssh("ceph-1", "ceph config set mgr mgr/balancer/sleep_interval 3600; ceph balancer on")
-    said = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
+    output = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
     set_pace(site)
-    assert re.search(r"moves .* in [1-9] of \d+ PGs", said)
-    assert "throttled drain" in said
+    assert re.search(r"moves .* in [1-9] of \d+ PGs", output)
+    assert "throttled drain" in output
     assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
     assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
     # The balancer has slept through the move. A running mgr remembers only values that were set.
@@ -161,6 +176,7 @@ def test_a_removal_waits_for_the_data_and_can_be_taken_back(site: Site) -> None:
 
 @pytest.mark.long
 def test_a_removed_disk_stays_unused_although_it_is_blank(site: Site) -> None:
+    """A zapped disk gets a new OSD only after `osd forget`."""
     osd = osd_on(site, "ceph-3")
     assert "OsdDrained" in ask(site, f"osd drain {osd} --yes --wait").err
     assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
@@ -185,8 +201,8 @@ def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
     checked(ask(site, "host drain ceph-2 --yes --wait"))
     assert osd not in osds(site)
     assert "ceph-2" not in buckets(site)
-    assert [one["name"] for one in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
-    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
+    assert [mon["name"] for mon in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
+    users = {user["entity"] for user in site.ceph("auth", "ls")["auth_dump"]}
     assert not users & {"mgr.b", f"osd.{osd}"}
     assert "nothing to do" in checked(site.orchestrator("plan"))
 
@@ -224,6 +240,7 @@ def test_the_unit_of_a_dead_disk_goes_after_a_purge_by_hand(site: Site) -> None:
 
 
 def only_on(*hosts: str) -> dict[str, Any]:
+    """Return a placement that allows only these hosts."""
     term = {"key": "kubernetes.io/hostname", "operator": "In", "values": list(hosts)}
     required = {"nodeSelectorTerms": [{"matchExpressions": [term]}]}
     return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
@@ -234,8 +251,10 @@ def with_services_on(site: Site, *hosts: str) -> Site:
     place = only_on(*hosts)
     one_group = {"pg_num": "1", "pg_num_min": "1", "pg_autoscale_mode": "off"}
     pool = {"replicated": {"size": 2}, "parameters": one_group}
-    found = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
-    files, store = found["CephFilesystem"], found["CephObjectStore"]
+    by_kind = {
+        resource["kind"]: resource for resource in yaml.safe_load_all(use.RESOURCES.read_text())
+    }
+    files, store = by_kind["CephFilesystem"], by_kind["CephObjectStore"]
     files["spec"].update(metadataPool=pool, dataPools=[pool])
     store["spec"].update(metadataPool=pool, dataPool=pool)
     files["spec"]["metadataServer"]["placement"] = store["spec"]["gateway"]["placement"] = place
@@ -245,6 +264,7 @@ def with_services_on(site: Site, *hosts: str) -> Site:
 
 
 def daemon_types(site: Site, host: str) -> list[str]:
+    """Return the type of each daemon that has a unit on the host."""
     units = site.ssh(host, "systemctl list-units --plain --quiet 'ceph-*@*'")
     return sorted(re.findall(r"^ceph-(\w+)@", units, re.MULTILINE))
 
@@ -265,6 +285,7 @@ def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> No
         done = ask(site, "host drain ceph-3 --yes --wait")
         assert (done.code, "HostDrained" in done.err) == (0, True), done.text
 
+    # Drain the host while a client writes files, and then read the acknowledged files.
     use.files(shell, "read", use.write_files_while_the_mds_dies(shell, drain))
     assert daemon_types(site, "ceph-3") == []
     assert daemon_types(site, "ceph-2") == ["mds", "mds", "mgr", "mon", "radosgw"]

@@ -1,4 +1,11 @@
-"""One cluster in containers is upgraded, moves to packages and back, and goes to cephadm."""
+"""One cluster in containers is upgraded, moves to packages and back, and goes to cephadm.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout. `witness.writing` runs a client during a block, and fails if an acknowledged write
+is lost. `Cluster(site).processes()` returns the id of each daemon's container, which changes with
+any restart.
+"""
 
 import json
 import subprocess
@@ -29,6 +36,7 @@ def site():
 
 
 def use(site, image):
+    """Write the demo's manifest with this image."""
     main, *others = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
     main["spec"]["cephVersion"] = {"image": image}
     main["spec"]["cephConfig"]["global"]["osd_pool_default_pg_autoscale_mode"] = "off"
@@ -37,17 +45,20 @@ def use(site, image):
 
 
 def say(site, **variables):
-    whole = yaml.safe_load(site.inventory.read_text())
-    given = {**whole["all"]["vars"], **variables}
-    whole["all"]["vars"] = {name: value for name, value in given.items() if value is not None}
-    site.inventory.write_text(yaml.safe_dump(whole))
+    """Set variables of the inventory. None removes a variable."""
+    inventory = yaml.safe_load(site.inventory.read_text())
+    given = {**inventory["all"]["vars"], **variables}
+    inventory["all"]["vars"] = {name: value for name, value in given.items() if value is not None}
+    site.inventory.write_text(yaml.safe_dump(inventory))
 
 
 def image(site, major):
+    """Return the name of the lab's image of this major release of Ceph."""
     return site.lab("image", major).split()[-1]
 
 
 def private_image(site):
+    """Return the name of Ceph 20's image in the lab's registry that needs a password."""
     return image(site, "20").replace("quay.io", f"{registry.NAME}:{registry.PORT_WITH_PASSWORD}")
 
 
@@ -56,7 +67,10 @@ def writing(site):
 
 
 def on_all(site, script):
-    return {line for said in Cluster(site).cephadm.everywhere(script) for line in said.splitlines()}
+    """Run a script on all hosts, and return the distinct lines of output."""
+    return {
+        line for output in Cluster(site).cephadm.everywhere(script) for line in output.splitlines()
+    }
 
 
 def test_the_image_decides_the_release(site):
@@ -89,18 +103,19 @@ def test_an_upgrade_by_image_loses_no_write_and_leaves_one_image(site):
     use(site, private_image(site))
     say(site, ceph_secrets={"registry": {"username": registry.USER, "password": registry.PASSWORD}})
     with writing(site):
-        said = checked(site.orchestrator("run"))
+        output = checked(site.orchestrator("run"))
     assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["20"]
     (used,) = on_all(site, "podman ps --format '{{.Image}}'")
     assert "@sha256:" in used
     assert len(on_all(site, "podman images --quiet")) == 1
-    kept = b"".join(path.read_bytes() for path in site.state.rglob("*") if path.is_file())
-    assert registry.PASSWORD not in said + str(kept) + site.ssh(
+    stored_state = b"".join(path.read_bytes() for path in site.state.rglob("*") if path.is_file())
+    assert registry.PASSWORD not in output + str(stored_state) + site.ssh(
         "ceph-1", "journalctl _COMM=python3"
     )
 
 
 def test_a_forgotten_variable_moves_nothing(site):
+    """If `ceph_runtime` vanishes from the inventory, the run is blocked."""
     say(site, ceph_runtime=None)
     done = site.orchestrator("run")
     assert done.code == BLOCKED
@@ -120,6 +135,7 @@ def test_daemons_move_to_packages(site):
 
 
 def test_the_way_into_containers_stops_halfway_and_goes_on(site):
+    """A run is killed while it moves the 15 daemons into containers. The next run finishes."""
     say(site, ceph_runtime="podman")
     command = [BIN / "orchestrator", "run", "-f", site.manifest, "-i", site.inventory]
     with writing(site):
@@ -140,7 +156,9 @@ def test_the_way_into_containers_stops_halfway_and_goes_on(site):
 
 def test_cephadms_commands_know_the_daemons(site):
     site.ssh("ceph-1", "apt-get update; apt-get install --yes cephadm")
-    listed = {one["name"]: one["state"] for one in json.loads(site.ssh("ceph-1", "cephadm ls"))}
+    listed = {
+        daemon["name"]: daemon["state"] for daemon in json.loads(site.ssh("ceph-1", "cephadm ls"))
+    }
     assert set(listed.values()) == {"running"}
     assert "mon.a" in listed
     assert "HEALTH_" in site.ssh("ceph-1", "cephadm shell -- ceph health")
@@ -149,6 +167,7 @@ def test_cephadms_commands_know_the_daemons(site):
 
 def test_cephadm_gets_a_cluster_that_was_made_here(site):
     cluster = Cluster(site)
+    # Override the image that the test's cephadm helper uses.
     vars(cluster.cephadm)["image"] = private_image(site)
     before = cluster.processes()
     checked(site.orchestrator("release"))

@@ -1,4 +1,11 @@
-"""Disks as servers have them: HDDs beside an SSD, hot-plug bays, and RHEL 9's devices file."""
+"""Disks as servers have them: HDDs beside an SSD, hot-plug bays, and RHEL 9's devices file.
+
+`volumes.guest` makes a lab whose only host is a VM. `volumes.up` lists the OSDs that are up,
+`volumes.kinds` the lsblk types of a device and of those on it, and `volumes.sizes` the GiB of an
+OSD's data, database and WAL, as far as it has them. A finished command has `code`, `out`, `err`,
+and both outputs as `text`. `checked` asserts exit code 0 and returns stdout. `settled_plan` repeats
+`plan` until it is not blocked.
+"""
 
 from dataclasses import replace
 
@@ -16,12 +23,13 @@ FILTERS = {"rotational": "1", "metadataRotational": "0"}
 
 @pytest.fixture(scope="module")
 def site():
-    with volumes.guest("server-disks", "--disks", "3") as found:
+    """Yield a host on which the disks a and b claim to be HDDs, and c an SSD."""
+    with volumes.guest("server-disks", "--disks", "3") as guest:
         for letter, rotates in zip("abc", "110", strict=True):
             queue = f"/sys/block/$(lsblk -dno KNAME {DISK}{letter})/queue"
-            found.ssh("ceph-1", f"echo {rotates} > {queue}/rotational")
-        manifest = volumes.manifest(found, {}, useAllDevices=True, config=FILTERS)
-        yield replace(found, manifest=manifest)
+            guest.ssh("ceph-1", f"echo {rotates} > {queue}/rotational")
+        manifest = volumes.manifest(guest, {}, useAllDevices=True, config=FILTERS)
+        yield replace(guest, manifest=manifest)
 
 
 def test_hdds_get_the_data_and_the_ssd_their_databases(site):
@@ -39,9 +47,10 @@ def test_volumes_that_the_devices_file_hides_are_named_with_their_remedy(site):
         mkdir -p /etc/lvm/devices; touch /etc/lvm/devices/system.devices""",
     )
     eventually(lambda: not volumes.up(site), 120, pause=5)
-    told = site.orchestrator("plan").out
-    lines = [line for line in told.splitlines() if "VolumesIgnored: " in line]
-    assert len(lines) == 3, told
+    plan = site.orchestrator("plan").out
+    lines = [line for line in plan.splitlines() if "VolumesIgnored: " in line]
+    assert len(lines) == 3, plan
+    # Run the commands that the messages quote in backticks.
     site.ssh("ceph-1", " && ".join(command for line in lines for command in line.split("`")[1::2]))
     checked(site.orchestrator("run"))
     assert volumes.up(site) == [0, 1]
@@ -53,5 +62,5 @@ def test_a_disk_in_a_hot_plug_bay_is_planned(site):
     eventually(lambda: "scsi-" in site.ssh("ceph-1", "ls /dev/disk/by-id"), 60)
     assert site.ssh("ceph-1", "cat /sys/block/sda/removable") == "1\n"
     volumes.manifest(site, {}, useAllDevices=True)
-    told = site.orchestrator("plan").out
-    assert told.count("  prepare ") == 1, told
+    plan = site.orchestrator("plan").out
+    assert plan.count("  prepare ") == 1, plan

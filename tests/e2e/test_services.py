@@ -1,4 +1,9 @@
-"""Services on hosts, such as crash collectors and log rotation, and limits of daemons."""
+"""Services on hosts, such as crash collectors and log rotation, and limits of daemons.
+
+The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout.
+"""
 
 import json
 import time
@@ -31,14 +36,17 @@ def handed_in(site: Site, host: str, entity: str) -> list[Any]:
         site.ssh(host, "systemctl", "restart", "ceph-crash")
         until = time.monotonic() + SECONDS
         while time.monotonic() < until:
-            found = [one for one in site.ceph("crash", "ls") if one["entity_name"] == entity]
-            if found:
-                return found
+            crashes = [
+                crash for crash in site.ceph("crash", "ls") if crash["entity_name"] == entity
+            ]
+            if crashes:
+                return crashes
             time.sleep(1)
     raise AssertionError(site.ssh(host, "journalctl", "-u", "ceph-crash", "-n", "30", "--no-pager"))
 
 
 def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
+    """The crash collector on the host of a crashed OSD posts the report to Ceph."""
     site.healthy()
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]
     site.ssh(host, "pkill -SEGV -f '^[/a-z]*ceph-osd .*(--id |osd[.])0 '")
@@ -56,6 +64,7 @@ def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
 
 
 def started(site: Site) -> str:
+    """Return the pid of mgr.a, which changes if its unit restarts."""
     return site.ssh("ceph-1", "systemctl", "show", "-p", "MainPID", "ceph-mgr@a")
 
 
@@ -67,9 +76,9 @@ def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -
     assert site.orchestrator("plan", manifest=manifest).code == 0
     assert started(site) == before
     assert site.ssh("ceph-3", "systemctl", "is-active", TIMER).strip() == "active"
-    said = site.ssh("ceph-3", "sh", "-c", "'logrotate --debug /etc/logrotate.conf 2>&1'")
-    assert "ignore duplicate log entry" in said
-    assert "error:" not in said
+    output = site.ssh("ceph-3", "sh", "-c", "'logrotate --debug /etc/logrotate.conf 2>&1'")
+    assert "ignore duplicate log entry" in output
+    assert "error:" not in output
     assert "maxsize 10M" in site.ssh("ceph-3", "cat", RULES)
     shown = site.ssh(
         "ceph-1", "systemctl", "show", "-p", "MemoryMax,CPUQuotaPerSecUSec", "ceph-mgr@a"
@@ -90,31 +99,38 @@ def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
         site.ssh("ceph-1", f"echo {quote(json.dumps(crash))} > /root/crash")
         site.ssh("ceph-1", "ceph", "crash", "post", "-i", "/root/crash")
 
+    # The suffix of each of the two crash ids is about its age in days.
     def kept() -> set[str]:
-        return {one["crash_id"].rpartition("_")[2] for one in site.ceph("crash", "ls")} & {"3", "1"}
+        return {crash["crash_id"].rpartition("_")[2] for crash in site.ceph("crash", "ls")} & {
+            "3",
+            "1",
+        }
 
     site.ssh("ceph-1", "ceph", "mgr", "fail", site.ceph("mgr", "dump")["active_name"])
-    eventually(kept, PATIENCE_SECONDS, good=lambda found: found == {"1"}, pause=1)
+    eventually(kept, PATIENCE_SECONDS, good=lambda ages: ages == {"1"}, pause=1)
     site.ssh("ceph-1", "ceph", "crash", "archive-all")
 
 
 def test_services_that_are_not_wanted_any_more_are_removed(site: Site) -> None:
+    """The original manifest removes the log rotation and the limits of the earlier test."""
     before = started(site)
     checked(site.orchestrator("run", "--timeout", "120"))
     assert site.orchestrator("plan").code == 0
     assert started(site) == before
-    there = site.ssh(
+    leftovers = site.ssh(
         "ceph-3", "sh", "-c", f"'ls {RULES} /etc/systemd/system/{TIMER} 2>/dev/null; true'"
     )
-    assert there == ""
+    assert leftovers == ""
     shown = site.ssh("ceph-1", "systemctl", "show", "-p", "MemoryMax", "ceph-mgr@a")
     assert shown.strip() == "MemoryMax=infinity"
 
 
 def test_a_plan_says_of_each_host_why_it_was_chosen(site: Site) -> None:
-    found = json.loads(checked(site.orchestrator("plan", "--output", "json")))["placement"]
+    placement = json.loads(checked(site.orchestrator("plan", "--output", "json")))["placement"]
     mgrs = {
-        one["host"]: (one["standing"], one["reason"]) for one in found if one["daemon"] == "mgr"
+        entry["host"]: (entry["standing"], entry["reason"])
+        for entry in placement
+        if entry["daemon"] == "mgr"
     }
     assert mgrs["ceph-1"] == ("holds", "mgr.a")
     assert mgrs["ceph-3"] == ("excluded", "it is not in the inventory's group mgrs")

@@ -1,4 +1,10 @@
-"""Hosts whose ceph.conf is a link to one file, as on Proxmox, are refused and left alone."""
+"""Hosts whose ceph.conf is a link to one file, as on Proxmox, are refused and left alone.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout. `lab.runs()` lists the playbook runs so far; each name ends with that of its
+playbook.
+"""
 
 import pytest
 
@@ -21,13 +27,14 @@ def lab():
     [(f"{hosts.INSIDE}/containers.conf", "of them"), ("/etc/pve/ceph.conf", "nodes of Proxmox")],
 )
 def test_run_and_adopt_refuse_and_what_they_name_works(lab, tmp_path, target, words):
+    """`run` and `adopt` refuse, `status` and `devices` still work, and only facts are gathered."""
     for host in HOSTS:
         lab.ssh(host, "mkdir -p /etc/pve; touch /etc/pve/ceph.conf")
         lab.ssh(host, f"ln -sf {target} /etc/ceph/ceph.conf")
-    said = f"SharedConf: {', '.join(HOSTS)}: /etc/ceph/ceph.conf is one file for all {words}"
+    refusal = f"SharedConf: {', '.join(HOSTS)}: /etc/ceph/ceph.conf is one file for all {words}"
     adopt = ("adopt", "-i", str(lab.inventory), "-o", str(tmp_path / "adopted"))
     for done in (lab.orchestrator("run"), lab.cli(*adopt)):
-        assert (done.code, said in " ".join(done.text.split())) == (BLOCKED, True), done.text
+        assert (done.code, refusal in " ".join(done.text.split())) == (BLOCKED, True), done.text
     checked(lab.orchestrator("status"))
     checked(lab.orchestrator("devices"))
     assert {name.rpartition("-")[2] for name in lab.runs()} == {"facts"}

@@ -1,4 +1,11 @@
-"""One of two OSDs that share a metadata device is replaced, while a client writes and checks."""
+"""One of two OSDs that share a metadata device is replaced, while a client writes and checks.
+
+`volumes.guest` makes a lab whose only host is a VM. `volumes.kinds` lists the lsblk types of a
+device and of those on it. `volumes.owners_of_keys` returns the uuids of the OSDs whose dm-crypt
+keys are in the mons. `osds` returns the entries of `ceph osd dump` by id. `ask` runs a command line
+of the orchestrator. A finished command has `code`, `out`, `err`, and both outputs as `text`.
+`checked` asserts exit code 0 and returns stdout.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -16,21 +23,24 @@ pytestmark = pytest.mark.long
 
 @pytest.fixture
 def site() -> Iterator[Site]:
-    with volumes.guest("database", "--disks", "4") as found:
-        yield found
+    with volumes.guest("database", "--disks", "4") as guest:
+        yield guest
 
 
 def using(site: Site, letters: str, **config: str) -> Site:
-    devices = {DISK + one: {"metadataDevice": f"{DISK}d", **config} for one in letters}
+    """Return the site with a manifest that has data on these disks, and databases on disk d."""
+    devices = {DISK + letter: {"metadataDevice": f"{DISK}d", **config} for letter in letters}
     return replace(site, manifest=volumes.manifest(site, devices))
 
 
 def sizes(site: Site, letter: str) -> dict[str, str]:
+    """Return the size in bytes of each OSD volume on a disk, by the volume's name."""
     listed = site.ssh("ceph-1", f"lsblk --noheadings --raw --bytes -o NAME,SIZE {DISK}{letter}")
     return dict(line.split() for line in listed.splitlines() if "osd--" in line)
 
 
 def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
+    """Replace osd.1 on disk b by the spare disk c, and then remove it. osd.0 stays untouched."""
     checked(using(site, "ab", **config).orchestrator("run"))
     site = using(site, "abc", **config)
     shell = partial(site.ssh, "ceph-1")
@@ -39,7 +49,7 @@ def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
     with witness.writing(shell):
         assert "DELETE its database" in checked(ask(site, "osd replace 1 -y --wait"))
     after = osds(site)
-    assert [(one["up"], one["in"]) for one in after.values()] == [(1, 1), (1, 1)]
+    assert [(osd["up"], osd["in"]) for osd in after.values()] == [(1, 1), (1, 1)]
     assert after[0]["up_from"] == before[0]["up_from"]
     assert after[1]["uuid"] != before[1]["uuid"]
     assert len(sizes(site, "d").keys() & databases.keys()) == 1
@@ -61,5 +71,5 @@ def test_an_encrypted_osd_is_replaced_and_a_new_one_joins_the_metadata_device(si
     assert volumes.owners_of_keys(site) == {osds(site)[0]["uuid"]}
 
     checked(ask(using(site, "ac", encryptedDevice="true"), "osd forget 1 -y"))
-    assert [one["up"] for one in osds(site).values()] == [1, 1]
+    assert [osd["up"] for osd in osds(site).values()] == [1, 1]
     assert len(sizes(site, "d")) == 2

@@ -1,4 +1,8 @@
-"""Hosts hang in four ways. Collecting facts from a healthy host must not wait for them."""
+"""Hosts hang in four ways. Collecting facts from a healthy host must not wait for them.
+
+A "look" is the gathering of facts, which `runner.observe()` does. A `Site` is a lab of hosts with
+its manifest, and `thrown_away` makes a temporary one.
+"""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -22,6 +26,7 @@ pytestmark = pytest.mark.long
 
 LOOK_HANGS, LOGIN_HANGS, SSHD_HANGS, DROPS, HEALTHY = (HostName(f"ceph-{n}") for n in range(1, 6))
 FAULTS = {
+    # Reading a FIFO without a writer blocks.
     LOOK_HANGS: "mkfifo /etc/ceph/ceph.conf",
     LOGIN_HANGS: "echo 'sleep 3000' > /root/.bashrc",
     SSHD_HANGS: "systemctl kill --signal STOP ssh.service",
@@ -32,6 +37,7 @@ SECONDS = 40
 
 @pytest.fixture
 def five() -> Iterator[Site]:
+    """Yield a lab with one host for each of the FAULTS, and a healthy one."""
     with thrown_away("slow-hosts", "--hosts", "5", "--disks", "0") as site:
         inventory = yaml.safe_load(site.inventory.read_text())
         for host in (LOOK_HANGS, LOGIN_HANGS):
@@ -43,18 +49,19 @@ def five() -> Iterator[Site]:
 
 
 def inside(site: Site, host: str, script: str) -> str:
+    """Run a script in a host's container, without ssh."""
     return podman.run("exec", Lab.at(site.folder).container(host), "sh", "-c", script)
 
 
 def programs_that_name(folder: Path) -> list[str]:
     """Return this lab's ssh command lines, except those that only hold a connection open."""
-    found = []
+    command_lines = []
     for path in Path("/proc").glob("[0-9]*/cmdline"):
         try:
-            found.append(path.read_text(errors="replace"))
+            command_lines.append(path.read_text(errors="replace"))
         except OSError:
             continue
-    return [line for line in found if line.startswith("ssh\0") and str(folder) in line]
+    return [line for line in command_lines if line.startswith("ssh\0") and str(folder) in line]
 
 
 def test_a_healthy_host_is_looked_at_while_the_others_hang(
@@ -62,22 +69,22 @@ def test_a_healthy_host_is_looked_at_while_the_others_hang(
 ) -> None:
     monkeypatch.setattr(launch, "FACTS_FORKS", 1)  # as if a whole rack had these faults
     monkeypatch.setattr(launch, "SLOW_SECONDS", 1.0)
-    seen: list[Progress] = []
+    events: list[Progress] = []
     runner = run.Runner(
         inventories=(five.inventory,),
         artifacts=tmp_path / "runs",
-        on_progress=seen.append,
+        on_progress=events.append,
         canceled=lambda: False,
     )
     members = runner.members()
     hosts = build_facts(members, outcome := runner.observe()).hosts
 
-    order = [(one.kind, one.host) for one in seen if one.host]
+    order = [(event.kind, event.host) for event in events if event.host]
     assert [host for kind, host in order if kind == "start"] == [*FAULTS, HEALTHY]
     for host in (LOOK_HANGS, LOGIN_HANGS):
         assert order.index(("ok", HEALTHY)) < order.index(("unreachable", host))
         assert f"gave no facts within {SECONDS} seconds" in hosts[host].error
-    assert {one.host for one in outcome.unreachable} == set(FAULTS)
+    assert {failure.host for failure in outcome.unreachable} == set(FAULTS)
     assert [name for name, host in hosts.items() if host.reachable] == [HEALTHY]
 
     assert programs_that_name(five.folder) == []
@@ -86,5 +93,6 @@ def test_a_healthy_host_is_looked_at_while_the_others_hang(
 
     inside(five, LOOK_HANGS, "rm /etc/ceph/ceph.conf")
     hosts = build_facts(members, runner.observe()).hosts
+    # A host that timed out in the previous look gets the shorter `facts_late_timeout`.
     assert "gave no facts within 15 seconds" in hosts[LOGIN_HANGS].error
     assert [name for name, host in hosts.items() if host.reachable] == [LOOK_HANGS, HEALTHY]

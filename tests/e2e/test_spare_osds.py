@@ -1,4 +1,8 @@
-"""Tests the check of whether Ceph still needs an OSD that is down and out."""
+"""Tests the check of whether Ceph still needs an OSD that is down and out.
+
+The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. `checked`
+asserts that a command succeeded, and returns its stdout.
+"""
 
 import json
 import os
@@ -23,20 +27,21 @@ def spare(site: Site) -> list[int] | None:
     }
     command = [str(BIN / "ansible"), "-i", str(site.inventory), "ceph-1:ceph-2:ceph-3", *module]
     text = checked(call(command, env=environment, cwd=ROOT))
-    found: list[dict[str, Any]] = []
+    clusters: list[dict[str, Any]] = []
     decoder = json.JSONDecoder()
+    # Ansible prints an arrow and the JSON result for each host. Only one reports Ceph's state.
     for part in text.split(" => ")[1:]:
         cluster = decoder.raw_decode(part)[0]["cluster"]
-        found += [cluster] if cluster else []
-    (cluster,) = found
+        clusters += [cluster] if cluster else []
+    (cluster,) = clusters
     assert cluster["errors"] == []
-    told: list[int] | None = cluster["safe_to_destroy"]
-    return told
+    osd_ids: list[int] | None = cluster["safe_to_destroy"]
+    return osd_ids
 
 
 def until(site: Site, expected: list[int], seconds: float = 240.0) -> None:
     """Wait until Ceph has noticed that the data is on other OSDs."""
-    eventually(lambda: spare(site), seconds, good=lambda found: found == expected, pause=2)
+    eventually(lambda: spare(site), seconds, good=lambda osd_ids: osd_ids == expected, pause=2)
 
 
 def test_an_osd_is_spare_once_its_data_is_on_others(site: Site) -> None:

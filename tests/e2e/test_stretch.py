@@ -1,4 +1,11 @@
-"""A stretch cluster on hosts. The tests follow each other."""
+"""A stretch cluster on hosts. The tests follow each other.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `ask` runs a
+command line of the orchestrator. A finished command has `code`, `out`, `err`, and both outputs as
+`text`. `checked` asserts exit code 0 and returns stdout. Exit code 3 means blocked. `osds` returns
+the entries of `ceph osd dump` by id. `witness.writing` runs a client during a block, and fails if
+an acknowledged write is lost.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -21,6 +28,7 @@ ZONES = {"ceph-1": "b", "ceph-2": "b", "ceph-3": "c", "ceph-4": "c", "ceph-5": "
 
 @pytest.fixture(scope="module")
 def stretched() -> Iterator[Site]:
+    """Yield a running cluster with data in the zones b and c, and the tiebreaker in zone a."""
     with thrown_away("stretch", "--hosts", str(len(ZONES)), "--disks", "1") as lab:
         inventory = yaml.safe_load(lab.inventory.read_text())
         inventory["all"].pop("children", None)
@@ -35,18 +43,19 @@ def stretched() -> Iterator[Site]:
 
 
 def mon_zones(site: Site) -> tuple[str, dict[str, str]]:
+    """Return the name of the tiebreaker mon, and the zone of each mon by its name."""
     monmap = site.ceph("mon", "dump")
-    zones = {one["name"]: one["crush_location"][0]["val"] for one in monmap["mons"]}
+    zones = {mon["name"]: mon["crush_location"][0]["val"] for mon in monmap["mons"]}
     return monmap["tiebreaker_mon"], zones
 
 
 def test_mons_mgrs_and_copies_are_in_both_sites(stretched: Site) -> None:
     stretched.healthy(300)
     assert mon_zones(stretched) == ("a", {"a": "a", "b": "b", "c": "c", "d": "b", "e": "c"})
-    assert {ZONES[one["hostname"]] for one in stretched.ceph("mgr", "metadata")} == {"b", "c"}
-    zones = {one["id"]: ZONES[one["hostname"]] for one in stretched.ceph("osd", "metadata")}
+    assert {ZONES[mgr["hostname"]] for mgr in stretched.ceph("mgr", "metadata")} == {"b", "c"}
+    zones = {osd["id"]: ZONES[osd["hostname"]] for osd in stretched.ceph("osd", "metadata")}
     copies = stretched.ceph("osd", "map", "images", "any")["acting"]
-    assert sorted(zones[one] for one in copies) == sorted(zones.values()) == ["b", "b", "c", "c"]
+    assert sorted(zones[osd] for osd in copies) == sorted(zones.values()) == ["b", "b", "c", "c"]
     assert ": nothing to do" in checked(stretched.orchestrator("plan"))
 
 
@@ -54,12 +63,12 @@ def test_osds_restart_host_by_host(stretched: Site) -> None:
     cluster, *others = yaml.safe_load_all(stretched.manifest.read_text())
     cluster["spec"]["resources"] = {"osd": {"limits": {"memory": "4Gi"}}}
     stretched.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
-    first = stretched.ceph("osd", "dump")["epoch"]
+    first_epoch = stretched.ceph("osd", "dump")["epoch"]
     with witness.writing(partial(stretched.ssh, "ceph-1"), "images"):
         checked(stretched.orchestrator("run", "--timeout", "300"))
     boots = [osd["up_from"] for osd in osds(stretched).values()]
-    assert min(boots) > first
-    maps = (stretched.ceph("osd", "dump", str(epoch)) for epoch in range(first, max(boots)))
+    assert min(boots) > first_epoch
+    maps = (stretched.ceph("osd", "dump", str(epoch)) for epoch in range(first_epoch, max(boots)))
     assert max(sum(not osd["up"] for osd in osd_map["osds"]) for osd_map in maps) == 1
 
 

@@ -2,6 +2,15 @@
 
 Two workstations create a cluster at the same time. Later, runs that create and extend it are killed
 at random moments. The seed for these moments is printed; ORCHESTRATOR_SEED sets it.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout. Exit code 3 means blocked, and 10 that changes are pending.
+
+A workstation is simulated by its own state folder, "state" or OTHER. `begin` starts `orchestrator
+run` in the background. `processes` lists the local processes of a workstation's runs, and `end_all`
+kills them. A "cut" is a killed run: `Cutter.until_it_ends` starts and kills runs until one ends by
+itself, or its list `cuts` has the given length.
 """
 
 import itertools
@@ -35,8 +44,8 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 @pytest.fixture(scope="module")
 def trio() -> Iterator[Site]:
     """Yield a lab of three empty hosts with two disks each."""
-    with thrown_away("trust", "--hosts", "3") as found:
-        yield found
+    with thrown_away("trust", "--hosts", "3") as site:
+        yield site
 
 
 def manifest(site: Site, name: str, **spec: Any) -> Path:
@@ -52,7 +61,8 @@ def manifest(site: Site, name: str, **spec: Any) -> Path:
 
 
 def storage(*disks: str) -> dict[str, Any]:
-    return {"useAllNodes": True, "devices": [{"name": f"/dev/disk/by-id/{one}"} for one in disks]}
+    """Return a `spec.storage` that uses these disks on all hosts."""
+    return {"useAllNodes": True, "devices": [{"name": f"/dev/disk/by-id/{disk}"} for disk in disks]}
 
 
 def home(site: Site, state: str) -> Path:
@@ -63,8 +73,12 @@ def home(site: Site, state: str) -> Path:
 def applied(site: Site, state: str) -> list[tuple[float, float]]:
     """Return the start and end time of each run of this workstation that makes changes."""
     runs = home(site, state) / "runs"
-    found = [path for path in runs.iterdir() if not path.name.endswith(("facts", "lock", "unlock"))]
-    return [(first, last) for path in found for first, last in [changing(path)] if last > first]
+    run_folders = [
+        path for path in runs.iterdir() if not path.name.endswith(("facts", "lock", "unlock"))
+    ]
+    return [
+        (first, last) for path in run_folders for first, last in [changing(path)] if last > first
+    ]
 
 
 def changing(run: Path) -> tuple[float, float]:
@@ -74,12 +88,12 @@ def changing(run: Path) -> tuple[float, float]:
     """
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
     refusal = "Refuse an Ansible that is too old"
-    plays = {"Hold the lock", "Release the lock", "Look at the hosts", refusal, ""}
-    plays |= {"Time a run of an upgrade", "Record the time of an upgrade"}
+    ignored_plays = {"Hold the lock", "Release the lock", "Look at the hosts", refusal, ""}
+    ignored_plays |= {"Time a run of an upgrade", "Record the time of an upgrade"}
     times = [
-        stamp(one["created"])
-        for one in events
-        if str(one.get("event_data", {}).get("play", "")) not in plays
+        stamp(event["created"])
+        for event in events
+        if str(event.get("event_data", {}).get("play", "")) not in ignored_plays
     ]
     return (min(times), max(times)) if times else (0.0, 0.0)
 
@@ -101,6 +115,7 @@ def test_two_workstations_work_one_after_the_other(trio: Site) -> None:
 
 
 def locks(site: Site) -> list[str]:
+    """Return the lock's keys in the mons' store, and the hosts that have the lock file."""
     keys = [
         key for key in site.ceph("config-key", "ls") if key.startswith("ceph-orchestrator/lock/")
     ]
@@ -118,6 +133,7 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
         manifest(trio, f"killed-{value}", cephConfig={"global": {"debug_ms": f"0/{value}"}})
         for value in (1, 2)
     )
+    # The lock of the killed run expires after 30 seconds.
     killed = begin(trio, first, "--lock-timeout", "30", "--output", "json", state=OTHER)
     cut_when(killed, "Keep the cluster's settings")
     end_all(processes(trio, OTHER))
@@ -136,8 +152,8 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
     key = f"ceph-orchestrator/lock/{claim['id']}"
     trio.ssh("ceph-1", f"echo '{text}' | tee {FILE} | ceph config-key set {key} -i -")
     again = begin(trio, second, state=OTHER)
-    said, _ = again.communicate(timeout=HUNG_SECONDS)
-    assert again.returncode == 0, said
+    output, _ = again.communicate(timeout=HUNG_SECONDS)
+    assert again.returncode == 0, output
     assert left_by_killed_runs(trio, OTHER) == []
     assert locks(trio) == []
 
@@ -150,11 +166,11 @@ def left_by_killed_runs(site: Site, state: str) -> list[Path]:
 def cut_when(run: subprocess.Popen[str], task: str) -> None:
     """Kill a run when a task begins."""
     assert run.stdout is not None
-    seen = any(task in line for line in run.stdout)
+    has_begun = any(task in line for line in run.stdout)
     os.kill(run.pid, signal.SIGKILL)
     run.stdout.close()
     run.wait()
-    assert seen, task
+    assert has_begun, task
 
 
 GROWTH: list[dict[str, Any]] = [
@@ -178,8 +194,9 @@ def test_killed_runs_leave_no_process_and_a_correct_status(
     cutter = Cutter(trio, random.Random(SEED))  # noqa: S311 - moments, and no secret
     for number, spec in enumerate(stages):
         wanted = manifest(trio, f"growth-{number}", **spec)
-        share = len(cutter.cuts) + (cuts - len(cutter.cuts)) // (len(stages) - number)
-        cutter.until_it_ends(wanted, share)
+        # Spread the remaining kills evenly over the remaining stages.
+        cuts_by_stage_end = len(cutter.cuts) + (cuts - len(cutter.cuts)) // (len(stages) - number)
+        cutter.until_it_ends(wanted, cuts_by_stage_end)
         checked(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
     while len(cutter.cuts) < cuts:
         options = {"global": {"debug_ms": f"0/{len(cutter.cuts) % 9}"}}
@@ -228,10 +245,10 @@ def changes(draw: st.DrawFn) -> dict[str, Any]:
 def test_a_run_does_exactly_what_the_plan_lists(trio: Site, spec: dict[str, Any]) -> None:
     wanted, active = manifest(trio, "drawn", **spec), trio.ceph("mgr", "dump")["active_gid"]
     announced = json.loads(trio.orchestrator("plan", "-o", "json", manifest=wanted).out)
-    listed = [line(one) for step in announced["steps"] for one in step["changes"]]
+    listed = [line(change) for step in announced["steps"] for change in step["changes"]]
     done = checked(trio.orchestrator("run", "-o", "json", manifest=wanted))
     events = [json.loads(text) for text in done.splitlines()]
-    assert [line(one) for one in events if one["event"] == "change"] == listed
+    assert [line(event) for event in events if event["event"] == "change"] == listed
     if any(subject.startswith("mgr module") for _, subject, _ in listed):
         # The mgrs restart now. The next example's plan depends on which one is active.
         eventually(
@@ -243,6 +260,7 @@ def test_a_run_does_exactly_what_the_plan_lists(trio: Site, spec: dict[str, Any]
 
 
 def line(change: dict[str, Any]) -> tuple[str, str, str | None]:
+    """Return the fields by which a planned change is compared with a reported one."""
     return change["action"], change["subject"], change["host"]
 
 
@@ -260,8 +278,9 @@ STORE = ("config dump", "config-key dump ceph-orchestrator", "auth ls", "mgr mod
 
 
 def everything(site: Site) -> set[tuple[str, str]]:
+    """Return a snapshot of the hosts' files and units and of Ceph's settings, as (source, text)."""
     hosts = {(host, line) for host in HOSTS for line in site.ssh(host, LISTING).splitlines()}
-    return hosts | {(one, json.dumps(site.ceph(*one.split()))) for one in STORE}
+    return hosts | {(command, json.dumps(site.ceph(*command.split()))) for command in STORE}
 
 
 def test_plan_and_check_change_nothing(trio: Site) -> None:

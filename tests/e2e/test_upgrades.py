@@ -1,6 +1,13 @@
 """Three empty Debian hosts get Ceph 16, and are upgraded to 18 and 20 while a client writes.
 
 Debian has one release of Ceph in each suite, so the next suite is the repository of an upgrade.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout. `witness.writing` runs a client during a block, and fails if an acknowledged write
+is lost. `s3_writer.writing` runs an S3 client, and lists its failed requests. `results.recorded`
+stores the measurements of a case, which a later test reads with `results.stored`. A `Killer` runs
+the orchestrator and kills it up to `most` times; `points` lists where it did.
 """
 
 import json
@@ -75,12 +82,14 @@ def run(site: Site) -> Done:
 
 
 def upgrade(site: Site, *words: str) -> str:
+    """Run a subcommand of `orchestrator upgrade`, and return its output."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
     command = [str(BIN / "orchestrator"), "upgrade", *words, *files]
     return checked(call(command, env=site.environment()))
 
 
 def releases(site: Site) -> dict[str, set[int]]:
+    """Return the major releases that run, by daemon type and under "overall"."""
     listed = site.ceph("versions").items()
     return {kind: {int(text.split()[2][:2]) for text in texts} for kind, texts in listed}
 
@@ -103,11 +112,14 @@ def warnings(site: Site) -> list[str]:
     """
     checks = site.ceph("health")["checks"].items()
     return [
-        code for code, one in checks if not one["muted"] and not code.startswith("AUTH_INSECURE")
+        code
+        for code, check in checks
+        if not check["muted"] and not code.startswith("AUTH_INSECURE")
     ]
 
 
 def holds_autoscaler(site: Site, *epoch: str) -> bool:
+    """Return whether `noautoscale` is set, now or in this epoch of the OSD map."""
     return "noautoscale" in site.ceph("osd", "dump", *epoch)["flags_set"]
 
 
@@ -116,12 +128,14 @@ def type_of(daemon: str) -> str:
 
 
 def append_to_file(site: Site, text: str) -> str:
+    """Append text to a file in CephFS, and return the file's whole content."""
     return site.ssh("ceph-1", f"python3 -c '{FILE}' {text}")
 
 
 def assert_upgraded(site: Site, release: int, name: str) -> None:
+    """Assert that all daemons run `release`, restarted in ORDER, and that settings are restored."""
     wanted = {kind: {release} for kind in (*ORDER, "overall")}
-    eventually(partial(releases, site), good=lambda found: found == wanted, pause=5)
+    eventually(partial(releases, site), good=lambda running: running == wanted, pause=5)
     assert site.ceph("osd", "dump")["require_osd_release"] == name
     osds = site.ceph("osd", "dump")["osds"]
     assert all(holds_autoscaler(site, str(osd["up_from"])) for osd in osds)
@@ -189,6 +203,7 @@ def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
             upgrade(hosts, "resume")
             with s3_writer.writing(login) as (_, failed_requests):
                 checked(run(hosts))
+        # The endpoint is the virtual address, which ends in .100, with port 80.
         assert (failed_requests, login["endpoint"].rpartition(".")[2]) == ([], "100:80")
         result.measure(hosts, client)
         assert_upgraded(hosts, 18, "reef")
@@ -196,6 +211,7 @@ def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
 
 
 def test_the_plan_shows_the_next_upgrade_with_the_last_times(hosts: Site) -> None:
+    """The plan tells how long the steps of the previous upgrade took."""
     plan = hosts.orchestrator("plan", manifest=ask_for(hosts, 20, repository=20))
 
     assert re.search(r"upgrade +ceph-osd +ceph-3 +18\.\S+ -> 20\.", plan.out), plan.text
@@ -212,15 +228,18 @@ def test_18_becomes_20_although_the_orchestrator_is_killed(hosts: Site) -> None:
         result.measure(hosts, client)
         assert_upgraded(hosts, 20, "tentacle")
         assert append_to_file(hosts, "20") == "161820"
-        eventually(partial(warnings, hosts), good=lambda found: not found, pause=5)
+        eventually(partial(warnings, hosts), good=lambda codes: not codes, pause=5)
         result.measure(hosts, client)
     assert len(killer.points) == killer.most
 
 
 @pytest.mark.parametrize("case", ["upgrade", "killed-upgrade"])
 def test_no_write_waited_longer_than_for_an_osd_that_hangs(hosts: Site, case: str) -> None:
+    """No write paused for longer than Ceph needs to notice a hanging OSD."""
     options = ("osd_heartbeat_interval", "osd_heartbeat_grace")
-    failover = sum(float(hosts.ssh("ceph-1", f"ceph config get osd {one}")) for one in options)
+    failover = sum(
+        float(hosts.ssh("ceph-1", f"ceph config get osd {option}")) for option in options
+    )
 
     assert 0 < results.stored()[case].longest_pause <= failover
 
@@ -248,6 +267,6 @@ def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
     hosts.ssh("ceph-1", command)
 
     health = partial(hosts.ceph, "health", "detail")
-    eventually(health, good=lambda found: found["status"] != "HEALTH_ERR", pause=5)
+    eventually(health, good=lambda report: report["status"] != "HEALTH_ERR", pause=5)
     assert "KeysInsecure" not in checked(hosts.orchestrator("plan"))
     assert append_to_file(hosts, ".") == "161820."

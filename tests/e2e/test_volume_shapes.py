@@ -7,6 +7,14 @@ The tests of a release share the guest, and each goes on from the one before.
 | `pair`, encrypted | share a multipath device | share disk a | share disk b |
 | `own` | a volume of the admin | a partition | a volume of the admin |
 | `raw` | a multipath device, without LVM | | |
+
+`volumes.guest` makes a lab whose only host is a VM. `volumes.up` lists the OSDs that are up,
+`volumes.kinds` the lsblk types of a device and of those on it, and `volumes.sizes` the GiB of an
+OSD's data, database and WAL, as far as it has them. `volumes.owners_of_keys` returns the uuids of
+the OSDs whose dm-crypt keys are in the mons. `osds` returns the entries of `ceph osd dump` by id.
+`ask` runs a command line of the orchestrator. `checked` asserts that a command succeeded, and
+returns its stdout. `witness.writing` runs a client during a block, and fails if an acknowledged
+write is lost.
 """
 
 import json
@@ -55,13 +63,14 @@ COPIES_ON_ONE_HOST = """set -e
 
 @pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
+    """Yield a VM that has the OSDs `own` and `raw`. Its manifest also asks for the pair."""
     disks = ("--disks", "4", "--disk-size", "12G")
-    with volumes.guest(f"shapes-{request.param}", *disks, ceph=request.param) as found:
-        found.ssh("ceph-1", SET_UP)
-        manifest = partial(volumes.manifest, found, copies=2, allowOsdCrushWeightUpdate=True)
+    with volumes.guest(f"shapes-{request.param}", *disks, ceph=request.param) as site:
+        site.ssh("ceph-1", SET_UP)
+        manifest = partial(volumes.manifest, site, copies=2, allowOsdCrushWeightUpdate=True)
         first = dict(list(DEVICES.items())[1:])  # all at once take too long on a busy machine
-        checked(found.orchestrator("run", manifest=manifest(first)))
-        yield replace(found, manifest=manifest(DEVICES))
+        checked(site.orchestrator("run", manifest=manifest(first)))
+        yield replace(site, manifest=manifest(DEVICES))
 
 
 class Ids(NamedTuple):
@@ -75,35 +84,40 @@ class Ids(NamedTuple):
 
 @pytest.fixture(scope="module")
 def ids(guest: Site) -> Ids:
+    """Create the pair, and find the id of each OSD by its data device."""
     checked(guest.orchestrator("run"))
     links = {
         osd: guest.ssh("ceph-1", f"realpath /var/lib/ceph/osd/ceph-{osd}/block")
         for osd in volumes.up(guest)
     }
-    on = {link: osd for osd, link in links.items()}
-    own, raw = (on.pop(guest.ssh("ceph-1", "realpath", path)) for path in list(DEVICES)[1:])
-    first, second = on.values()
+    osd_by_device = {link: osd for osd, link in links.items()}
+    own, raw = (
+        osd_by_device.pop(guest.ssh("ceph-1", "realpath", path)) for path in list(DEVICES)[1:]
+    )
+    first, second = osd_by_device.values()
     return Ids(first, second, own, raw)
 
 
 def sizes(guest: Site, ids: Ids) -> list[list[int]]:
+    """Return the GiB of data, database and WAL of each OSD, in the order of `Ids`."""
     return [volumes.sizes(guest, osd) for osd in ids]
 
 
 def check_data(guest: Site) -> None:
+    """Assert that the object `kept` still equals the file from which it was written."""
     guest.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
 
 
 def test_each_osd_gets_the_devices_that_the_manifest_names(guest: Site, ids: Ids) -> None:
     assert sizes(guest, ids) == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
-    told = {one["id"]: one for one in guest.ceph("osd", "metadata")}
-    assert [told[osd]["bluefs_dedicated_db"] for osd in ids] == ["1", "1", "1", "0"]
-    assert [told[osd]["bluefs_dedicated_wal"] for osd in ids] == ["1", "1", "1", "0"]
+    metadata = {entry["id"]: entry for entry in guest.ceph("osd", "metadata")}
+    assert [metadata[osd]["bluefs_dedicated_db"] for osd in ids] == ["1", "1", "1", "0"]
+    assert [metadata[osd]["bluefs_dedicated_wal"] for osd in ids] == ["1", "1", "1", "0"]
     for device in ("/dev/mapper/pair", f"{DISK}a", f"{DISK}b"):
         assert volumes.kinds(guest, device).count("crypt") == 2
     assert volumes.owners_of_keys(guest) == {osds(guest)[osd]["uuid"] for osd in ids[:2]}
     listed = json.loads(checked(guest.orchestrator("devices", "-o", "json")))["devices"]
-    assert sum(one["code"] == "MultipathMember" for one in listed) == 4
+    assert sum(entry["code"] == "MultipathMember" for entry in listed) == 4
     checked(guest.orchestrator("plan"))
 
 
@@ -134,7 +148,7 @@ def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
     assert volumes.sizes(guest, ids.own) == [10, 2, 2]
     after = osds(guest)
     assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
-    weights = {one["id"]: one["crush_weight"] for one in guest.ceph("osd", "df")["nodes"]}
+    weights = {node["id"]: node["crush_weight"] for node in guest.ceph("osd", "df")["nodes"]}
     # The CRUSH weight includes the size of the database.
     assert [round(weights[osd] * 1024) for osd in (ids.first, ids.raw)] == [10, 8]
 
@@ -146,8 +160,8 @@ def test_replaced_osds_keep_their_ids_and_use_their_devices_again(guest: Site, i
     before = osds(guest)
     checked(ask(guest, f"osd replace {ids.second} {ids.own} {ids.raw} --zap -y --wait"))
     after = osds(guest)
-    assert {one for one in after if after[one]["uuid"] != before[one]["uuid"]} == set(ids[1:])
-    assert [one["up"] for one in after.values()] == [1, 1, 1, 1]
+    assert {osd for osd in after if after[osd]["uuid"] != before[osd]["uuid"]} == set(ids[1:])
+    assert [osd["up"] for osd in after.values()] == [1, 1, 1, 1]
     assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [10, 2, 2], [8]]
     assert volumes.owners_of_keys(guest) == {after[osd]["uuid"] for osd in ids[:2]}
     check_data(guest)

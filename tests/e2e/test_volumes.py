@@ -1,4 +1,12 @@
-"""An encrypted OSD and one with a metadata device, on a host with the device-mapper."""
+"""An encrypted OSD and one with a metadata device, on a host with the device-mapper.
+
+`volumes.guest` makes a lab whose only host is a VM. `volumes.up` lists the OSDs that are up,
+`volumes.kinds` the lsblk types of a device and of those on it, and `volumes.sizes` the GiB of an
+OSD's data, database and WAL, as far as it has them. `volumes.owners_of_keys` returns the uuids of
+the OSDs whose dm-crypt keys are in the mons. A finished command has `code`, `out`, `err`, and both
+outputs as `text`. `checked` asserts exit code 0 and returns stdout. `settled_plan` repeats `plan`
+until it is not blocked.
+"""
 
 import json
 import os
@@ -18,8 +26,8 @@ DEVICES = {f"{DISK}a": {"encryptedDevice": "true"}, f"{DISK}b": {"metadataDevice
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
-    with volumes.guest("volumes", "--disks", "3") as found:
-        yield replace(found, manifest=volumes.manifest(found, DEVICES))
+    with volumes.guest("volumes", "--disks", "3") as guest:
+        yield replace(guest, manifest=volumes.manifest(guest, DEVICES))
 
 
 def test_osds_on_volumes_come_up_and_come_back_larger_after_a_power_cut(site: Site) -> None:
@@ -39,13 +47,15 @@ def test_osds_on_volumes_come_up_and_come_back_larger_after_a_power_cut(site: Si
 
 
 def test_the_list_of_devices_names_disks_and_no_volumes(site: Site) -> None:
-    told = json.loads(site.orchestrator("devices", "-o", "json").out)["devices"]
-    assert [(one["device"], one["state"]) for one in told if one["device"].startswith(DISK)] == [
+    devices = json.loads(site.orchestrator("devices", "-o", "json").out)["devices"]
+    assert [
+        (entry["device"], entry["state"]) for entry in devices if entry["device"].startswith(DISK)
+    ] == [
         (f"{DISK}a", "osd.0"),
         (f"{DISK}b", "osd.1"),
         (f"{DISK}c", "skipped"),
     ]
-    assert len(told) == 4  # with the host's own disk
+    assert len(devices) == 4  # with the host's own disk
 
 
 def test_systemd_starts_multipathd_as_on_a_machine_of_its_own(site: Site) -> None:

@@ -1,4 +1,9 @@
-"""`orchestrator run --watch` on a real host: it follows its manifest and ends properly."""
+"""`orchestrator run --watch` on a real host: it follows its manifest and ends properly.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. The module
+`service` installs the orchestrator as a systemd service on a host. `service.said` returns its
+journal, and `service.state` a property of its unit.
+"""
 
 import json
 import re
@@ -26,8 +31,8 @@ PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
     """Yield a lab with one host and two disks."""
-    with thrown_away("watch", "--hosts", "1") as found:
-        yield found
+    with thrown_away("watch", "--hosts", "1") as site:
+        yield site
 
 
 class Watched:
@@ -55,13 +60,16 @@ class Watched:
         self.manifest.write_text(yaml.safe_dump(document))
 
     def events(self) -> list[dict[str, Any]]:
+        """Return the JSON events that the process has printed so far."""
         lines = self.log.read_text().splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
 
     def said(self) -> list[str]:
+        """Return the messages of the watch loop itself, without the events of its runs."""
         return [event["message"] for event in self.events() if event["event"] == "watch"]
 
     def until(self, true: Callable[[], object], seconds: float = 400) -> None:
+        """Wait until `true()` holds. Fail if the process ends or the time is up."""
         deadline = time.monotonic() + seconds
         while not true():
             assert self.process.poll() is None, self.log.read_text()
@@ -69,29 +77,31 @@ class Watched:
             time.sleep(0.5)
 
     def option(self, name: str) -> str:
+        """Return the value that Ceph has for an option of the OSDs."""
         return str(self.site.ssh("ceph-1", "ceph", "config", "get", "osd", name)).strip()
 
 
 @pytest.fixture(scope="module")
 def watched(lone: Site) -> Iterator[Watched]:
-    found = Watched(lone)
-    yield found
-    found.process.kill()
-    found.process.wait()
+    watch = Watched(lone)
+    yield watch
+    watch.process.kill()
+    watch.process.wait()
 
 
 def converged(watched: Watched) -> list[str]:
+    """Return one message for each pass that has converged so far."""
     return [text for text in watched.said() if re.search(r": converged, ", text)]
 
 
 def test_a_manifest_that_changes_during_a_run_is_the_one_that_is_built(watched: Watched) -> None:
-    watched.until(lambda: any(one.get("run") for one in watched.events()))
+    watched.until(lambda: any(event.get("run") for event in watched.events()))
     watched.write(osd_max_scrubs="3")
     watched.until(lambda: converged(watched))
 
-    said = watched.said()
-    assert said[0] == "the manifest changed; the run for what it said before is cut off"
-    assert len(said) == 2, said
+    messages = watched.said()
+    assert messages[0] == "the manifest changed; the run for what it said before is cut off"
+    assert len(messages) == 2, messages
     assert watched.option("osd_max_scrubs") == "3"
     assert watched.site.ceph("status")["osdmap"]["num_up_osds"] == 2
 
@@ -102,13 +112,14 @@ def test_an_idle_watch_follows_its_manifest(watched: Watched) -> None:
     watched.until(lambda: len(converged(watched)) > before)
 
     assert watched.option("osd_max_scrubs") == "5"
-    told = json.loads(
+    report = json.loads(
         watched.site.orchestrator("status", "-o", "json", manifest=watched.manifest).out
     )
-    assert told["status"]["phase"] == "Ready"
+    assert report["status"]["phase"] == "Ready"
 
 
 def test_a_broken_manifest_stops_nothing_and_sighup_looks_again(watched: Watched) -> None:
+    """The watch survives invalid YAML, and SIGHUP makes it start another pass."""
     watched.manifest.write_text("spec: [")
     watched.until(lambda: watched.said()[-1].endswith("waiting for a change"))
     watched.write(osd_max_scrubs="5")
@@ -132,8 +143,8 @@ def test_systemd_understands_the_unit(lone: Site) -> None:
     lone.ssh("ceph-1", f"install -D -m 755 /bin/true {PROGRAM} && printf %s {text} > {unit}")
 
     verified = f"systemd-analyze verify --man=no {unit.parent}/orchestrator@demo.service 2>&1"
-    told = lone.ssh("ceph-1", verified).splitlines()
-    assert not [line for line in told if "orchestrator" in line]  # others' units are not ours
+    complaints = lone.ssh("ceph-1", verified).splitlines()
+    assert not [line for line in complaints if "orchestrator" in line]  # others' units are not ours
     rated = lone.ssh("ceph-1", f"systemd-analyze security --no-pager --offline=true {unit}")
     exposure = re.search(r"Overall exposure level for \S+ ([\d.]+)", rated)
     assert exposure, rated
@@ -154,7 +165,7 @@ def until_said(site: Site, count: int, seconds: float = 180) -> str:
     return eventually(
         lambda: service.said(site, "ceph-1"),
         seconds,
-        good=lambda said: len(re.findall(r"converged", said)) >= count,
+        good=lambda journal: len(re.findall(r"converged", journal)) >= count,
         tell=str,
         pause=1,
     )

@@ -1,4 +1,14 @@
-"""Forecasts and gentle moves are compared with what Ceph then does. The tests follow each other."""
+"""Forecasts and gentle moves are compared with what Ceph then does. The tests follow each other.
+
+A `WideCluster` runs many OSDs on one lab host, under made-up CRUSH hosts `sim-N`. Its `run` runs
+shell commands, and `module` an Ansible module. `stopped` stops OSDs during a block, and yields the
+PGs that are then inactive. A "gentle" move is throttled by the module `ceph_move`; `share` is the
+share of the copies that may be misplaced at a time.
+
+In a forecast, `harms` says by the key of an edit why it is harmful. Each of the `losses` counts
+`inactive_pgs` and `lost_pgs` by pool. Its `healing` tells what keeps Ceph from recovering by itself
+(`held_by`), the PGs that stay undersized (`short_pgs`), and the `moved_bytes`.
+"""
 
 import json
 import shlex
@@ -28,6 +38,7 @@ print(json.dumps([places, told.figures()]))
 
 @pytest.fixture(scope="module", params=("20", "16"), ids="release{}".format)
 def wide(request):
+    """Yield 7 hosts with the OSDs 0 to 13. The module utilities are copied there for PREDICT."""
     with wide_cluster.made("wide-moves", hosts=7, osds_per_host=2, ceph=request.param) as cluster:
         host = Lab.at(cluster.site.folder).container(wide_cluster.HOST)
         podman.run("cp", str(ROOT / "plugins/module_utils"), f"{host}:/root/")
@@ -37,6 +48,7 @@ def wide(request):
 
 
 def fill(wide):
+    """Create and fill the replicated pool `copies` and the 2+2 pool `shards`, and add upmaps."""
     wide.run(
         "ceph osd crush rm-device-class all",
         "ceph osd crush set-device-class hdd all",
@@ -74,18 +86,22 @@ def settled(wide):
 
 
 def predict(wide, edits):
+    """Return the predicted OSDs of each PG after these edits, and the forecast's figures."""
     return json.loads(wide.run(shlex.join(["python3", "-c", PREDICT, json.dumps(edits)])))
 
 
 def ask(wide, **question):
+    """Return the forecast with which `ceph_host_info` answers this question."""
     return wide.module("ceph_host_info", question=question)["cluster"]["forecast"]
 
 
 def up(pgs):
+    """Return the up set of each PG."""
     return {name: pg["up"] for name, pg in pgs.items()}
 
 
 def copied_bytes(wide, before, after):
+    """Return the bytes that reached new OSDs between two PG reports. A shard is half of its PG."""
     shards = f"{wide.site.ceph('osd pool get shards size')['pool_id']}."
     return sum(
         pg["stat_sum"]["num_bytes"]
@@ -99,14 +115,17 @@ def copied_bytes(wide, before, after):
 
 
 def at(host):
+    """Return the CRUSH location of the host with this number."""
     return {"root": "default", "zone": f"site-{host % 2}", "host": f"sim-{host}"}
 
 
 def add(wide, osd, host):
+    """Create and start an OSD on the host with this number."""
     wide.add(osd, " ".join(map("=".join, at(host).items())))
 
 
 HDD = ["take default class hdd", "chooseleaf firstn 0 type host", "emit"]
+# Each case has the edits to forecast, and the real change: a command, or (osd, host) to add.
 CHANGES = {
     "class": (
         [{"osd": 0, "device_class": "ssd"}],
@@ -150,7 +169,7 @@ def test_each_pg_goes_where_it_was_predicted(wide, change):
 
 
 def test_only_the_edits_that_do_harm_are_named(wide):
-    told = ask(
+    forecast = ask(
         wide,
         edits=[
             {"key": "disk", **NEW, "location": at(1)},
@@ -158,29 +177,30 @@ def test_only_the_edits_that_do_harm_are_named(wide):
             {"key": "size", "pool": "copies", "copies": 9},
         ],
     )
-    assert told["harms"].keys() == {"tiny", "size"}, told
-    assert "Ceph stops moving data at 90%" in told["harms"]["tiny"]
-    assert told["harms"]["size"] == "48 of the 48 PGs of pool copies would find too few OSDs"
+    assert forecast["harms"].keys() == {"tiny", "size"}, forecast
+    assert "Ceph stops moving data at 90%" in forecast["harms"]["tiny"]
+    assert forecast["harms"]["size"] == "48 of the 48 PGs of pool copies would find too few OSDs"
 
 
 @pytest.mark.parametrize("lost", [["osd.2"], ["sim-3"], ["sim-3", "sim-4"]], ids="+".join)
 def test_the_pgs_that_stop_are_those_that_were_predicted(wide, lost):
     settled(wide)
-    (told,) = ask(wide, lose=lost)["losses"]
+    (loss,) = ask(wide, lose=lost)["losses"]
     osds = [osd for name in lost for osd in wide.site.ceph("osd ls-tree", name)]
-    names = {str(one["poolnum"]): one["poolname"] for one in wide.site.ceph("osd lspools")}
+    names = {str(pool["poolnum"]): pool["poolname"] for pool in wide.site.ceph("osd lspools")}
     with wide.stopped(osds) as inactive:
-        assert told["inactive_pgs"] == Counter(names[pg.partition(".")[0]] for pg in inactive)
+        assert loss["inactive_pgs"] == Counter(names[pg.partition(".")[0]] for pg in inactive)
     assert bool(inactive) == (len(lost) > 1)
-    assert (told["lost_pgs"], told["healing"]["held_by"]) == ({}, "noout is set")
+    assert (loss["lost_pgs"], loss["healing"]["held_by"]) == ({}, "noout is set")
 
 
 def test_the_pgs_without_a_copy_are_those_that_nobody_reports(wide):
+    """The PGs that are predicted to be lost are those that Ceph then lists as stale."""
     osds = next(pg["up"] for pg in reversed(settled(wide).values()) if len(pg["up"]) == 3)
-    (told,) = ask(wide, lose=[f"osd.{osd}" for osd in osds])["losses"]
+    (loss,) = ask(wide, lose=[f"osd.{osd}" for osd in osds])["losses"]
     with wide.stopped(osds):
         stale = wide.site.ceph("pg ls-by-pool copies stale")["pg_stats"]
-    assert told["lost_pgs"]["copies"] == len(stale)
+    assert loss["lost_pgs"]["copies"] == len(stale)
 
 
 def test_ceph_heals_by_itself_as_predicted(wide):
@@ -188,33 +208,37 @@ def test_ceph_heals_by_itself_as_predicted(wide):
     interval = "mon mon_osd_down_out_interval"
     wide.run("ceph config set mon mon_osd_adjust_down_out_interval false")
     wide.run(f"ceph config set {interval} 5", "ceph osd unset noout")
-    told = {one["name"]: one["healing"] for one in ask(wide, each=["host", "zone"])["losses"]}
+    healing = {loss["name"]: loss["healing"] for loss in ask(wide, each=["host", "zone"])["losses"]}
     with wide.stopped(osds):
         eventually(lambda: not any(wide.site.ceph(f"osd info {osd}")["in"] for osd in osds))
         moved = copied_bytes(wide, before, settled(wide))
     wide.run(f"ceph config rm {interval}", "ceph osd set noout")
-    assert (told["sim-3"]["held_by"], told["sim-3"]["short_pgs"]) == ("", {})
-    assert told["sim-3"]["moved_bytes"] == pytest.approx(moved, rel=0.05)
-    assert "no whole zone" in told["site-1"]["held_by"]
+    assert (healing["sim-3"]["held_by"], healing["sim-3"]["short_pgs"]) == ("", {})
+    assert healing["sim-3"]["moved_bytes"] == pytest.approx(moved, rel=0.05)
+    assert "no whole zone" in healing["site-1"]["held_by"]
 
 
 def move(wide, action="advance", **given):
+    """Run `ceph_move`, and return the Ceph commands that it has sent."""
     result = wide.module("ceph_move", action=action, **given)
     assert "commands" in result, result
     return result["commands"]
 
 
 def traces(wide):
+    """Return what a move must restore: upmaps, flags, options and its stored request."""
     dump, keys = wide.site.ceph("osd dump"), wide.site.ceph("config-key ls")
-    options = {one["name"]: one["value"] for one in wide.site.ceph("config dump")}
+    options = {option["name"]: option["value"] for option in wide.site.ceph("config dump")}
     return dump["pg_upmap"], dump["flags"], options, [key for key in keys if "intents/move" in key]
 
 
 def sets(places):
+    """Return the OSDs of each PG without their order."""
     return {name: set(osds) for name, osds in places.items()}
 
 
 def finish(wide):
+    """Advance the move until it removes its own key from the mons' store."""
     eventually(lambda: move(wide, share=0.1), 600, good=lambda done: "rm ceph-orch" in str(done))
 
 
@@ -222,7 +246,8 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     wide.run(
         "ceph osd getmap -o map", "osdmaptool map --upmap upmaps --upmap-deviation 1", "sh upmaps"
     )
-    before, clean = up(settled(wide)), traces(wide)
+    before, traces_before = up(settled(wide)), traces(wide)
+    # With "hold", the OSDs that are created from now on start without data.
     move(wide, "hold")
     add(wide, 16, 8)
     add(wide, 17, 8)
@@ -230,7 +255,9 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     wide.run("ceph osd out 16 17")
     assert "setcrushmap" not in str(move(wide))
     wide.run("ceph osd in 16 17")
-    eventually(lambda: all(x["kb"] for x in wide.site.ceph("osd df")["nodes"] if x["id"] > 15))
+    eventually(
+        lambda: all(node["kb"] for node in wide.site.ceph("osd df")["nodes"] if node["id"] > 15)
+    )
     goal, _ = predict(wide, [{"osd": osd, "weight": NEW["weight"]} for osd in (16, 17)])
     assert "setcrushmap" in str(move(wide, share=0.03))
     assert sets(up(settled(wide))) == sets(before)
@@ -248,7 +275,7 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     move(wide, "resume")
     finish(wide)
     assert sets(up(settled(wide))) == sets(goal)
-    assert traces(wide) == clean
+    assert traces(wide) == traces_before
     assert wide.site.ceph("osd dump")["pg_upmap_items"]
 
 
@@ -261,7 +288,7 @@ def test_a_drained_osd_returns_gently(wide):
 
 
 def test_a_replaced_disk_is_emptied_and_filled_gently(wide):
-    clean, uuid = traces(wide), wide.site.ceph("osd info 9")["uuid"]
+    traces_before, uuid = traces(wide), wide.site.ceph("osd info 9")["uuid"]
     request = {"id": 9, "uuid": uuid, "goal": "replace", "force": False}
     wide.module("ceph_intent", intents={f"osd/9/{uuid}": request})
     finish(wide)
@@ -272,4 +299,4 @@ def test_a_replaced_disk_is_emptied_and_filled_gently(wide):
     assert not any(9 in osds for osds in up(settled(wide)).values())
     finish(wide)
     assert any(9 in pg["acting"] for pg in wide.pgs())
-    assert (traces(wide), wide.site.ceph("osd info 9")["weight"]) == (clean, 1)
+    assert (traces(wide), wide.site.ceph("osd info 9")["weight"]) == (traces_before, 1)

@@ -1,4 +1,10 @@
-"""On 20 hosts, each batch that the look chooses is stopped. The tests follow each other."""
+"""On 20 hosts, each batch that the look chooses is stopped. The tests follow each other.
+
+The "look" is the module `ceph_host_info`, which picks the OSDs that may restart together. A
+`WideCluster` runs many OSDs on one lab host, under made-up CRUSH hosts `sim-N`. Its `run` runs
+shell commands, and `module` an Ansible module. `stopped` stops OSDs during a block, and yields the
+PGs that are then inactive.
+"""
 
 from collections.abc import Iterator
 from itertools import combinations
@@ -12,6 +18,7 @@ from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
+# The id of the OSD that some tests keep down.
 DOWN = 0
 
 
@@ -29,6 +36,11 @@ def wide() -> Iterator[WideCluster]:
 
 
 def look(wide: WideCluster, waiting: set[int]) -> Any:
+    """Ask which of the waiting OSDs may stop, and return the answers.
+
+    Each has `osd`, `ok`, and the `reason` of a refusal. If the last one is `ok`, its `osds` are the
+    batch.
+    """
     facts = wide.module("ceph_host_info", restarting_osds=sorted(waiting), restarting_at_once=20)
     return facts["cluster"]["ok_to_stop"]
 
@@ -49,27 +61,29 @@ def stop_each_batch(wide: WideCluster, waiting: set[int], held: set[int]) -> lis
 
 
 def partners(wide: WideCluster, osd: int) -> set[int]:
+    """Return the OSDs that share a PG with this one."""
     return {other for pg in wide.pgs() if osd in pg["acting"] for other in pg["acting"]} - {osd}
 
 
 def test_no_batch_makes_a_pg_inactive_while_an_osd_is_down(wide: WideCluster) -> None:
-    held = partners(wide, DOWN)
+    must_stay_up = partners(wide, DOWN)
     with wide.stopped([DOWN]):
-        batches = stop_each_batch(wide, set(wide.osds) - {DOWN}, held)
-        refusals = look(wide, held)
-        assert {answer["osd"] for answer in refusals if not answer["ok"]} == held
+        batches = stop_each_batch(wide, set(wide.osds) - {DOWN}, must_stay_up)
+        refusals = look(wide, must_stay_up)
+        assert {answer["osd"] for answer in refusals if not answer["ok"]} == must_stay_up
         with wide.stopped([refusals[0]["osd"]]) as inactive:
             assert any(pg in refusals[0]["reason"] for pg in inactive), "the refusal was right"
-    batches += stop_each_batch(wide, held, set())
+    batches += stop_each_batch(wide, must_stay_up, set())
     assert max(map(len, batches)) == wide.osds_per_host
 
 
 def test_a_pg_counts_also_if_its_last_osd_stays(wide: WideCluster) -> None:
     """`ok-to-stop` of Ceph 20.2.4 allows such a pair."""
     wide.wait_until_clean()
-    sets = [pg["acting"] for pg in wide.pgs()]
-    pairs = (set(pair) for acting in sets for pair in combinations(acting, 2))
-    pair = next(p for p in pairs if not any(p <= {*osds} and osds[-1] in p for osds in sets))
+    acting_sets = [pg["acting"] for pg in wide.pgs()]
+    pairs = (set(pair) for acting in acting_sets for pair in combinations(acting, 2))
+    # Two OSDs that share a PG, but neither is the last in the acting set of a PG that they share.
+    pair = next(p for p in pairs if not any(p <= {*osds} and osds[-1] in p for osds in acting_sets))
     answer = wide.module("ceph_osd_ok_to_stop_info", osds=sorted(pair))
     with wide.stopped(pair) as inactive:
         assert not answer["ok"]
@@ -78,6 +92,7 @@ def test_a_pg_counts_also_if_its_last_osd_stays(wide: WideCluster) -> None:
 
 @pytest.fixture(scope="module")
 def stretched(wide: WideCluster) -> WideCluster:
+    """Return the same cluster in stretch mode, without its erasure-coded pool."""
     wide.run("ceph osd pool rm shards shards --yes-i-really-really-mean-it")
     locations = {"a": "zone=site-0", "b": "zone=site-1", "c": "zone=arbiter"}
     result = wide.module("ceph_stretch_mode", locations=locations, tiebreaker="c")
@@ -88,13 +103,16 @@ def stretched(wide: WideCluster) -> WideCluster:
 
 
 def test_no_batch_takes_both_copies_of_a_site(stretched: WideCluster) -> None:
-    held = {osd for osd in partners(stretched, DOWN) if stretched.host_of(osd) % 2 == 0}
+    must_stay_up = {osd for osd in partners(stretched, DOWN) if stretched.host_of(osd) % 2 == 0}
     with stretched.stopped([DOWN]):
-        stop_each_batch(stretched, set(stretched.osds) - {DOWN}, held)
-        assert {answer["osd"] for answer in look(stretched, held) if not answer["ok"]} == held
+        stop_each_batch(stretched, set(stretched.osds) - {DOWN}, must_stay_up)
+        assert {
+            answer["osd"] for answer in look(stretched, must_stay_up) if not answer["ok"]
+        } == must_stay_up
 
 
 def begin_maintenance(wide: WideCluster, host: int) -> str:
+    """Request the maintenance of a host. Return the refusal, or "" if it is accepted."""
     name = f"sim-{host}"
     request = {"goal": "maintenance", "bucket": name, "osds": wide.osds_on(host), "force": False}
     order = {"key": f"host/{name}", "action": "store", "request": request}

@@ -1,4 +1,10 @@
-"""Two of three mons lose their stores. They get new names, so this is the last test of its lab."""
+"""Two of three mons lose their stores. They get new names, so this is the last test of its lab.
+
+The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
+returns stdout. The scripts of `bad_days` stop a host's mon, and delete the files in its store
+(EMPTY), the store (NO_STORE), or its whole data directory (REMOVE).
+"""
 
 import pytest
 
@@ -23,11 +29,14 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
     site.ssh("ceph-3", bad_days.NO_STORE)
     eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)
     site.ssh("ceph-3", bad_days.REMOVE)
+    # Exit code 10 means that there are changes to make.
     assert site.orchestrator("recover", "--check").code == 10
 
-    said = checked(site.orchestrator("recover", "--yes"))
+    output = checked(site.orchestrator("recover", "--yes"))
 
     site.ssh("ceph-1", f"{RADOS} get kept - | cmp - /usr/bin/bash")
-    site.ssh("ceph-1", f"test -s {said.partition('was copied to ')[2].split()[0]}/store.db/CURRENT")
-    assert said.count("was copied to") == 1
+    site.ssh(
+        "ceph-1", f"test -s {output.partition('was copied to ')[2].split()[0]}/store.db/CURRENT"
+    )
+    assert output.count("was copied to") == 1
     assert len(mons.mons(site)) == 3

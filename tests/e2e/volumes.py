@@ -1,4 +1,9 @@
-"""Shared code for the tests of OSDs on LVM, dm-crypt and multipath. The only host is a VM."""
+"""Shared code for the tests of OSDs on LVM, dm-crypt and multipath. The only host is a VM.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `osds`
+returns the entries of `ceph osd dump` by id. An OSD's `up_from` is the epoch in which it last came
+up.
+"""
 
 import base64
 import re
@@ -27,6 +32,7 @@ chmod +x /usr/local/sbin/cryptsetup"""
 
 @contextmanager
 def guest(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
+    """Yield a temporary lab whose only host is a VM with its own kernel."""
     with thrown_away(name, "--own-kernel", "--hosts", "1", *options, ceph=ceph) as site:
         site.ssh("ceph-1", QUICK_KEYS)
         yield replace(site, longest_command=1500)  # a guest starts each process slowly
@@ -52,7 +58,7 @@ def manifest(
         "storage": {
             "useAllNodes": True,
             **storage,
-            "devices": [{"name": name, "config": dict(one)} for name, one in devices.items()],
+            "devices": [{"name": name, "config": dict(config)} for name, config in devices.items()],
         },
     }
     if site.ceph_major != "16":
@@ -66,6 +72,7 @@ def manifest(
 
 
 def up(site: Site) -> list[int]:
+    """Return the ids of the OSDs that are up."""
     return [number for number, osd in osds(site).items() if osd["up"]]
 
 
@@ -77,9 +84,9 @@ def cut_power(site: Site) -> None:
 
     def missing() -> list[int]:
         now = osds(site)  # at first the map still says that the old processes are up
-        return [one for one in before if not now[one]["up"] or now[one]["up_from"] == before[one]]
+        return [osd for osd in before if not now[osd]["up"] or now[osd]["up_from"] == before[osd]]
 
-    eventually(missing, 600, good=lambda found: not found, pause=8)  # each look slows the guest
+    eventually(missing, 600, good=lambda osd_ids: not osd_ids, pause=8)  # each look slows the guest
 
 
 def kinds(site: Site, device: str) -> list[str]:
@@ -97,6 +104,7 @@ def sizes(site: Site, osd: int) -> list[int]:
 
 
 def size_in_label(label: bytes) -> int:
+    """Return the device size in bytes that a BlueStore label records."""
     grown = re.search(rb"bfm_size.{4}(\d+)", label, re.DOTALL)  # Ceph 16 updates only this one
     return int(grown[1] if grown else struct.unpack_from("<Q", label, 82)[0])
 
@@ -104,6 +112,6 @@ def size_in_label(label: bytes) -> int:
 def owners_of_keys(site: Site) -> set[str]:
     """Return the uuids of the OSDs whose keys are in the mons. Each key needs its own reader."""
     keys = {key.split("/")[2] for key in site.ceph("config-key", "ls") if "dm-crypt/" in key}
-    users = (one["entity"] for one in site.ceph("auth", "ls")["auth_dump"])
+    users = (user["entity"] for user in site.ceph("auth", "ls")["auth_dump"])
     assert {name.rpartition(".")[2] for name in users if "osd-lockbox" in name} == keys
     return keys

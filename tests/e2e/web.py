@@ -25,8 +25,8 @@ def answer(url: str, data: dict[str, str] | None = None) -> str:
     deadline = time.monotonic() + PATIENCE_SECONDS
     while True:
         try:
-            with urllib.request.urlopen(request, timeout=20, context=context) as found:  # noqa: S310
-                return str(found.read().decode())
+            with urllib.request.urlopen(request, timeout=20, context=context) as response:  # noqa: S310
+                return str(response.read().decode())
         except (OSError, urllib.error.URLError) as error:
             if time.monotonic() > deadline:
                 raise AssertionError(f"{url}: {error}") from error

@@ -1,4 +1,8 @@
-"""A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks."""
+"""A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks.
+
+A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `eventually`
+repeats a call until `good` accepts its result; `tell` describes the last result on a timeout.
+"""
 
 import json
 import shlex
@@ -44,6 +48,7 @@ class WideCluster:
         return [osd for osd in self.osds if self.host_of(osd) == host]
 
     def run(self, *commands: str) -> str:
+        """Run shell commands on the lab host, and return their output. All must succeed."""
         return self.site.ssh(HOST, " && ".join(commands))
 
     def module(self, name: str, **arguments: Any) -> Any:
@@ -55,6 +60,7 @@ class WideCluster:
         return yaml.safe_load(result)
 
     def add(self, osd: int, location: str) -> None:
+        """Create an OSD at this CRUSH location, and wait until it is up."""
         self.run(f"{INSIDE}/wide-osd.sh {osd} '{location}'")
         self.wait_until_up([osd])
 
@@ -104,6 +110,10 @@ class WideCluster:
 
 
 def _unsettled(pgs: list[dict[str, Any]], down: Collection[int]) -> list[dict[str, Any]]:
+    """Return the PGs that still list a stopped OSD as acting, or have not finished peering.
+
+    A stale PG whose OSDs are all down is left out, because nobody will report it again.
+    """
     peered = {"active", "peered", "down", "incomplete"}
     return [
         pg

@@ -46,8 +46,8 @@ class Server:
         self.expired = False
         self.served: frozenset[str] = frozenset()
         self._version = 0
-        for one in objects:
-            self.put(one)
+        for body in objects:
+            self.put(body)
 
     def put(self, body: Object) -> Object:
         """Store an object with a new, unique resourceVersion, as a real API server does."""
@@ -62,8 +62,11 @@ class Server:
         return self.objects[kind, name]
 
     def writes(self) -> list[tuple[str, str, str]]:
+        """Return the verb, kind and name of each request that writes."""
         verbs = ("create", "replace", "delete")
-        return [(one.verb, one.kind, one.name) for one in self.questions if one.verb in verbs]
+        return [
+            (asked.verb, asked.kind, asked.name) for asked in self.questions if asked.verb in verbs
+        ]
 
     def request(self, verb: str, path: str, **given: Any) -> SimpleNamespace:
         """List the custom resources of a kind. The kind must be in `served`."""
@@ -72,8 +75,8 @@ class Server:
         kinds = [kind for kind in self.served if f"{kind.lower()}s" == plural]
         if not kinds:
             raise Refusal(NOT_FOUND)
-        found = [one for (kind, _name), one in self.objects.items() if kind == kinds[0]]
-        return SimpleNamespace(data=json.dumps({"items": found}))
+        items = [body for (kind, _name), body in self.objects.items() if kind == kinds[0]]
+        return SimpleNamespace(data=json.dumps({"items": items}))
 
     @staticmethod
     def _search(group: str, kind: str) -> list[SimpleNamespace]:
@@ -92,19 +95,20 @@ class Resource:
     kind: str
 
     def get(self, name: str = "", **given: Any) -> Any:
+        """Return one object, or without `name` a page of the list. Continue tokens are indexes."""
         if name:
             return _answer(self._held(Question("get", self.kind, name, given)))
         self.server.questions.append(Question("list", self.kind, given=given))
-        found = list(self._matching(given.get("label_selector", "")))
+        items = list(self._matching(given.get("label_selector", "")))
         if given.get("field_selector"):
             field, _equals, value = given["field_selector"].partition("=")
-            found = [one for one in found if one.get(field) == value]
+            items = [item for item in items if item.get(field) == value]
         start = int(given.get("_continue") or 0)
         if start and self.server.expired:
             raise Refusal(EXPIRED)
-        end = start + (given.get("limit") or len(found) or 1)
-        more = str(end) if end < len(found) else None
-        return _answer({"metadata": {"continue": more}, "items": found[start:end]})
+        end = start + (given.get("limit") or len(items) or 1)
+        more = str(end) if end < len(items) else None
+        return _answer({"metadata": {"continue": more}, "items": items[start:end]})
 
     def create(self, body: Object, **given: Any) -> Any:
         name = body["metadata"]["name"]
@@ -114,9 +118,9 @@ class Resource:
         return _answer(self.server.put(body))
 
     def replace(self, body: Object, name: str, **given: Any) -> Any:
-        held = self._held(Question("replace", self.kind, name, given))
+        stored = self._held(Question("replace", self.kind, name, given))
         version = body["metadata"].get("resourceVersion")
-        if version and version != held["metadata"]["resourceVersion"]:
+        if version and version != stored["metadata"]["resourceVersion"]:
             raise Refusal(CONFLICT)
         return _answer(self.server.put(body))
 
@@ -125,25 +129,33 @@ class Resource:
         del self.server.objects[self.kind, name]
 
     def _held(self, question: Question) -> Object:
+        """Log the request, and return the stored object that it names, or refuse with 404."""
         self.server.questions.append(question)
         if (self.kind, question.name) not in self.server.objects:
             raise Refusal(NOT_FOUND)
         return self.server.objects[self.kind, question.name]
 
     def _matching(self, selector: str) -> Iterator[Object]:
-        tests = [_test(one) for one in selector.split(",") if one and "(" not in selector]
-        for (kind, _name), one in sorted(self.server.objects.items()):
-            labels = one["metadata"].get("labels") or {}
+        """Yield the objects that match a label selector. One with `in (...)` matches all."""
+        tests = [
+            _test(requirement)
+            for requirement in selector.split(",")
+            if requirement and "(" not in selector
+        ]
+        for (kind, _name), body in sorted(self.server.objects.items()):
+            labels = body["metadata"].get("labels") or {}
             if kind == self.kind and all(test(labels) for test in tests):
-                yield one
+                yield body
 
 
 def _test(requirement: str) -> Callable[[dict[str, str]], bool]:
+    """Return a predicate on labels for `key=value`, or for `key` alone."""
     key, equals, value = requirement.partition("=")
     return lambda labels: labels.get(key) == value if equals else key in labels
 
 
 def _answer(body: Object) -> SimpleNamespace:
+    """Wrap a body as the dynamic client does. Its `to_dict` returns a copy."""
     text = json.dumps(body)
     return SimpleNamespace(to_dict=lambda: json.loads(text))
 

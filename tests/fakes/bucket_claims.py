@@ -12,6 +12,7 @@ GROUP = "objectbucket.io/v1alpha1"
 UID = "aad7c211-855e-4f2d-a162-fc2c5f16445b"
 USER = f"obc-shop-photos-{UID}"
 HOST = "rook-ceph-rgw-objects.rook-ceph.svc"
+# The metadata that Rook's provisioner puts on the claim and on the objects that it creates.
 MARKS = {
     "labels": {"bucket-provisioner": "rook-ceph.ceph.rook.io-bucket"},
     "finalizers": ["objectbucket.io/finalizer"],
@@ -30,6 +31,7 @@ def storage_class(**fields: Any) -> Object:
 
 
 def new_claim(**spec: Any) -> Object:
+    """Return a claim that is not bound yet."""
     return {
         "apiVersion": GROUP,
         "kind": "ObjectBucketClaim",
@@ -65,11 +67,14 @@ def bound_by_rook() -> dict[str, Object]:
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": owned, "data": texts},
         {"apiVersion": GROUP, "kind": "ObjectBucket", "spec": spec, **bucket},
     )
-    return {one["kind"]: copy.deepcopy(one) for one in objects}
+    return {body["kind"]: copy.deepcopy(body) for body in objects}
 
 
 class Server:
-    """A fake Connection to the API server. It stores at most one object of each kind."""
+    """A fake Connection to the API server. It stores at most one object of each kind.
+
+    Listing a kind in `forbidden` across all namespaces fails with 403.
+    """
 
     def __init__(self, objects: dict[str, Object], forbidden: tuple[str, ...] = ()) -> None:
         self.objects, self.forbidden = objects, forbidden
@@ -88,10 +93,11 @@ class Server:
         return self._matching(kind, namespace, labels)
 
     def _matching(self, kind: Kind, namespace: str, labels: str = ""):
-        found = deepcopy(self.objects.get(kind.name))
-        meta = found["metadata"] if found else {}
+        """Return a list with the kind's object if it matches. `labels` is the key of one label."""
+        stored = deepcopy(self.objects.get(kind.name))
+        meta = stored["metadata"] if stored else {}
         labelled = not labels or labels in meta.get("labels", {})
-        return [found] if found and labelled and namespace in {"", meta.get("namespace")} else []
+        return [stored] if stored and labelled and namespace in {"", meta.get("namespace")} else []
 
     def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
         return next(

@@ -1,4 +1,8 @@
-"""Reports of Ceph for the tests of the audit, and functions that change them in place."""
+"""Reports of Ceph for the tests of the audit, and functions that change them in place.
+
+A report is the JSON of `ceph report`. `reports.report` makes one up for a cluster of the given
+`Shape`.
+"""
 
 import json
 import lzma
@@ -39,7 +43,10 @@ def real_and_sound() -> Json:
 
 
 def findings(report: Json, **answers: Any) -> dict[str, Finding]:
-    """Audit a report, and return the worst finding of each check. `answers` are a host's."""
+    """Audit a report, and return the worst finding of each check. `answers` are a host's.
+
+    A keyword names the command that was answered: `osd_df` stands for `osd df`.
+    """
     named = {command.replace("_", " "): answer for command, answer in answers.items()}
     source = sources._of_answers("-", {"report": report, **named})
     worst_first = audit.audit(source.facts, source.cluster, source.ask).findings
@@ -65,6 +72,7 @@ def set_osds(report: Json, osds: Iterable[int], **fields: Any) -> Json:
 
 
 def set_metadata(report: Json, **fields: Any) -> Json:
+    """Set these fields in the metadata of every OSD."""
     for metadata in report["osd_metadata"]:
         metadata |= {name: str(value) for name, value in fields.items()}
     return report
@@ -82,6 +90,7 @@ def set_pg_states(report: Json, counts: dict[str, int]) -> Json:
 
 
 def raise_check(report: Json, code: str, severity: str = "WARN", *, muted: bool = False) -> Json:
+    """Add an active health check. Unless it is muted, it also affects the overall status."""
     health = report["health"]
     check = {"severity": f"HEALTH_{severity}", "summary": {"message": "so"}, "muted": muted}
     health["checks"][code] = check

@@ -10,6 +10,7 @@ ALL_DISKS = {"useAllNodes": True, "useAllDevices": True}
 
 
 def cluster(**spec: Any) -> CephCluster:
+    """Return a parsed CephCluster that uses all disks, with these fields of the spec."""
     values = {"dataDirHostPath": "/var/lib/rook", "storage": ALL_DISKS, **spec}
     manifest = {
         "apiVersion": "ceph.rook.io/v1",
@@ -21,6 +22,7 @@ def cluster(**spec: Any) -> CephCluster:
 
 
 def room(hosts: int = 3, disks: int = 1) -> Machines:
+    """Return simulated hosts store-1, store-2 and so on, with blank disks sda, sdb and so on."""
     machines = {
         f"store-{number}": Machine(
             name=f"store-{number}",

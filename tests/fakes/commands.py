@@ -24,7 +24,12 @@ spec:
 
 
 class Runner:
-    """A fake of the runner that starts Ansible. Tests set its class attributes."""
+    """A fake of the runner that starts Ansible. Tests set its class attributes.
+
+    `machines` are the simulated hosts; `room()` makes three empty ones. `interrupt` names the
+    playbook at whose start SIGINT arrives. `broken` is the part that fails: "inventory" or
+    "ansible".
+    """
 
     machines = room()
     interrupt = ""
@@ -58,6 +63,7 @@ class Runner:
         return outcome, {user: {"key": f"key-of-{user}"} for user in users}
 
     def _run(self, playbook, run):
+        """Call `run` in place of a playbook, and report progress as for a single task."""
         if self.interrupt == playbook:
             os.kill(os.getpid(), signal.SIGINT)
         if self._canceled():
@@ -81,4 +87,5 @@ class Runner:
 
 
 def home(tmp_path):
+    """Return the workstation's state directory under `tmp_path`."""
     return files.Home(tmp_path / "state" / "orchestrator")

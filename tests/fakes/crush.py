@@ -1,4 +1,8 @@
-"""Hosts with OSDs at certain places in the CRUSH map."""
+"""Hosts with OSDs at certain places in the CRUSH map.
+
+`facts.host`, `facts.osd` and `facts.osd_disk` build parts of the facts. `facts.view` builds Ceph's
+own state, and `facts.OURS` is the cluster's fsid.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -15,7 +19,10 @@ Places = Mapping[str, Mapping[int, str]]
 def host(
     name: str, osds: Mapping[int, str], *, running: bool = True, conf: Any = None, **said: Any
 ) -> Host:
-    """Return a host with these OSDs. Its hostname is the short form of `name`, as is usual."""
+    """Return a host with these OSDs. Its hostname is the short form of `name`, as is usual.
+
+    `conf` has the sections of its ceph.conf, and `said` further fields of the Host.
+    """
     short = name.split(".", maxsplit=1)[0]
     bare = facts.host(name, hostname=short, addresses=(), **said)
     state = "active" if running else "failed"
@@ -40,12 +47,12 @@ def _conf(sections: Mapping[str, Mapping[str, str]]) -> Conf:
 
 def room(*hosts: Host, places: Places, up: bool = True, **more: Any) -> Facts:
     """Return the facts of a cluster with these hosts. `places` gives each OSD's CRUSH bucket."""
-    known = {osd: bucket for own in places.values() for osd, bucket in own.items()}
+    bucket_by_osd = {osd: bucket for own in places.values() for osd, bucket in own.items()}
     osds = tuple(
         Osd(id=OsdId(osd), uuid=facts.uuid(osd), up=up, in_=True, host=bucket)
-        for osd, bucket in known.items()
+        for osd, bucket in bucket_by_osd.items()
     )
-    above = {bucket: {"root": "default"} for bucket in known.values() if bucket}
+    above = {bucket: {"root": "default"} for bucket in bucket_by_osd.values() if bucket}
     weights = dict.fromkeys((osd.id for osd in osds), 1.0)
-    seen = {"crush_hosts": above, "crush_weights": weights, "osds": osds, **more}
-    return replace(facts.empty(), hosts=facts.hosts(*hosts), cluster=facts.view(**seen))
+    cluster_fields = {"crush_hosts": above, "crush_weights": weights, "osds": osds, **more}
+    return replace(facts.empty(), hosts=facts.hosts(*hosts), cluster=facts.view(**cluster_fields))

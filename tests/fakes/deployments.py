@@ -1,4 +1,7 @@
-"""A cluster in Kubernetes as the modules see it, and Deployments of its daemons."""
+"""A cluster in Kubernetes as the modules see it, and Deployments of its daemons.
+
+In the description of a daemon, `record` is the hash of its configuration.
+"""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
@@ -17,6 +20,7 @@ FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 
 
 def cluster(**spec):
+    """Return the parsed CephCluster with these fields of the spec."""
     raw = {
         "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
         "spec": {
@@ -29,15 +33,18 @@ def cluster(**spec):
 
 
 def mon(**spec):
+    """Return the Deployment of mon.a."""
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     return kubernetes_mon.deployment(cluster(**spec), daemon, FSID, "10.96.0.11", "node-1")
 
 
 def pod(built):
+    """Return the pod spec of a Deployment."""
     return built["spec"]["template"]["spec"]
 
 
 def osd(programs=(), **spec):
+    """Return the Deployment of osd.3. `programs` has the text of further scripts by path."""
     known = kubernetes_desired.Daemons(
         cluster=cluster(**spec),
         fsid=FSID,
@@ -58,6 +65,7 @@ def osd(programs=(), **spec):
 
 
 def deployments(**spec):
+    """Return the Deployments of a mon, a mgr and an OSD."""
     mgr = {"type": "mgr", "id": "a"}
     return [
         mon(**spec),

@@ -1,4 +1,9 @@
-"""Facts for tests: a healthy cluster on three hosts, and functions to change it."""
+"""Facts for tests: a healthy cluster on three hosts, and functions to change it.
+
+A daemon's `record` is the hash of the configuration with which it was set up. A `View` is the facts
+together with what is decided or under way. OURS is the fsid of this cluster, and OTHER that of a
+foreign one.
+"""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -43,6 +48,7 @@ MON_HOST = ",".join(f"[v2:{mon.address}:3300,v1:{mon.address}:6789]" for mon in 
 
 
 def spec(**values: Any) -> CephClusterSpec:
+    """Return a parsed spec that uses all disks, with these fields."""
     return cluster(**values).spec
 
 
@@ -51,6 +57,7 @@ def addrs(address: str) -> tuple[str, ...]:
 
 
 def uuid(number: int) -> str:
+    """Return the uuid of the OSD with this id."""
     return f"11111111-0000-4000-8000-{number:012}"
 
 
@@ -68,6 +75,7 @@ def disk(name: str, **values: Any) -> Device:
 
 
 def osd_disk(name: str, number: int, fsid: Fsid = OURS) -> Device:
+    """Return a disk that has the label of the OSD with this id."""
     label = OsdLabel(id=OsdId(number), uuid=uuid(number), fsid=fsid)
     return disk(name, filesystem="ceph_bluestore", osd=label)
 
@@ -83,10 +91,12 @@ def host(name: str, **values: Any) -> Host:
 
 
 def silent(name: str) -> Host:
+    """Return an unreachable host."""
     return Host(name=HostName(name), reachable=False, error="connection timed out")
 
 
 def daemon(kind: DaemonType, name: str, **values: Any) -> Daemon:
+    """Return a running, enabled daemon of this cluster."""
     plain = {"data": True, "keyring": True, "active": "active", "enabled": True, "fsid": OURS}
     return Daemon(type=kind, id=name, **{**plain, **values})
 
@@ -104,7 +114,8 @@ def with_daemons(facts: Facts, *daemons: Daemon) -> Facts:
 
 
 def mon(name: str, **values: Any) -> Daemon:
-    record = mons.mon_config_hash(next((one for one in MONS if one.name == name), MONS[0]))
+    """Return a running mon whose configuration is up to date."""
+    record = mons.mon_config_hash(next((placed for placed in MONS if placed.name == name), MONS[0]))
     known = {"record": record, "monmap_epoch": 2, "monmap": MONMAP}
     return daemon(DaemonType.MON, name, **{**known, **values})
 
@@ -114,12 +125,14 @@ def mgr(name: str, **values: Any) -> Daemon:
 
 
 def osd(number: int, on: Host, **values: Any) -> Daemon:
+    """Return a running OSD whose configuration is up to date for the default spec on host `on`."""
     known = {"record": osds.osd_config_hash(spec(), on), "osd_uuid": uuid(number)}
     return daemon(DaemonType.OSD, str(number), **{**known, **values})
 
 
 def hosts(*given: Host) -> dict[HostName, Host]:
-    return {one.name: one for one in given}
+    """Return the hosts by name."""
+    return {member.name: member for member in given}
 
 
 def empty(*names: str) -> View:
@@ -133,8 +146,8 @@ def view(**values: Any) -> Cluster:
         "fsid": OURS,
         "quorum_names": ("a", "b", "c"),
         "mons": tuple(
-            MonMember(name=one.name, rank=rank, addrs=addrs(one.address))
-            for rank, one in enumerate(MONS)
+            MonMember(name=placed.name, rank=rank, addrs=addrs(placed.address))
+            for rank, placed in enumerate(MONS)
         ),
         "osds": tuple(
             Osd(id=OsdId(number), uuid=uuid(number), up=True, in_=True) for number in range(3)
@@ -154,13 +167,13 @@ def healthy() -> View:
 
     With `spec(mgr={"count": 2})`, this cluster needs no changes.
     """
-    found = []
+    cluster_hosts = []
     for number, name in enumerate(("store-a", "store-b", "store-c")):
         bare = host(name, conf=Conf(present=True, fsid=OURS, mon_host=MON_HOST))
         own = [mon(name[-1]), osd(number, bare)] + ([mgr(name[-1])] if number < 2 else [])
-        found.append(replace(bare, daemons=tuple(own), devices=(osd_disk("sdb", number),)))
+        cluster_hosts.append(replace(bare, daemons=tuple(own), devices=(osd_disk("sdb", number),)))
     stored = StoredIdentity(fsid=OURS, established=True)
-    return View(hosts=MappingProxyType(hosts(*found)), cluster=view(), identity=stored)
+    return View(hosts=MappingProxyType(hosts(*cluster_hosts)), cluster=view(), identity=stored)
 
 
 def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
@@ -170,12 +183,13 @@ def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
 
 def with_daemon(facts: Facts, name: str, kind: DaemonType, **values: Any) -> Facts:
     """Return the facts with new values for the daemons of one type on one host."""
-    found = facts.hosts[HostName(name)]
-    daemons = (replace(one, **values) if one.type is kind else one for one in found.daemons)
-    return changed(facts, replace(found, daemons=tuple(daemons)))
+    old_host = facts.hosts[HostName(name)]
+    daemons = (replace(old, **values) if old.type is kind else old for old in old_host.daemons)
+    return changed(facts, replace(old_host, daemons=tuple(daemons)))
 
 
 def context(facts: Facts, **values: Any) -> Context:
+    """Return what the planners get for these facts. `values` are fields of the spec."""
     return Context(
         spec=spec(**{"mgr": {"count": 2}, **values}),
         view=View.of(facts),

@@ -1,4 +1,10 @@
-"""Facts of a healthy cluster that somebody else has built."""
+"""Facts of a healthy cluster that somebody else has built.
+
+`facts.healthy()` has the hosts store-a, store-b and store-c; `letters` picks among them. The
+parameter `seen` is the facts to change, and `view` has fields of Ceph's own state. A daemon's
+`record` is the hash of the configuration with which it was set up. `intents` is what the
+orchestrator has stored in the mons.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -14,6 +20,7 @@ VERSIONS = {"overall": {"ceph version 20.2.4 (0123abcd) tentacle (stable)": 8}}
 
 
 def untouched(**view: Any) -> Facts:
+    """Return the facts of the cluster before adoption, without any trace of the orchestrator."""
     usual = {
         "auth": (ADMIN, *MGRS),
         "versions": VERSIONS,
@@ -21,28 +28,31 @@ def untouched(**view: Any) -> Facts:
         "filesystems": (),
         "intents": {},
     }
-    seen = facts.healthy()
+    healthy = facts.healthy()
     hosts = (
         replace(
             host,
             ceph_version="20.2.4",
             conf=replace(host.conf, ours="nothing"),
-            daemons=tuple(replace(one, record="") for one in host.daemons),
+            daemons=tuple(replace(daemon, record="") for daemon in host.daemons),
         )
-        for host in seen.hosts.values()
+        for host in healthy.hosts.values()
     )
-    return facts.changed(seen, *hosts, cluster=facts.view(**usual | view), identity=None)
+    return facts.changed(healthy, *hosts, cluster=facts.view(**usual | view), identity=None)
 
 
 def adopted(**view: Any) -> Facts:
     """Return the facts of the foreign cluster after the orchestrator's first run adopted it."""
     record = {"adoption/cluster": as_found.build_record(untouched().cluster).document}
-    seen = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
-    return on_hosts(seen, "abc", adoption=HostAdoption(recorded=True))
+    adopted_facts = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
+    return on_hosts(adopted_facts, "abc", adoption=HostAdoption(recorded=True))
 
 
 def on_hosts(seen: Facts, letters: str, **values: Any) -> Facts:
-    return facts.changed(seen, *(replace(seen.hosts[f"store-{one}"], **values) for one in letters))
+    """Return the facts with new values for fields of these hosts."""
+    return facts.changed(
+        seen, *(replace(seen.hosts[f"store-{letter}"], **values) for letter in letters)
+    )
 
 
 def with_line(seen: Facts, letters: str, section: str, name: str, value: str) -> Facts:
@@ -55,5 +65,6 @@ def with_line(seen: Facts, letters: str, section: str, name: str, value: str) ->
 
 
 def running_with(seen: Facts, letters: str, name: str, value: str) -> Facts:
+    """Return the facts in which these hosts report OSDs that run with this option from a file."""
     options = {name: RunningOption(value=value, source="file")}
-    return on_hosts(seen, letters, running_options={f"osd.{one}": options for one in range(3)})
+    return on_hosts(seen, letters, running_options={f"osd.{osd}": options for osd in range(3)})

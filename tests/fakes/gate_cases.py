@@ -1,4 +1,9 @@
-"""Plain facts in which the gate has something to decide."""
+"""Plain facts in which the gate has something to decide.
+
+The gate delays each step that stops a daemon which the cluster needs now. A letter names a host
+(store-a), and also its mon and its mgr. `seen` is the facts before an edit. A daemon's `record` is
+the hash of the configuration with which it was set up.
+"""
 
 from dataclasses import replace
 
@@ -28,8 +33,10 @@ def cluster(hosts="abc", *, mons="abc", mgrs="ab", out_of_quorum=""):
     """Return a sound cluster. Each letter stands for a host, and the first three have an OSD."""
     addresses = {letter: f"192.0.2.{ord(letter) - ord('a') + 1}" for letter in hosts}
     monmap = tuple(MonmapEntry(name=mon, addr=addresses[mon]) for mon in mons)
-    placed = {x: PlacedMon(name=x, host=f"store-{x}", address=addresses[x]) for x in mons}
-    conf = Conf(present=True, fsid=facts.OURS, mon_host=",".join(x.addrs for x in placed.values()))
+    placed = {mon: PlacedMon(name=mon, host=f"store-{mon}", address=addresses[mon]) for mon in mons}
+    conf = Conf(
+        present=True, fsid=facts.OURS, mon_host=",".join(mon.addrs for mon in placed.values())
+    )
     machines = []
     for number, letter in enumerate(hosts):
         host = facts.host(f"store-{letter}", conf=conf, ceph_version="20.2.4")
@@ -57,20 +64,29 @@ def cluster(hosts="abc", *, mons="abc", mgrs="ab", out_of_quorum=""):
 
 
 def ceph(**values):
+    """Set fields of Ceph's own state."""
     return lambda seen: replace(seen, cluster=replace(seen.cluster, **values))
 
 
 def host(letters, **values):
+    """Set fields of these hosts."""
+
     def edit(seen):
-        return facts.changed(seen, *(replace(seen.hosts[f"store-{x}"], **values) for x in letters))
+        return facts.changed(
+            seen, *(replace(seen.hosts[f"store-{name}"], **values) for name in letters)
+        )
 
     return edit
 
 
 def daemon(name, **values):
+    """Set fields of the daemon with this name, such as `mon.a`."""
+
     def edit(seen):
         for placed in seen.hosts.values():
-            daemons = (replace(x, **values) if x.name == name else x for x in placed.daemons)
+            daemons = (
+                replace(old, **values) if old.name == name else old for old in placed.daemons
+            )
             seen = facts.changed(seen, replace(placed, daemons=tuple(daemons)))
         return seen
 
@@ -78,18 +94,22 @@ def daemon(name, **values):
 
 
 def stored(requests):
+    """Add requests to those that are stored in the mons."""
     return lambda seen: ceph(intents={**seen.cluster.intents, **requests})(seen)
 
 
 def restart(*names):
+    """Store a request to restart each of these daemons."""
     return stored({f"restart/{name}": {} for name in names})
 
 
 def outdated(name):
+    """Let a daemon run with an earlier configuration."""
     return daemon(name, record="earlier.settings")
 
 
 def maintenance(letter):
+    """Put a host into maintenance, by force."""
     return lambda seen: host_requests.maintenance(
         seen, f"store-{letter}", force=True
     ).predict_facts(seen)
@@ -102,23 +122,26 @@ def cordon(letter):
 
 
 def mons_belong_on(letters):
+    """Put these hosts into the inventory's group `mons`."""
     return host(letters, groups=("mons",))
 
 
 def osd_down(number):
     def edit(seen):
-        osds = [replace(x, up=False) if x.id == number else x for x in seen.cluster.osds]
+        osds = [replace(osd, up=False) if osd.id == number else osd for osd in seen.cluster.osds]
         return ceph(osds=tuple(osds))(seen)
 
     return edit
 
 
 def pgs(*states):
+    """Let the cluster have one PG in each of these states."""
     listed = [{"state_name": state, "count": 1} for state in states]
     return ceph(status={"pgmap": {"num_pgs": len(states), "pgs_by_state": listed}})
 
 
 def may_stop(*osds):
+    """Let Ceph answer that these OSDs may stop together."""
     return ceph(ok_to_stop=(StopAnswer(osd=osds[0], ok=True, osds=osds),))
 
 
@@ -129,7 +152,7 @@ def may_not_stop(osd):
 def pods(seen):
     """Make each host a node of Kubernetes, and each daemon a pod that runs."""
     for node in seen.hosts.values():
-        running = tuple(replace(x, running_seconds=3600.0) for x in node.daemons)
+        running = tuple(replace(old, running_seconds=3600.0) for old in node.daemons)
         seen = facts.changed(seen, replace(node, pods=True, daemons=running))
     return seen
 
@@ -140,9 +163,13 @@ def old_keys(*groups):
     def edit(seen):
         kinds = (DaemonType.MGR, DaemonType.OSD)
         users = (daemon.name for kind in kinds for _, daemon in seen.daemons(kind))
-        done = {f"keys/{x}": {"keyGeneration": 2} for x in KEY_GROUPS if x not in groups}
+        done = {
+            f"keys/{group}": {"keyGeneration": 2} for group in KEY_GROUPS if group not in groups
+        }
         return ceph(
-            auth=tuple(AuthEntity(entity=x, caps=CAPS[x.partition(".")[0]]) for x in users),
+            auth=tuple(
+                AuthEntity(entity=user, caps=CAPS[user.partition(".")[0]]) for user in users
+            ),
             versions={"overall": {"ceph version 20.2.4 (a)": 1}},
             ciphers=("aes",),
             intents={**seen.cluster.intents, **done},

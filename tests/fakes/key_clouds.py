@@ -1,4 +1,8 @@
-"""Local HTTPS servers that answer as Azure Key Vault and IBM Key Protect do, with their logins."""
+"""Local HTTPS servers that answer as Azure Key Vault and IBM Key Protect do, with their logins.
+
+A cloud's `answer` gets the request as `asked` (see `_Handler`), and returns the HTTP status and the
+JSON body.
+"""
 
 import base64
 import contextlib
@@ -24,6 +28,7 @@ REFUSED = (401, {"error": "the body may quote precious parts of the request"})
 
 
 def _decoded(text):
+    """Decode base64url without padding, as JWTs use it."""
     return base64.urlsafe_b64decode(text + "==")
 
 
@@ -49,8 +54,9 @@ class Azure:
         return 200, {"id": f"{self.url}/secrets/{name}/1", "value": self.secrets[name][-1]}
 
     def _is_our_client(self, asked):
+        """Return whether the login has a valid JWT, signed with the trusted certificate's key."""
         text, _, signature = asked.form["client_assertion"].rpartition(".")
-        header, claims = (json.loads(_decoded(one)) for one in text.split("."))
+        header, claims = (json.loads(_decoded(part)) for part in text.split("."))
         digest, key = hashes.SHA256(), self.certificate.public_key()
         try:
             scheme = padding.PSS(padding.MGF1(digest), digest.digest_size)
@@ -89,8 +95,9 @@ class Ibm:
         return (200, {"resources": [key]}) if key else (404, {})
 
     def _find(self, name):
+        """Return the key with this id or alias, or None."""
         keys = self.keys.values()
-        return next((one for one in keys if name in {one["id"], *one.get("aliases", ())}), None)
+        return next((key for key in keys if name in {key["id"], *key.get("aliases", ())}), None)
 
     def _create(self, body):
         (key,) = body["resources"]

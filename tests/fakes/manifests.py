@@ -11,6 +11,7 @@ NODES = "  dataDirHostPath: /var/lib/rook\n"
 
 
 def parse(text, **choice):
+    """Parse a manifest as the file f.yaml. `choice` has further arguments of `parse_manifest`."""
     return manifest.parse_manifest(text, source="f.yaml", **choice)
 
 
@@ -19,6 +20,7 @@ def warnings(text):
 
 
 def refusals(text, **choice):
+    """Assert that a manifest is invalid, and return its problems."""
     with pytest.raises(manifest.SpecError) as caught:
         parse(text, **choice)
     return [str(problem) for problem in caught.value.problems]

@@ -13,6 +13,7 @@ MONMAP = {
 
 
 def _member(host: str, address: str, name: str) -> dict[str, Any]:
+    """Return the answer of a host whose mon and mgr are both called `name`."""
     own = {"addresses": [address], "mons": [{"id": name}], "mgrs": [{"id": name}]}
     return {"item": host, **own, "monmap": MONMAP, "mgr_users": ["a", "b"]}
 

@@ -14,6 +14,9 @@ class Store:
 
     `secrets` holds the secrets from the inventory. `started` holds the options that each
     mgr module read when it started.
+
+    A key is (section, option). `owned` has the options that the orchestrator manages, and `hidden`
+    the digests of secret options. `owned_mutes` has the health checks that it muted.
     """
 
     config: dict[Key, str] = field(default_factory=dict)
@@ -36,6 +39,7 @@ class Store:
             self.release(setting)
 
     def set_secret(self, setting: Mapping[str, Any]) -> None:
+        """Set a secret option, from its value or from the `name` and `key` of a secret."""
         key = setting["section"], setting["name"]
         place = setting.get("secret")
         self.config[key] = self.secrets[place["name"]][place["key"]] if place else setting["value"]
@@ -46,6 +50,7 @@ class Store:
         self.release(option)
 
     def release(self, option: Mapping[str, str]) -> None:
+        """Forget that the orchestrator manages an option. Its value stays."""
         for record in (self.owned, self.hidden):
             record.pop((option["section"], option["name"]), None)
 
@@ -55,9 +60,11 @@ class Store:
         self.owned_mutes -= set(unmuted)
 
     def restart(self, module: str) -> None:
+        """Let a mgr module read the current options."""
         self.started[module] = dict(self.config)
 
     def services(self, modules: Collection[str]) -> dict[str, str]:
+        """Return the URLs of the enabled modules, as `ceph mgr services` does."""
         ports = {"prometheus": "9283", "dashboard": "8443"}
         return {
             name: self._url(name, self.started.setdefault(name, dict(self.config)), port)
@@ -70,14 +77,17 @@ class Store:
             return read.get(("mgr", f"mgr/{module}/{name}"), default)
 
         ssl = module == "dashboard" and option("ssl", "true") == "true"
-        found = option("ssl_server_port" if ssl else "server_port", port)
+        used_port = option("ssl_server_port" if ssl else "server_port", port)
         prefix = option("url_prefix", "").strip("/")
-        return f"{'https' if ssl else 'http'}://10.0.0.1:{found}/{prefix + '/' if prefix else ''}"
+        return (
+            f"{'https' if ssl else 'http'}://10.0.0.1:{used_port}/{prefix + '/' if prefix else ''}"
+        )
 
     def digest(self, place: Mapping[str, str]) -> str:
         return digest(self.secrets[place["name"]][place["key"]])
 
     def view(self) -> dict[str, Any]:
+        """Return this store's part of the facts about Ceph."""
         return {
             "config": [
                 {"section": section, "mask": "", "name": name, "value": self._shown(section, name)}
@@ -86,7 +96,10 @@ class Store:
             "owned": {
                 "settings": nested(self.owned),
                 "secrets": nested(
-                    {key: {"given": one, "stored": one} for key, one in self.hidden.items()}
+                    {
+                        key: {"given": hashed, "stored": hashed}
+                        for key, hashed in self.hidden.items()
+                    }
                 ),
                 "mutes": sorted(self.owned_mutes),
             },
@@ -104,7 +117,8 @@ def digest(value: str) -> str:
 
 
 def nested(flat: Mapping[Key, Any]) -> dict[str, dict[str, Any]]:
-    found: dict[str, dict[str, Any]] = {}
+    """Turn {(section, name): value} into {section: {name: value}}."""
+    sections: dict[str, dict[str, Any]] = {}
     for (section, name), value in flat.items():
-        found.setdefault(section, {})[name] = value
-    return found
+        sections.setdefault(section, {})[name] = value
+    return sections

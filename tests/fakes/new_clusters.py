@@ -1,4 +1,7 @@
-"""Manifests as documents, and empty hosts on which a new cluster with every daemon is possible."""
+"""Manifests as documents, and empty hosts on which a new cluster with every daemon is possible.
+
+`document(kind, name, **spec)` builds a manifest, and `patched` applies a JSON merge patch.
+"""
 
 from dataclasses import replace
 
@@ -18,6 +21,7 @@ PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
 
 
 def annotated(manifest, **annotations):
+    """Return the manifest with annotations: `keep_name` becomes `ceph-orchestrator/keep-name`."""
     named = {f"ceph-orchestrator/{key.replace('_', '-')}": annotations[key] for key in annotations}
     return patched(manifest, {"metadata": {"annotations": named}})
 
@@ -54,17 +58,20 @@ def nfs(name="shares", **server):
 
 
 def objects(*documents, platform=Platform.HOSTS):
+    """Parse the documents into the CephCluster and its other resources."""
     text = yaml.safe_dump_all(documents)
     manifest = parse_manifest(text, source="f.yaml", kinds=CHILDREN, platform=platform)
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
 def empty_host(name, **values):
+    """Return a host with all of Ceph's programs, one blank disk and no daemons."""
     usual = {"binaries": PROGRAMS, "devices": (facts.disk("sdb"),), "ceph_version": "20.2.4"}
     host = facts.host(name, **(usual | values))
     return replace(host, interfaces={host.addresses[0]: "eth0"})
 
 
 def first_plan(*documents, hosts=()):
-    seen = Facts(hosts=facts.hosts(*(hosts or map(empty_host, NAMES))))
-    return planner.plan(objects(*documents), seen, planner.Memory())
+    """Return the plan that creates the cluster, by default on three empty hosts."""
+    host_facts = Facts(hosts=facts.hosts(*(hosts or map(empty_host, NAMES))))
+    return planner.plan(objects(*documents), host_facts, planner.Memory())

@@ -36,7 +36,12 @@ def _secret(fsid: str) -> dict[str, Any]:
 
 @dataclass
 class Scripted:
-    """The simulated hosts of one cluster. Playbooks wait while `held` is set or `gate` exists."""
+    """The simulated hosts of one cluster. Playbooks wait while `held` is set or `gate` exists.
+
+    `busy` is set while a playbook waits there, and `canceled` counts the cancelled ones. `asked`
+    counts the calls of `health`, which fails with the text `unhealthy` if that is set, and returns
+    `answer` while there is no quorum.
+    """
 
     source: OneCluster
     callbacks: Callbacks
@@ -79,6 +84,7 @@ class Scripted:
     def beside(
         self, variables: Variables, canceled: Callable[[], bool], *, check: bool = False
     ) -> Outcome:
+        """Run a playbook that may run beside a reconcile pass, and so ignores the lock."""
         del canceled
         lock = {"lock_hosts": [], "lock_owner": "", "lock_id": "", "lock_seconds": 0}
         extra = {**variables.extra, **lock, "lock_release_hosts": ["all"]}
@@ -116,6 +122,7 @@ class Scripted:
         return self.callbacks.canceled()
 
     def _write(self, kind: Kind, body: Mapping[str, Any]) -> None:
+        """Create an object that the CephCluster owns, unless it exists."""
         owner = {
             "apiVersion": "ceph.rook.io/v1",
             "kind": "CephCluster",
@@ -138,7 +145,10 @@ class Scripted:
 
 @dataclass(slots=True)
 class Runners:
-    """All runners, by the uid of their CephCluster. They survive a restart of the operator."""
+    """All runners, by the uid of their CephCluster. They survive a restart of the operator.
+
+    `prepare` is called with the first runner of each cluster.
+    """
 
     made: dict[str, Scripted] = field(default_factory=dict)
     prepare: Callable[[Scripted], None] = lambda _runner: None

@@ -3,8 +3,10 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
+# CRUSH_ITEM_NONE: no OSD or bucket.
 NONE = 2**31 - 1
 TYPES = {"osd": 0, "host": 1, "zone": 9, "root": 11}
+# The CRUSH ids of the two zones.
 SITES = (-2, -3)
 BOOT, NOW = 10, 20
 """Epochs: when the OSDs came up, and when the placement groups reported."""
@@ -14,6 +16,9 @@ class Maps:
     """OSDs are numbered host by host. Even hosts are in one zone, odd hosts in the other.
 
     Its `ok-to-stop` always says yes, so a refusal is the caller's own.
+
+    `sent` logs the commands. `answers` has a function for each command, which a test may replace;
+    if it returns an exception, that is raised.
     """
 
     def __init__(self, hosts: int, osds_per_host: int = 1) -> None:
@@ -60,7 +65,10 @@ class Maps:
     def add_pg(
         self, acting: Sequence[int], state: str = "active+clean", whole: Sequence[str] = ()
     ) -> None:
-        """Add a placement group to the last pool."""
+        """Add a placement group to the last pool.
+
+        `whole` names the copies that miss no object.
+        """
         self.pgs.append(
             {
                 "pgid": f"{len(self.pools)}.{len(self.pgs):x}",
@@ -80,9 +88,11 @@ class Maps:
         return answer
 
     def questions(self, prefix: str) -> list[dict[str, Any]]:
+        """Return the arguments of each time that this command was sent."""
         return [arguments for sent, arguments in self.sent if sent == prefix]
 
     def _listing(self, field: str, member: object) -> dict[str, Any]:
+        """Answer as `pg ls` does, with the PGs whose `field` contains `member`."""
         listed = [pg for pg in self.pgs if member in pg[field]]
         return {"pg_ready": True, **({"pg_stats": listed} if listed else {})}
 

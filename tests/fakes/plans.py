@@ -1,4 +1,9 @@
-"""Plans for tests, made by the entry that the product uses."""
+"""Plans for tests, made by the entry that the product uses.
+
+`Objects` is the CephCluster with its other resources, the `children`. A `Layout` has the cluster's
+fsid, mons and admin host. `Memory` is the state of a run that is neither in the manifests nor in
+the facts.
+"""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -63,6 +68,7 @@ def propose_with(
 
 
 def deletion_plan(doomed: Children, objects: Objects, facts: Facts, layout: Layout) -> Plan:
+    """Return the part of the plan that deletes the resources in `doomed`."""
     return propose_with(partial(leaving.propose_deletion, to_delete=doomed), objects, facts, layout)
 
 

@@ -1,4 +1,8 @@
-"""Manifests of each kind that has pools, and the facts of a cluster with room for them."""
+"""Manifests of each kind that has pools, and the facts of a cluster with room for them.
+
+`facts.healthy()` is a cluster on the hosts store-a to store-c, and `facts.view` builds Ceph's own
+state. A pool's `owner` is the resource for which it was created, and `stored` its bytes.
+"""
 
 from dataclasses import replace
 

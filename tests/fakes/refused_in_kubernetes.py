@@ -1,4 +1,7 @@
-"""Manifests that hosts may take, and that the API server or the operator refuses."""
+"""Manifests that hosts may take, and that the API server or the operator refuses.
+
+`pool`, `store` and `document` build manifests, and `patched` applies a JSON merge patch.
+"""
 
 import json
 
@@ -29,6 +32,7 @@ def validate(folder, *documents):
 
 
 ZONES = [{"name": name} for name in "abcd"]
+# The manifests that the API server refuses. Each key is a part of the message of `validate`.
 BY_SERVER = {
     "metadata.name": with_metadata(
         pool("my_pool"), annotations={"ceph-orchestrator/keep-name": "true"}

@@ -17,4 +17,4 @@ DAEMONS: list[dict[str, Any]] = _HELD["daemons"]
 
 def deployments() -> list[dict[str, Any]]:
     """Return the Deployments of the earlier release, with their last-applied annotation."""
-    return [kubernetes_drift.with_last_applied(one) for one in _HELD["deployments"]]
+    return [kubernetes_drift.with_last_applied(body) for body in _HELD["deployments"]]

@@ -10,16 +10,19 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.report.record import Ending, PlaybookRun, RunRecord, SeenDaemon, SeenHost
 
+# Text that a report must escape: HTML, a template, a right-to-left override, a terminal colour.
 HOSTILE = (
     "<script>document.title='owned'</script>\"'><img src=x onerror=\"document.title='owned'\">"
     "</style></title>{{ 7*7 }}\u202egnp.exe\x1b[31m"
 )
+# Looks like a cephx key, which must not appear in a report.
 KEY = "AQBHaHRmAAAAABAAy8V4WmI1c0dWb3ZxYmZvQ2hhbmdl" + "=="
 BEGIN = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
 CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log: true' was set"}
 
 
 def ident(playbook: str, after: float = 0.0) -> str:
+    """Return the id of a playbook run that starts `after` seconds after BEGIN."""
     at = BEGIN + timedelta(seconds=after)
     return f"{at:%Y%m%dT%H%M%S}.{at.microsecond // 1000:03d}-{playbook.removesuffix('.yml')}"
 
@@ -50,6 +53,7 @@ def result(
 
 
 def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> None:
+    """Write the events of a run to files, as ansible-runner does."""
     directory = artifacts / run / "job_events"
     directory.mkdir(parents=True)
     for number, event in enumerate(events, start=1):
@@ -57,12 +61,14 @@ def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> Non
 
 
 def record(**values: Any) -> RunRecord:
+    """Return the record of a run that started at BEGIN, with these fields."""
     plain = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
     begun = {"started": BEGIN.isoformat(timespec="milliseconds")}
     return RunRecord(**{**plain, **begun, **values})
 
 
 def change(subject: str = "mon.a", host: str | None = "store-1", reason: str = "new") -> Change:
+    """Return a change that creates `subject`."""
     where = HostName(host) if host else None
     return Change(action=Action.CREATE, subject=subject, host=where, reason=reason)
 
@@ -110,11 +116,11 @@ def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[s
 
     The third task changes something, and the last task fails.
     """
-    found = []
+    results = []
     for number in range(tasks):
         for place, name in enumerate(names):
             failed = number == tasks - 1 and place == 0
-            found.append(
+            results.append(
                 result(
                     name,
                     f"Task {number} {word}",
@@ -126,10 +132,14 @@ def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[s
                     stdout=f"a result that is not for the page {KEY}",
                 )
             )
-    return found
+    return results
 
 
 def status(names: list[str], word: str = "plain") -> dict[str, Any]:
+    """Return a cluster's status with one disk for each host in `names`.
+
+    Its texts contain `word`.
+    """
     return {
         "phase": "Progressing",
         "message": f"message {word}",

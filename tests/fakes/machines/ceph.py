@@ -14,7 +14,18 @@ NO_DASHBOARD = {"certificate": False, "users": [], "password": ""}
 
 @dataclass(slots=True)
 class Ceph:
-    """The cluster of the simulated daemons, as playbooks see it."""
+    """The cluster of the simulated daemons, as playbooks see it.
+
+    `members_in_map` is the monmap: each mon's address by its name. `lowest_quorum` logs whether the
+    quorum was "kept" or "lost" when a mon stopped. `quorum_seen` is the last quorum, and
+    `quorum_at` the time at which it formed. `kept_out_by` has for each mon the peers that reject
+    it.
+
+    `refusals` has for each OSD that may not stop the reason. At most `together` OSDs may stop at
+    once, and `restarted` logs the batches. `asked` has the variables of the current playbook.
+    `made` has the orchestrator's notes about the objects that it created, and `clients` the users
+    that it owns.
+    """
 
     machines: dict[str, Machine]
     members_in_map: dict[str, str] = field(default_factory=dict)
@@ -65,12 +76,14 @@ class Ceph:
         return self.store.config
 
     def units(self, kind: str) -> Iterator[tuple[Machine, Unit]]:
+        """Yield each daemon of this type with its host."""
         for machine in self.machines.values():
             for unit in machine.units.values():
                 if unit.type == kind:
                     yield machine, unit
 
     def quorum(self) -> list[str]:
+        """Return the names of the mons in quorum, or an empty list if they are no majority."""
         running = [
             unit.id
             for machine, unit in self.units("mon")
@@ -103,21 +116,24 @@ class Ceph:
             return
         running = [unit for _, unit in self.units("mon") if unit.id in names]
         if not self.members_in_map:
-            self.members_in_map = {one["name"]: one["addrs"][0] for one in running[0].monmap}
+            self.members_in_map = {mon["name"]: mon["addrs"][0] for mon in running[0].monmap}
         for unit in running:
             unit.epoch = max(unit.epoch, 1)
             unit.monmap = self.monmap()
 
     def stop_for_restart(self, unit: Unit) -> None:
+        """Stop a mon, and log whether the quorum survives. Other daemons are left alone."""
         if unit.type == "mon":
             unit.active = "inactive"
             self.lowest_quorum.append("kept" if self.quorum() else "lost")
 
     def require_consent(self, osds: Sequence[int]) -> None:
+        """Assert that these OSDs may stop together."""
         assert not set(osds) & set(self.refusals), "refused, and about to be stopped"
         assert len(osds) <= self.together, "stopped together, and not allowed to be"
 
     def new_osd(self, machine: Machine, disk: Disk, ids: Sequence[int]) -> dict[str, Any]:
+        """Add an OSD to the OSD map, and return the label for its disk."""
         label = {"id": len(self.osds), "uuid": f"00000000-0000-4000-8000-{len(self.osds):012}"}
         self.osds.append({**label, "up": True, "in": True})
         return label
@@ -131,12 +147,12 @@ class Ceph:
     def speaker(self, names: Collection[str]) -> str:
         """Return the host that reports Ceph's state: the host of the leader, or of another mon."""
         quorum = self.quorum()
-        seen = {
+        host_by_mon = {
             unit.id: machine.name
             for machine, unit in self.units("mon")
             if machine.name in names and machine.reachable
         }
-        return next((seen[mon] for mon in quorum if mon in seen), "")
+        return next((host_by_mon[mon] for mon in quorum if mon in host_by_mon), "")
 
     def leader(self) -> str:
         names = self.quorum()
@@ -151,15 +167,17 @@ class Ceph:
         return out if self.quorum() or not out else set(self.members_in_map)
 
     def report(self, machine: Machine) -> dict[str, Any]:
-        found = machine.report()
-        for one, unit in zip(found["daemons"], machine.units.values(), strict=True):
+        """Return the facts of one host."""
+        report = machine.report()
+        for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
             if unit.type == "mon" and unit.active == "active":
-                one["running_seconds"] = self.clock - unit.started
-                one["monmap_age"] = self.clock - self.map_changed
-                one["mon_state"] = "probing" if unit.id in self._probing() else ""
-        return found
+                daemon["running_seconds"] = self.clock - unit.started
+                daemon["monmap_age"] = self.clock - self.map_changed
+                daemon["mon_state"] = "probing" if unit.id in self._probing() else ""
+        return report
 
     def view(self) -> dict[str, Any]:
+        """Return Ceph's own state, as `ceph_host_info` reports it under `cluster`."""
         running = [
             unit.id
             for machine, unit in self.units("mgr")
@@ -194,7 +212,7 @@ class Ceph:
                 {"name": pool["rule"], "root": "default", "failure_domain": "host"}
                 for pool in self.pools.values()
             ],
-            "filesystems": [dict(one) for one in self.filesystems.values()],
+            "filesystems": [dict(filesystem) for filesystem in self.filesystems.values()],
             "made": dict(self.made),
             "status": {
                 "health": {"status": "HEALTH_OK", "checks": {}},
@@ -206,8 +224,8 @@ class Ceph:
         }
 
     def _stored(self) -> dict[str, Any]:
-        found = self.store.view()
-        return {**found, "owned": {**found["owned"], "clients": sorted(self.clients)}}
+        stored = self.store.view()
+        return {**stored, "owned": {**stored["owned"], "clients": sorted(self.clients)}}
 
     def _ok_to_stop(self) -> dict[str, Any]:
         """Simulate `ok-to-stop` for each OSD until one may stop, as `ceph_host_info` does."""
@@ -215,7 +233,7 @@ class Ceph:
         answers: list[dict[str, Any]] = []
         for osd in waiting:
             ok = osd not in self.refusals
-            more = [one for one in waiting if one not in self.refusals and one != osd]
+            more = [other for other in waiting if other not in self.refusals and other != osd]
             osds = [osd, *more][: self.together] if ok else []
             reason = self.refusals.get(osd, "")
             answers.append({"osd": osd, "ok": ok, "osds": osds, "reason": reason})
@@ -227,12 +245,12 @@ class Ceph:
         """Create or update a pool, as the module `ceph_pool` does."""
         name = wanted["name"]
         new = {"id": len(self.pools) + 1, "name": name, "rule": name, "owner": wanted["owner"]}
-        found = self.pools.setdefault(name, new)
-        found["erasure_coded"] = bool(wanted.get("data_chunks"))
-        found["size"] = wanted.get("size") or wanted["data_chunks"] + wanted["coding_chunks"]
-        found["applications"] = sorted({*found.get("applications", ()), wanted["application"]})
-        found["parameters"] = {**found.get("parameters", {}), **wanted.get("parameters", {})}
-        found |= {key: wanted[key] for key in ("max_bytes", "max_objects") if key in wanted}
+        pool = self.pools.setdefault(name, new)
+        pool["erasure_coded"] = bool(wanted.get("data_chunks"))
+        pool["size"] = wanted.get("size") or wanted["data_chunks"] + wanted["coding_chunks"]
+        pool["applications"] = sorted({*pool.get("applications", ()), wanted["application"]})
+        pool["parameters"] = {**pool.get("parameters", {}), **wanted.get("parameters", {})}
+        pool |= {key: wanted[key] for key in ("max_bytes", "max_objects") if key in wanted}
 
     def keep_filesystem(self, wanted: dict[str, Any]) -> None:
         """Create or update a filesystem, as the module `ceph_filesystem` does."""
@@ -243,6 +261,7 @@ class Ceph:
         self.filesystems[wanted["name"]] = {**wanted, "ranks": len(active), "active": active}
 
     def toggle(self, module: dict[str, Any]) -> None:
+        """Enable or disable a mgr module."""
         (self.modules.add if module["enabled"] else self.modules.discard)(module["name"])
         self.store.restart(module["name"])
 
@@ -256,4 +275,5 @@ class Ceph:
 
 
 def _first_caps(user: str) -> Mapping[str, str]:
+    """Return the caps with which a user is created."""
     return caps.CAPS.get(user) or caps.CAPS.get(user.partition(".")[0], {})

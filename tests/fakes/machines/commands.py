@@ -1,6 +1,11 @@
 """Answers Ceph's commands from a simulated cluster, so that the real modules can run against it.
 
 A command that is not here fails the test.
+
+`cluster` is a `Living`, and its `data` a `Placement`: the OSD map and the copies of each PG. An
+"act" is a change that `Living.act` checks for harm. ONE is a CRUSH weight of 1.0, HOLE a shard
+without an OSD, and DESTROYED the uuid of a destroyed OSD. A pool's `needed` is the number of copies
+or shards that hold all data of a PG.
 """
 
 import errno
@@ -33,11 +38,17 @@ class Crush(crush_map.CrushMap):
             listed = [{"id": item, "weight": weight} for item, weight in items.items()]
             return {"id": number, "name": name, "items": listed} | _type(kind, "type_name")
 
-        hosts = [bucket(_bucket_id(x), x, "host", osds) for x, osds in self.hosts.items()]
+        hosts = [bucket(_bucket_id(host), host, "host", osds) for host, osds in self.hosts.items()]
         sums = {_bucket_id(host): sum(osds.values()) for host, osds in self.hosts.items()}
-        devices = [{"id": x, "name": f"osd.{x}"} for osds in self.hosts.values() for x in osds]
+        devices = [
+            {"id": osd, "name": f"osd.{osd}"} for osds in self.hosts.values() for osd in osds
+        ]
         root = bucket(-1, "default", "root", sums)
-        return {"buckets": [root, *hosts], "devices": devices, "rules": [x.rule() for x in POOLS]}
+        return {
+            "buckets": [root, *hosts],
+            "devices": devices,
+            "rules": [pool.rule() for pool in POOLS],
+        }
 
     def with_weight(self, osd, weight):
         return self.with_osd(osd, weight, {"host": self.parents[osd]["name"]})
@@ -45,18 +56,22 @@ class Crush(crush_map.CrushMap):
     def with_osd(self, osd, weight, location):
         host = location["host"]
         hosts = {**self.hosts, host: {**self.hosts.get(host, {}), osd: int(weight * ONE)}}
-        return Crush(json.dumps([(x, list(hosts[x].items())) for x in sorted(hosts)]).encode())
+        return Crush(
+            json.dumps([(name, list(hosts[name].items())) for name in sorted(hosts)]).encode()
+        )
 
     def with_classes(self, changed, order):
         return self
 
     def places(self, pool, seeds, reweights):
+        """Return the OSDs of each PG of a pool."""
         tree = tuple((host, tuple(osds.items())) for host, osds in self.hosts.items())
         lowered = tuple(sorted(reweights.items()))
         return [list(osds) for osds in POOLS[pool["pool"] - 1].places(tree, lowered)]
 
 
 def _bucket_id(host):
+    """Return the CRUSH id of a host: store-1 has -2, because the root has -1."""
     return -1 - int(host.rpartition("-")[2])
 
 
@@ -71,6 +86,7 @@ class Client:
         self._cluster, self._data = cluster, cluster.data
 
     def command(self, prefix, inbuf=b"", target="mon", **given):
+        """Call the method that is named after the command: `osd dump` calls `ask_osd_dump`."""
         name = prefix.replace(" ", "_").replace("-", "_")
         if not self._cluster.quorum() or (target == "mgr" and not self._cluster.mgrs()):
             raise CephError(errno.ETIMEDOUT, f"{prefix}: timed out")
@@ -91,6 +107,8 @@ class Client:
         return self.command(prefix, **given).encode() if prefix != "pg ls" else self._pg_table()
 
     def _pg_table(self):
+        """Return the plain-text output of `ceph pg ls`."""
+
         def text(osds):
             return str(osds).replace(" ", "").replace(str(HOLE), "NONE")
 
@@ -146,22 +164,22 @@ class Client:
     def ask_osd_dump(self):
         data = self._data
         osds = [
-            {"osd": x, "uuid": osd.uuid, "up": osd.up, "in": bool(osd.reweight)}
+            {"osd": osd_id, "uuid": osd.uuid, "up": osd.up, "in": bool(osd.reweight)}
             | {"weight": osd.reweight, "up_from": osd.up_from}
             | {"state": ["destroyed"] * (osd.uuid == DESTROYED)}
-            for x, osd in sorted(data.osds.items())
+            for osd_id, osd in sorted(data.osds.items())
         ]
         return {
             "epoch": data.epoch,
             "crush_version": data.epoch,
             "osds": osds,
             "pools": [pool.entry() for pool in self._pools],
-            "pg_upmap": [{"pgid": pg_name(x), "osds": [*to]} for x, to in data.upmaps.items()],
+            "pg_upmap": [{"pgid": pg_name(pg), "osds": [*to]} for pg, to in data.upmaps.items()],
             "pg_upmap_items": [],
             "flags_set": sorted(data.flags),
             "crush_node_flags": {host: ["noout"] for host in data.noout},
             "erasure_code_profiles": dict(
-                x for pool in self._pools for x in pool.profiles().items()
+                profile for pool in self._pools for profile in pool.profiles().items()
             ),
             "require_min_compat_client": "luminous",
             "full_ratio": 0.95,
@@ -176,8 +194,8 @@ class Client:
             for host, osds in tree.items()
         )
         osds = (
-            {"id": x, "name": f"osd.{x}", "crush_weight": osd.weight / ONE} | _type("osd")
-            for x, osd in self._data.osds.items()
+            {"id": osd_id, "name": f"osd.{osd_id}", "crush_weight": osd.weight / ONE} | _type("osd")
+            for osd_id, osd in self._data.osds.items()
         )
         return {"nodes": [root | _type("root"), *hosts, *osds]}
 
@@ -193,8 +211,11 @@ class Client:
     def ask_df(self):
         stored = PGS * PG_BYTES
         pools = [
-            {"id": x.id, "stats": {"stored": stored, "bytes_used": stored * x.size // x.needed}}
-            for x in self._pools
+            {
+                "id": pool.id,
+                "stats": {"stored": stored, "bytes_used": stored * pool.size // pool.needed},
+            }
+            for pool in self._pools
         ]
         return {"stats": {"num_osds": 1, "num_per_pool_osds": 1}, "pools": pools}
 
@@ -204,9 +225,9 @@ class Client:
         for pg, osd in copies:
             used[osd] += PG_BYTES // pool_of(pg).needed
         nodes = [
-            {"id": x, "kb": osd.size >> 10, "kb_used": used[x] >> 10, "pgs": pgs[x]}
+            {"id": osd_id, "kb": osd.size >> 10, "kb_used": used[osd_id] >> 10, "pgs": pgs[osd_id]}
             | ({} if osd.up and osd.reweight else {"kb": 0})
-            for x, osd in self._data.osds.items()
+            for osd_id, osd in self._data.osds.items()
         ]
         return {"nodes": nodes}
 
@@ -238,10 +259,10 @@ class Client:
     def ask_osd_safe_to_destroy(self, ids):
         """Of an OSD that is down, the mgr knows nothing. It then needs all PGs to be clean."""
         pgs = self._data.reports()
-        used = {x for pg in pgs for x in (*pg["up"], *pg["acting"])}
+        used = {osd for pg in pgs for osd in (*pg["up"], *pg["acting"])}
         is_clean = all(pg["state"] == "active+clean" for pg in pgs)
-        free = (x for x in map(int, ids) if x not in used)
-        return {"safe_to_destroy": [x for x in free if is_clean or self._data.osds[x].up]}
+        free = (osd for osd in map(int, ids) if osd not in used)
+        return {"safe_to_destroy": [osd for osd in free if is_clean or self._data.osds[osd].up]}
 
     def do_config_key_set(self, key, content):
         self._cluster.keys[key] = content.decode()

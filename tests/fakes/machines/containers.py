@@ -4,6 +4,7 @@ from functools import partial
 
 
 def report(machine, unit):
+    """Return the additional facts of a daemon that runs in a container."""
     if not unit.image:
         return {}
     outdated = "it has another image" if machine.image not in {"", unit.image} else ""
@@ -15,6 +16,7 @@ def report(machine, unit):
 
 
 def play(ceph, variables):
+    """Simulate `image.yml`: each host pulls an image, begins to use it, or returns to packages."""
     for host in variables.targets:
         given = variables.hosts[host]
         name = given["image_name"]

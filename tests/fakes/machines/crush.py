@@ -1,4 +1,8 @@
-"""A small CRUSH with one level of hosts. It follows Ceph's rules, and knows nothing of ours."""
+"""A small CRUSH with one level of hosts. It follows Ceph's rules, and knows nothing of ours.
+
+`lowered` has the OSDs whose reweight is below 1. `seed` stands for the PG, and `directive` is
+CRUSH's `r`: a number that changes with each replica and each retry.
+"""
 
 import hashlib
 import math
@@ -19,10 +23,12 @@ Places = tuple[tuple[int, ...], ...]
 
 @cache
 def _draw(*key: object) -> float:
+    """Return a pseudo-random number in (0, 1] that depends only on the key."""
     return (int.from_bytes(hashlib.md5(repr(key).encode()).digest()[:4]) + 1) / 2**32  # noqa: S324
 
 
 def _straw(weights, *key):
+    """Pick an item in proportion to its weight, as a straw2 bucket does."""
     return max(weights, key=lambda item: math.log(_draw(item, *key)) / weights[item])
 
 

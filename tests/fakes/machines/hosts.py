@@ -8,6 +8,8 @@ GIB = 1024**3
 
 @dataclass(slots=True)
 class Disk:
+    """A disk. `content` is the type of its filesystem, and `osd` the label of its OSD."""
+
     name: str
     content: str = ""
     osd: dict[str, Any] | None = None
@@ -26,6 +28,7 @@ class Disk:
         }
 
     def clear(self, fsid: str) -> None:
+        """Wipe the OSD's label, which must be of this cluster."""
         if self.osd:
             assert self.osd["fsid"] == fsid, f"{self.name} is of {self.osd['fsid']}"
             self.osd = None
@@ -33,6 +36,12 @@ class Disk:
 
 @dataclass(slots=True)
 class Unit:
+    """A daemon.
+
+    `record` is the hash of the configuration with which it was set up, and `drifted` lists the
+    files that are missing or have changed since. `epoch` is that of a mon's own monmap.
+    """
+
     type: str
     id: str
     fsid: str
@@ -74,6 +83,12 @@ class Unit:
 
 @dataclass(slots=True)
 class Machine:
+    """A host.
+
+    `listed` says whether it is in the inventory. `put_aside` has the stores of removed mons that
+    were moved away instead of deleted. `version` is that of its packages.
+    """
+
     name: str
     address: str
     disks: list[Disk] = field(default_factory=list)
@@ -98,6 +113,7 @@ class Machine:
 
     @property
     def programs(self) -> str:
+        """The version of Ceph's programs: that of the image in use, or else of the packages."""
         return self.image or self.version
 
     def report(self) -> dict[str, Any]:
@@ -108,11 +124,11 @@ class Machine:
             "binaries": ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
             "conf": {"present": bool(self.conf), "crush_location": "", **self.conf},
             "secrets": dict(self.secrets),
-            "put_aside": [dict(one) for one in self.put_aside],
+            "put_aside": [dict(store) for store in self.put_aside],
             "crash_dumps": self.crash_dumps,
             "daemons": [unit.report() for unit in self.units.values()],
             "devices": [disk.report() for disk in self.disks],
-            "services": [dict(one) for one in self.services],
+            "services": [dict(service) for service in self.services],
             "keyrings": [{"path": path, "keys": keys} for path, keys in self.keyrings.items()],
         }
 
@@ -136,9 +152,11 @@ class Machine:
                 self.put_aside.append({"type": "mon", "id": unit.id, "fsid": unit.fsid})
 
     def empty(self, fsid: str) -> None:
-        self.put_aside = [one for one in self.put_aside if one["fsid"] != fsid]
+        """Delete this cluster's stores that were put aside, and all crash dumps."""
+        self.put_aside = [store for store in self.put_aside if store["fsid"] != fsid]
         self.crash_dumps = 0
 
     def bare(self, fsid: str) -> None:
+        """Remove ceph.conf if it is of this cluster."""
         if self.conf.get("fsid") == fsid:
             self.conf.clear()

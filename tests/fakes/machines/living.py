@@ -1,6 +1,9 @@
 """Simulated hosts whose cluster has data and a clock, and notices when an act does harm.
 
 The real modules run against it wherever they talk only to Ceph. The other tasks are simulated.
+
+A "look" gathers facts. An "act" is one change by the orchestrator, and goes through `Living.act`. A
+"request" (or intent) is a JSON document that the orchestrator stores in the mons.
 """
 
 import json
@@ -54,7 +57,12 @@ class TaskError(Exception):
 
 @dataclass(slots=True)
 class Living(Machines):
-    """`meanwhile` happens between the next look and its act. `kill_after` counts acts."""
+    """`meanwhile` happens between the next look and its act. `kill_after` counts acts.
+
+    `data` has the OSD map and the copies of each PG, `keys` the mons' config-key store, and
+    `secrets` the cephx keys by user. `boots` counts each host's boots, and `booting` has the time
+    at which a rebooting host is back.
+    """
 
     VERSIONED = ("mon", "mgr", "osd")
     """The types of daemons that `ceph versions` lists."""
@@ -79,21 +87,29 @@ class Living(Machines):
     def members(self):
         """The admin installs the packages."""
         return tuple(
-            replace(x, package_policy=Policy.UNMANAGED, runtime=self.runtime)
-            for x in Machines.members(self)
+            replace(member, package_policy=Policy.UNMANAGED, runtime=self.runtime)
+            for member in Machines.members(self)
         )
 
     def mgrs(self):
-        return [x for host, x in self.units("mgr") if x.active == "active" and host.reachable]
+        return [mgr for host, mgr in self.units("mgr") if mgr.active == "active" and host.reachable]
 
     def has_quorum_without(self, mons):
         return 2 * len(set(self.quorum()) - set(mons)) > len(self.members_in_map)
 
     def requests(self):
-        return {key.removeprefix(intents.PREFIX): json.loads(x) for key, x in self.keys.items()}
+        """Return the stored requests by name, such as `host/store-1`."""
+        return {
+            key.removeprefix(intents.PREFIX): json.loads(text) for key, text in self.keys.items()
+        }
 
     def in_maintenance(self):
-        return {x["host"] for x in self.requests().values() if x.get("goal") == "maintenance"}
+        """Return the hosts for which a maintenance is stored."""
+        return {
+            request["host"]
+            for request in self.requests().values()
+            if request.get("goal") == "maintenance"
+        }
 
     def is_away_on_purpose(self, host):
         """Return whether a maintenance of the host is stored, or its end is not carried out yet."""
@@ -101,21 +117,26 @@ class Living(Machines):
 
     def works_without(self, hosts):
         """List what would still work if these hosts were switched off."""
-        osds = [x for x, osd in self.data.osds.items() if osd.host in hosts]
-        if not self.has_quorum_without(x.id for host, x in self.units("mon") if host.name in hosts):
+        osds = [osd_id for osd_id, osd in self.data.osds.items() if osd.host in hosts]
+        if not self.has_quorum_without(
+            mon.id for host, mon in self.units("mon") if host.name in hosts
+        ):
             return set()
         return {"the quorum", *(f"PG {pg_name(pg)}" for pg in self.data.active(osds))}
 
     def _assets(self):
-        """A host in maintenance may be switched off at any moment."""
+        """A host in maintenance may be switched off at any moment.
+
+        The result describes each thing that works now, and that no act may take away.
+        """
         promised = self.works_without(self.in_maintenance())
         return {
             *self.works_without(()),
             *(f"{name}, without the hosts in maintenance" for name in promised),
             *(
-                f"the data of PG {pg_name(x)}"
-                for x, n in self.data.spare_copies().items()
-                if n >= 0
+                f"the data of PG {pg_name(pg)}"
+                for pg, spare in self.data.spare_copies().items()
+                if spare >= 0
             ),
         }
 
@@ -135,17 +156,21 @@ class Living(Machines):
         self.after_act()
 
     def settle(self):
+        """Bring the daemons' versions, the quorum and the OSD map in line with what runs."""
         for machine in self.machines.values():
             for unit in machine.units.values():  # a process keeps the version that it began with
                 runs = machine.reachable and unit.active == "active"
                 unit.image = machine.image if unit.image is None else unit.image
                 unit.version = (unit.version or unit.image or machine.version) if runs else ""
         Machines.settle(self)
-        running = (x for host, x in self.units("osd") if host.reachable and x.active == "active")
+        running = (
+            osd for host, osd in self.units("osd") if host.reachable and osd.active == "active"
+        )
         if self.quorum():
             self.data.set_running({unit.osd_uuid for unit in running}, self.clock)
 
     def wait(self, seconds):
+        """Advance the clock in steps, in which hosts boot, data recovers and the lock expires."""
         while seconds > 0:
             part = min(seconds, max(60, seconds / 8))
             seconds, self.clock = seconds - part, self.clock + part
@@ -172,11 +197,12 @@ class Living(Machines):
 
     def new_osd(self, machine, disk, ids):
         osds, uuid = self.data.osds, f"00000000-0000-4000-8000-{next(self._uuids):012}"
-        number = ids[0] if ids else next(x for x in count() if x not in osds)
+        number = ids[0] if ids else next(osd_id for osd_id in count() if osd_id not in osds)
         if ids:
             assert osds[number].uuid == DESTROYED, f"osd.{number} is there already"
             osds[number].uuid, osds[number].size = uuid, disk.size
             is_held = number in self.requests().get("move/current", {}).get("replaced", ())
+            # If a throttled move holds it back, it begins with the smallest reweight above 0.
             osds[number].reweight = 1 / ONE if is_held else 1.0
         else:
             weight = self.config.get(("osd", "osd_crush_initial_weight"), disk.size / 2**40)
@@ -190,28 +216,28 @@ class Living(Machines):
 
     def report(self, machine):
         boot = f"{machine.name}-{self.boots.get(machine.name, 0)}"
-        found = Machines.report(self, machine)
-        for told, unit in zip(found["daemons"], machine.units.values(), strict=True):
-            told.update(containers.report(machine, unit))
+        report = Machines.report(self, machine)
+        for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
+            daemon.update(containers.report(machine, unit))
         own = {"containers": dict(machine.containers), "recovering": machine.recovering}
-        return {**found, **own, "boot_id": boot}
+        return {**report, **own, "boot_id": boot}
 
     def view(self):
-        client, found = self.client, Machines.view(self)
+        client, basic_view = self.client, Machines.view(self)
         answers = {name: client.command(name) for name in _QUESTIONS}
         sections, stored = cluster_view.build_sections(answers, []), intents.dump(client)
         states = decommission_checks.request_states(
-            client, stored, answers["osd dump"], found["mgr"]
+            client, stored, answers["osd dump"], basic_view["mgr"]
         )
         waiting = self.asked.get("facts_restarting_osds", ())
         stops = stoppable.check_until_ok(client, waiting, 1, 60)
         return {
-            **found,
+            **basic_view,
             **{name: sections[name] for name in _SECTIONS},
             **placement_view.sections(
                 client, self._question, is_moving="move/current" in self.requests()
             ),
-            "status": found["status"] | client.command("status") | {"health": self._health()},
+            "status": basic_view["status"] | client.command("status") | {"health": self._health()},
             "osd_flags": sections["osd_flags"],
             "versions": self._versions(),
             "ciphers": ["aes"],
@@ -281,8 +307,9 @@ class Living(Machines):
         )
 
     def _play(self, variables):
+        """Simulate one playbook. Only `recover.yml` returns something: its hosts' answers."""
         extra = variables.extra
-        own = {
+        plays = {
             "retirement.yml": self._retire,
             "request.yml": self._request,
             "reboot.yml": self._reboot,
@@ -291,8 +318,8 @@ class Living(Machines):
             "image.yml": partial(containers.play, self),
             "recover.yml": partial(rescue.play, self),
         }
-        if variables.playbook in own:
-            return own[variables.playbook](variables)
+        if variables.playbook in plays:
+            return plays[variables.playbook](variables)
         if "restart_daemon" in extra:
             self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
         elif "move_action" in extra:
@@ -304,9 +331,11 @@ class Living(Machines):
     def _run_roles(self, variables):
         for name in variables.extra.get("mon_need_consent", ()):
             self._require_stoppable(f"mon.{name}")
-        mons = (x for own in variables.hosts.values() for x in own.get("mon_daemons", ()))
-        are_there = [f"mon.{x['id']}" in self.machines[variables.targets[0]].units for x in mons]
-        if self.fsids and not (self.quorum() or any(are_there)):
+        mons = (mon for own in variables.hosts.values() for mon in own.get("mon_daemons", ()))
+        mons_exist = [
+            f"mon.{mon['id']}" in self.machines[variables.targets[0]].units for mon in mons
+        ]
+        if self.fsids and not (self.quorum() or any(mons_exist)):
             raise TaskError("the mons do not answer")
         self._keep_autoscaler(variables.extra.get("config_autoscaler"))
         renewed = variables.extra.get("ceph_renewed", ())
@@ -335,9 +364,11 @@ class Living(Machines):
             self._start_again(unit)
 
     def unit_of(self, user):
+        """Return the name of the daemon that has this cephx user."""
         return user
 
     def _keep_autoscaler(self, state):
+        """Hold or release the PG autoscaler, if the step gives a state for it."""
         hold = state and ceph_autoscaler.observe(self.client)
         if hold and (wanted := ceph_autoscaler.wanted(hold, state)) != hold:
             ceph_autoscaler.apply(self.client, wanted)
@@ -355,7 +386,7 @@ class Living(Machines):
 
     def _rotate(self, variables):
         """Keyring files, and keys that are handed to running daemons, are not simulated."""
-        given = {x.removeprefix("keys_"): value for x, value in variables.extra.items()}
+        given = {key.removeprefix("keys_"): value for key, value in variables.extra.items()}
         client, group, generation = self.client, given["group"], given["generation"]
         if given["awaited"]:
             self._require_stoppable(given["awaited"])
@@ -402,12 +433,14 @@ class Living(Machines):
                 unit.active = "active" if unit.enabled else "inactive"
 
     def _require_stoppable(self, daemon):
+        """Fail the task if the product's own check objects to stopping this daemon."""
         if why := restart_checks.objection(self.client, daemon):
             raise TaskError(why)
 
     def _retire(self, variables):
+        """Simulate `retirement.yml`. If one of its checks objects, it changes nothing."""
         order = partial(decommission_commands.DecommissionCommand, self.client, check=False)
-        if any(order(x).objection() for x in variables.extra.get("retirement_checked", ())):
+        if any(order(given).objection() for given in variables.extra.get("retirement_checked", ())):
             return
         for name, own in variables.hosts.items():
             self.stop_osds(self.machines[name], own)
@@ -421,6 +454,7 @@ class Living(Machines):
             self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))
 
     def _restart(self, host, daemon, *, asks):
+        """Carry out a requested restart. An OSD is checked beforehand only if `asks` is true."""
         unit = self.machines[host].units[daemon]
         if unit.active == "active" and (asks or unit.type != "osd"):
             self._require_stoppable(daemon)

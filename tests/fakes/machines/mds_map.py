@@ -35,6 +35,7 @@ class MdsMap:
             self.gids.setdefault(mds, len(self.gids) + 1)
 
     def can_serve_with(self, running: Collection[str]) -> bool:
+        """Return whether the filesystem has ranks, and these MDS are enough for all of them."""
         return 0 < len(self.ranks) <= len(running)
 
     def is_ok_to_stop(self, stopping: Collection[str]) -> bool:

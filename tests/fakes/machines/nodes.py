@@ -15,7 +15,14 @@ _PENDING = "pending"
 
 @dataclass(slots=True)
 class Nodes(Living):
-    """`budgets` has the variables of the role that wrote them last, without its prefix."""
+    """`budgets` has the variables of the role that wrote them last, without its prefix.
+
+    The budgets are the PodDisruptionBudgets. Normally `most` OSDs may be away. While the failure
+    domain `draining` is drained, the OSDs in `domains` may not be evicted. `mons_away` are mons
+    that may be evicted in any case.
+
+    `stages` has the stage of each OSD's replacement by its uuid.
+    """
 
     cordoned: set[str] = field(default_factory=set)
     budgets: dict = field(default_factory=dict)
@@ -30,17 +37,18 @@ class Nodes(Living):
         )
 
     def report(self, machine):
-        found = Living.report(self, machine)
-        for told, unit in zip(found["daemons"], machine.units.values(), strict=True):
-            told["running_seconds"] = self.clock - unit.started if unit.active == "active" else -1
-            told["active"] = "active" if unit.enabled else told["active"]
-            told["replace_stage"] = self.stages.get(unit.osd_uuid, "").replace(
+        report = Living.report(self, machine)
+        for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
+            daemon["running_seconds"] = self.clock - unit.started if unit.active == "active" else -1
+            daemon["active"] = "active" if unit.enabled else daemon["active"]
+            daemon["replace_stage"] = self.stages.get(unit.osd_uuid, "").replace(
                 "stopped", "in-progress"
             )
-        is_first = machine is next(one for one in self.machines.values() if one.reachable)
-        return {**found, "admin_keyring": True, "services": [self._state()] * is_first}
+        is_first = machine is next(node for node in self.machines.values() if node.reachable)
+        return {**report, "admin_keyring": True, "services": [self._state()] * is_first}
 
     def _state(self):
+        """Return the facts about the budgets, which the first reachable node reports."""
         notes = {
             "draining": self.budgets.get("draining", ""),
             "seconds": str(self.clock - self.draining_since),
@@ -50,6 +58,7 @@ class Nodes(Living):
         return {"name": "budgets", **made, "record": self.budgets.get("record", ""), "notes": notes}
 
     def settle(self):
+        """Keep evicted pods pending until their node is uncordoned."""
         for unit in self._evicted:
             unit.active = _PENDING if unit.active == "active" else unit.active
         Living.settle(self)
@@ -60,7 +69,7 @@ class Nodes(Living):
         return is_down or Living.is_away_on_purpose(self, host)
 
     def stop_for_restart(self, unit):
-        node = next(host.name for host, one in self.units(unit.type) if one is unit)
+        node = next(host.name for host, other in self.units(unit.type) if other is unit)
         assert unit.type == "mgr" or node not in self.cordoned, f"{unit.id} cannot start on {node}"
         Living.stop_for_restart(self, unit)
 
@@ -94,18 +103,21 @@ class Nodes(Living):
         """Evict a mon or an OSD that the budgets let go. Return whether the node has one."""
         machine = self.machines[node]
         running = (unit for unit in machine.units.values() if unit.active == "active")
-        unit = next((x for x in running if machine.reachable and self._may_evict(node, x)), None)
+        unit = next(
+            (pod for pod in running if machine.reachable and self._may_evict(node, pod)), None
+        )
         if unit:
             self.act(f"the eviction of {unit.type}.{unit.id}", partial(self._evicted.append, unit))
         return unit is not None
 
     def _may_evict(self, node, unit):
-        pods = [(host, one) for host, one in self.units(unit.type) if one.enabled]
+        """Return whether the budgets allow the eviction of this pod."""
+        pods = [(host, pod) for host, pod in self.units(unit.type) if pod.enabled]
         away = self.budgets.get("mons_away", ()) if unit.type == "mon" else ()
         missing = sum(
-            not (host.reachable and one.active == "active")
-            for host, one in pods
-            if one.id not in away
+            not (host.reachable and pod.active == "active")
+            for host, pod in pods
+            if pod.id not in away
         )
         if unit.type == "mon":
             return unit.id in away or missing < (len(pods) - 1) // 2 - len(away)
@@ -116,6 +128,6 @@ class Nodes(Living):
     def uncordon(self, node):
         self.cordoned.discard(node)
         own = self.machines[node].units.values()
-        self._evicted = [unit for unit in self._evicted if not any(unit is one for one in own)]
+        self._evicted = [unit for unit in self._evicted if not any(unit is pod for pod in own)]
         for unit in (unit for unit in own if unit.active == _PENDING):
             unit.active = "active"

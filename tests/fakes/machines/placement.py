@@ -2,6 +2,9 @@
 
 A client writes to every active PG all the time. So an OSD that is down loses its newest copy at
 once, and needs time to get it again. This file follows Ceph's rules, and knows nothing of ours.
+
+A `Copy` is a pair of an OSD and a shard. HOLE is a shard without an OSD. A pool's `needed` is the
+number of copies or shards that hold all data of a PG.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -11,8 +14,11 @@ from tests.fakes.machines.crush import HOLE, PGS, Places, Tree
 from tests.fakes.machines.pools import NO_SHARD, POOLS, REPLICATED, Copy, Pool
 
 SIZE = REPLICATED.size
+# A CRUSH weight of 1.0, in Ceph's fixed-point format.
 ONE = 0x10000
+# The uuid of a destroyed OSD.
 DESTROYED = "00000000-0000-0000-0000-000000000000"
+# Seconds until a down OSD is marked out, an outdated copy has caught up, and a new one is filled.
 _OUT_AFTER, _CATCH_UP, _BACKFILL = 600, 8, 40
 
 
@@ -47,7 +53,11 @@ class Osd:
 
 @dataclass(slots=True)
 class Placement:
-    """`copies` has for each PG the replicas or shards with its newest write."""
+    """`copies` has for each PG the replicas or shards with its newest write.
+
+    `_copying` has the seconds that were spent on each copy under recovery. `_outdated` has the
+    copies that missed writes. `noout` has the hosts with that flag.
+    """
 
     pools: Sequence[Pool] = (REPLICATED,)
     osds: dict[int, Osd] = field(default_factory=dict)
@@ -63,12 +73,20 @@ class Placement:
     @property
     def tree(self) -> Tree:
         return tuple(
-            (host, tuple((x, osd.weight) for x, osd in self.osds.items() if osd.host == host))
+            (
+                host,
+                tuple(
+                    (osd_id, osd.weight) for osd_id, osd in self.osds.items() if osd.host == host
+                ),
+            )
             for host in sorted(self.hosts)
         )
 
     def _raw(self) -> Places:
-        lowered = sorted((x, osd.reweight) for x, osd in self.osds.items() if osd.reweight < 1)
+        """Return the OSDs of each PG as CRUSH chooses them, without upmaps."""
+        lowered = sorted(
+            (osd_id, osd.reweight) for osd_id, osd in self.osds.items() if osd.reweight < 1
+        )
         return tuple(osds for pool in self.pools for osds in pool.places(self.tree, (*lowered,)))
 
     def changed(self) -> None:
@@ -78,24 +96,26 @@ class Placement:
         self.upmaps = {
             pg: osds
             for pg, osds in self.upmaps.items()
-            if all(x in self.osds for x in osds if x != HOLE)
+            if all(osd in self.osds for osd in osds if osd != HOLE)
             if self._is_ignored(osds)
-            or (osds != raw[pg] and all(self.osds[x].weight for x in osds if x != HOLE))
+            or (osds != raw[pg] and all(self.osds[osd].weight for osd in osds if osd != HOLE))
         }
 
     def _is_ignored(self, upmap: Collection[int]) -> bool:
-        return not all(self.osds[x].reweight for x in upmap if x != HOLE)
+        """Return whether an upmap names an OSD that is out. Ceph does not apply such an upmap."""
+        return not all(self.osds[osd].reweight for osd in upmap if osd != HOLE)
 
     def sets(self) -> Iterator[tuple[list[Copy], list[Copy]]]:
         """Yield for each PG the copies that it should have (`up`), and those that serve it."""
         for pg, (raw, copies) in enumerate(zip(self._raw(), self.copies, strict=False)):
             pool, named = pool_of(pg), self.upmaps.get(pg, ())
             places = named if named and not self._is_ignored(named) else raw
-            up = [x for x in pool.copies_on(places) if self.osds[x[0]].up]
-            yield up, pool.acting(up, [x for x in copies if self.osds[x[0]].up])
+            up = [copy for copy in pool.copies_on(places) if self.osds[copy[0]].up]
+            yield up, pool.acting(up, [copy for copy in copies if self.osds[copy[0]].up])
 
     def active(self, without: Collection[int] = ()) -> set[int]:
-        staying = {x for x, osd in self.osds.items() if osd.up and x not in without}
+        """Return the PGs that would be active if the OSDs in `without` stopped."""
+        staying = {osd_id for osd_id, osd in self.osds.items() if osd.up and osd_id not in without}
         return {pg for pg, count in self._counts(staying) if count >= pool_of(pg).min_size}
 
     def spare_copies(self, without: Collection[int] = ()) -> dict[int, int]:
@@ -104,13 +124,15 @@ class Placement:
         return {pg: count - pool_of(pg).needed for pg, count in counts}
 
     def _counts(self, osds: Collection[int]) -> Iterator[tuple[int, int]]:
+        """Yield each PG with the number of its current copies on these OSDs."""
         for pg, copies in enumerate(self.copies):
-            yield pg, pool_of(pg).count([x for x in copies if x[0] in osds])
+            yield pg, pool_of(pg).count([copy for copy in copies if copy[0] in osds])
 
     def create_pools(self) -> None:
         self.copies = [set(pool_of(pg).copies_on(osds)) for pg, osds in enumerate(self._raw())]
 
     def set_running(self, uuids: Collection[str], now: float) -> None:
+        """Mark these OSDs up and all others down. One that the mons marked out comes in again."""
         for osd in self.osds.values():
             if osd.up != (osd.uuid in uuids):
                 self.epoch += 1
@@ -120,10 +142,11 @@ class Placement:
                     self.changed()
 
     def forget_data(self, osd: int) -> None:
-        self.copies = [{x for x in copies if x[0] != osd} for copies in self.copies]
+        self.copies = [{copy for copy in copies if copy[0] != osd} for copies in self.copies]
         self._outdated = {(pg, copy) for pg, copy in self._outdated if copy[0] != osd}
 
     def pass_time(self, seconds: float, now: float) -> None:
+        """Mark OSDs out that have been down for long, and let each PG be written and recover."""
         for osd in self.osds.values():
             is_late = not osd.up and now - osd.down_at >= _OUT_AFTER
             if is_late and osd.reweight and osd.host not in self.noout:
@@ -135,17 +158,18 @@ class Placement:
     def _write_and_recover(self, pg: int, up: list[Copy], acting: list[Copy], seconds: float):
         pool, copies = pool_of(pg), self.copies[pg]
         if len(acting) >= pool.min_size:
-            missed = {x for x in copies if not self.osds[x[0]].up}
-            self._outdated |= {(pg, x) for x in missed}
+            missed = {copy for copy in copies if not self.osds[copy[0]].up}
+            self._outdated |= {(pg, copy) for copy in missed}
             copies -= missed
         is_held = "norebalance" in self.flags and len(acting) == pool.size
         can_recover = len(acting) >= pool.needed and not is_held
-        for pair in ((pg, x) for x in up if x not in copies and can_recover):
+        for pair in ((pg, copy) for copy in up if copy not in copies and can_recover):
             self._copying[pair] = self._copying.get(pair, 0) + seconds
             if self._copying[pair] >= (_CATCH_UP if pair in self._outdated else _BACKFILL):
                 del self._copying[pair]
                 self._outdated.discard(pair)
                 copies.add(pair[1])
+        # Once all copies are in their places, the stray ones are deleted.
         if len(up) == pool.size and copies >= set(up):
             copies &= set(up)
 

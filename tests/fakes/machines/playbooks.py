@@ -1,4 +1,9 @@
-"""The simulated playbooks. Each is a list of small operations."""
+"""The simulated playbooks. Each is a list of small operations.
+
+A test can interrupt a run between any two operations. `variables.extra` has the variables of the
+whole play, and `own` those of one host. A daemon's `record` is the hash of the configuration with
+which it was set up.
+"""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
@@ -14,6 +19,7 @@ Operation = Callable[[], None]
 
 
 def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    """Yield the operations of a playbook. The caller runs each before it takes the next."""
     fsid = variables.extra["ceph_fsid"]
     ceph.fsids.add(fsid)
     others = {
@@ -64,25 +70,29 @@ def _creation(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 
 def _removals(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    """Yield the operations of `absent.yml`, which removes daemons."""
     for user in variables.extra.get("mgr_removed_users", ()):
         yield lambda user=user: ceph.users.discard(user)
     for name in variables.extra.get("mon_unmapped", ()):
         yield lambda name=name: daemons.unmap(ceph, name)
     for kind in ("mgr", "osd", "mon"):
         for name in variables.targets:
-            for one in variables.hosts[name].get(f"{kind}_removed", ()):
+            for daemon in variables.hosts[name].get(f"{kind}_removed", ()):
                 machine = ceph.machines[str(name)]
-                key = f"{kind}.{one['id']}"
+                key = f"{kind}.{daemon['id']}"
                 yield lambda machine=machine, key=key: machine.stop(key)
-                yield lambda machine=machine, key=key, one=one: machine.forget(key, one["data"])
+                yield lambda machine=machine, key=key, entry=daemon: machine.forget(
+                    key, entry["data"]
+                )
     for name in variables.targets:
-        for one in variables.hosts[name].get("daemon_removed", ()):
-            machine, key = ceph.machines[str(name)], f"{one['type']}.{one['id']}"
+        for daemon in variables.hosts[name].get("daemon_removed", ()):
+            machine, key = ceph.machines[str(name)], f"{daemon['type']}.{daemon['id']}"
             yield lambda machine=machine, key=key: machine.stop(key)
-            yield lambda machine=machine, key=key, one=one: machine.forget(key, one["data"])
+            yield lambda machine=machine, key=key, entry=daemon: machine.forget(key, entry["data"])
 
 
 def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    """Yield the operations of `cleanup.yml`, which removes ceph.conf and, if asked, all data."""
     fsid = variables.extra["ceph_fsid"]
     destroy = variables.extra["cleanup_data"]
     for name in variables.targets:
@@ -90,8 +100,8 @@ def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         for disk in machine.disks if destroy else ():
             if f"/dev/disk/by-id/wwn-{disk.name}" in own["cleanup_devices"]:
                 yield lambda disk=disk: disk.clear(fsid)
-        for one in own["cleanup_daemons"] if destroy else ():
-            key = f"{one['type']}.{one['id']}"
+        for daemon in own["cleanup_daemons"] if destroy else ():
+            key = f"{daemon['type']}.{daemon['id']}"
             yield lambda machine=machine, key=key: machine.units.pop(key, None)
         if destroy:
             yield lambda machine=machine: machine.empty(fsid)
@@ -99,6 +109,7 @@ def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 
 def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    """Yield the operations of `objects.yml` for pools, filesystems, MDS and client users."""
     extra, fsid = variables.extra, variables.extra["ceph_fsid"]
     for pool in extra.get("pools_wanted", ()):
         yield lambda pool=pool: ceph.keep_pool(pool)
@@ -130,11 +141,13 @@ def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 def _namespaces(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
     kind = "CephBlockPoolRadosNamespace"
-    for one in extra.get("rados_namespaces_wanted", ()):
-        pool, key = one["pool"], f"{kind}/{one['pool']}/{one['name']}"
+    for namespace in extra.get("rados_namespaces_wanted", ()):
+        pool, key = namespace["pool"], f"{kind}/{namespace['pool']}/{namespace['name']}"
         yield lambda pool=pool, key=key: ceph.made.update({key: str(ceph.pools[pool]["id"])})
-    for one in extra.get("rados_namespaces_removed", ()):
-        yield lambda one=one: ceph.made.pop(f"{kind}/{one['pool']}/{one['name']}")
+    for namespace in extra.get("rados_namespaces_removed", ()):
+        yield lambda namespace=namespace: ceph.made.pop(
+            f"{kind}/{namespace['pool']}/{namespace['name']}"
+        )
 
 
 def _clients(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
@@ -145,19 +158,20 @@ def _clients(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         yield lambda entity=entity: ceph.caps.pop(entity, None)
         yield lambda entity=entity: ceph.clients.discard(entity)
     for name in variables.targets:
-        for one in variables.hosts[name].get("clients_keyrings", ()):
-            machine, keys = ceph.machines[str(name)], {one["entity"]: "sha256:key"}
-            yield lambda machine=machine, one=one, keys=keys: machine.keyrings.update(
-                {one["path"]: keys}
+        for keyring in variables.hosts[name].get("clients_keyrings", ()):
+            machine, keys = ceph.machines[str(name)], {keyring["entity"]: "sha256:key"}
+            yield lambda machine=machine, keyring=keyring, keys=keys: machine.keyrings.update(
+                {keyring["path"]: keys}
             )
-        for one in variables.hosts[name].get("clients_keyrings_removed", ()):
+        for keyring in variables.hosts[name].get("clients_keyrings_removed", ()):
             machine = ceph.machines[str(name)]
-            yield lambda machine=machine, one=one: machine.keyrings.pop(one["path"])
+            yield lambda machine=machine, keyring=keyring: machine.keyrings.pop(keyring["path"])
 
 
 def _settings(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
-    begun = [{**one, "owned": False} for one in extra.get("mon_initial_settings", ())]
-    for setting in (*begun, *extra.get("config_settings", ())):
+    """Yield the changes of options, mutes, full ratios and users in the mons."""
+    initial = [{**setting, "owned": False} for setting in extra.get("mon_initial_settings", ())]
+    for setting in (*initial, *extra.get("config_settings", ())):
         yield lambda setting=setting: ceph.store.set(setting)
     for setting in extra.get("config_secret_settings", ()):
         yield lambda setting=setting: ceph.store.set_secret(setting)
@@ -187,6 +201,7 @@ def _consent(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 
 def _host(ceph: Ceph, machine: Machine, variables: Variables, fsid: str) -> Iterator[Operation]:
+    """Yield the operations on one host: its ceph.conf, and then its mons, mgrs and OSDs."""
     own = variables.hosts[HostName(machine.name)]
     listed = ",".join(mon["addrs"] for mon in variables.extra["ceph_mons"])
     yield lambda: machine.conf.update({"fsid": fsid, "mon_host": listed})
@@ -220,6 +235,7 @@ def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
     unit = machine.units.get(f"osd.{disk.osd['id']}") if disk.osd else None
     if unit is None or unit.active != "active" or not unit.record:
         return False
+    # Only the part after the dot covers settings that need a restart.
     if unit.record.partition(".")[2] == _osd_record(own).partition(".")[2]:
         return False
     return int(unit.id) not in own.get("osd_restarts", ())

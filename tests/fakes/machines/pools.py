@@ -22,9 +22,11 @@ class Pool:
     needed: int = 1
 
     def places(self, tree: crush.Tree, lowered: crush.Reweights) -> crush.Places:
+        """Return the OSDs of each PG. `lowered` has the reweights below 1."""
         return crush.firstn(tree, lowered, self.size)
 
     def copies_on(self, osds: Sequence[int]) -> list[Copy]:
+        """Return the copies that a PG has if it is mapped to these OSDs."""
         return [(osd, NO_SHARD) for osd in osds]
 
     def count(self, copies: Collection[Copy]) -> int:
@@ -32,7 +34,9 @@ class Pool:
 
     def acting(self, up: Sequence[Copy], running: Collection[Copy]) -> list[Copy]:
         """Choose the copies that serve: those in their places, and others as stand-ins."""
-        return [*(x for x in up if x in running), *sorted(set(running) - set(up))][: self.size]
+        return [*(copy for copy in up if copy in running), *sorted(set(running) - set(up))][
+            : self.size
+        ]
 
     def listed(self, copies: Sequence[Copy]) -> list[int]:
         """Return the OSDs as Ceph lists them in `up` and `acting`."""
@@ -80,6 +84,7 @@ class ErasureCoded(Pool):
         return len({shard for _, shard in copies})
 
     def acting(self, up: Sequence[Copy], running: Collection[Copy]) -> list[Copy]:
+        """Choose one running copy of each shard, if possible the one in its place."""
         preferred_last = sorted(running, key=lambda copy: (copy in up, copy))
         return list({copy[1]: copy for copy in preferred_last}.values())
 

@@ -1,4 +1,8 @@
-"""The steps of `orchestrator recover` on simulated hosts. Stores are never rebuilt from OSDs."""
+"""The steps of `orchestrator recover` on simulated hosts. Stores are never rebuilt from OSDs.
+
+`given` has the host's recovery variables and those of the play. A mon's `store` is the reason why
+its store cannot be opened, so "" means that it is intact.
+"""
 
 from functools import partial
 
@@ -28,11 +32,13 @@ def _look(machine):
 
 
 def _put_aside(_ceph, machine, given):
+    """Move the stores of these mons away."""
     for name in given["mons"]:
         machine.forget(f"mon.{name}", "aside")
 
 
 def _reduce(ceph, machine, given):
+    """Give the surviving mon a monmap with only itself, and start it."""
     assert not ceph.quorum(), "a monmap is replaced under a quorum"
     mon = machine.units[f"mon.{given['recovery_mon']}"]
     assert not mon.store and mon.id in ceph.members_in_map  # noqa: PT018 - one condition
@@ -42,6 +48,7 @@ def _reduce(ceph, machine, given):
 
 
 def _start(_ceph, machine, _given):
+    """Start the enabled daemons that are stopped."""
     for unit in machine.units.values():
         if unit.enabled and unit.active == "inactive":
             unit.active = "active"

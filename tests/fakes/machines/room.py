@@ -18,35 +18,46 @@ class CutError(Exception):
 
 @dataclass(slots=True)
 class Machines(Ceph):
-    """All simulated hosts. The next run fails after `cut_after` operations, or never if None."""
+    """All simulated hosts. The next run fails after `cut_after` operations, or never if None.
+
+    `runs` logs the playbooks that ran. `lock` is the orchestrator's lock on the cluster, if
+    somebody holds it.
+    """
 
     cut_after: int | None = None
     runs: list[str] = field(default_factory=list)
     lock: dict[str, Any] | None = None
 
     def members(self) -> tuple[Member, ...]:
+        """Return the hosts that are in the inventory."""
         return tuple(
-            Member(name=HostName(one.name), address=one.address, groups=one.groups)
-            for one in self.machines.values()
-            if one.listed
+            Member(name=HostName(machine.name), address=machine.address, groups=machine.groups)
+            for machine in self.machines.values()
+            if machine.listed
         )
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
+        """Simulate the playbook that gathers facts."""
         self.runs.append("facts.yml")
         self.asked = osd_query_variables(query)
         names = [name for name, machine in self.machines.items() if machine.listed]
         return self._outcome("facts.yml", names, ())
 
     def release(self, variables: Variables) -> Outcome:
+        """Release the lock if this run holds it."""
         self.runs.append(variables.playbook)
         if self.lock and self.lock["id"] == variables.extra["lock_id"]:
             self.lock = None
         return self._outcome(variables.playbook, [], ())
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
+        """Simulate a playbook.
+
+        With `check`, only report pools and namespaces that cannot be removed.
+        """
         if check:
             self.runs.append(f"{variables.playbook} --check")
-            inside = tuple(
+            refusals = tuple(
                 Failure(host=variables.targets[0], task="Keep the pools", message=text)
                 for name, text in self.inside.items()
                 if name in variables.extra.get("pools_removed", ())
@@ -56,10 +67,10 @@ class Machines(Ceph):
                 )
             )
             names = [str(name) for name in variables.hosts]
-            return self._outcome(variables.playbook, names, inside)
+            return self._outcome(variables.playbook, names, refusals)
         self.runs.append(variables.playbook)
-        asked = variables.extra["lock_hosts"]
-        if asked and self.lock and self.lock["id"] != variables.extra["lock_id"]:
+        lock_hosts = variables.extra["lock_hosts"]
+        if lock_hosts and self.lock and self.lock["id"] != variables.extra["lock_id"]:
             holder = Lock(**self.lock)
             return Outcome(ok=False, run="0", playbook=variables.playbook, holder=holder)
         self.lock = {
@@ -77,10 +88,10 @@ class Machines(Ceph):
             for count, operation in enumerate(playbooks.operations(self, variables)):
                 if self.cut_after is not None and count >= self.cut_after:
                     raise CutError  # noqa: TRY301 - the fake and its interruption are one
-                had = bool(self.quorum())
+                had_quorum = bool(self.quorum())
                 operation()
                 self.settle()
-                if had and not self.quorum():
+                if had_quorum and not self.quorum():
                     self.lowest_quorum.append("lost")
             if variables.extra["lock_release_hosts"]:
                 self.lock = None
@@ -90,7 +101,8 @@ class Machines(Ceph):
         return self._outcome(variables.playbook, [str(name) for name in variables.hosts], failures)
 
     def _outcome(self, playbook: str, names: list[str], failures: tuple[Failure, ...]) -> Outcome:
-        silent = tuple(
+        """Return the result of a playbook, with new facts of these hosts unless a task failed."""
+        unreachable = tuple(
             Failure(host=HostName(name), task="", message="timed out", unreachable=True)
             for name in names
             if not self.machines[name].reachable
@@ -105,7 +117,7 @@ class Machines(Ceph):
             for name in names
             if self.machines[name].reachable
         }
-        everything = (*failures, *silent)
+        everything = (*failures, *unreachable)
         return Outcome(
             ok=not everything,
             run=f"{len(self.runs)}",

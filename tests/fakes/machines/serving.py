@@ -2,6 +2,9 @@
 
 The clients of S3 and NFS use any daemon that serves, as behind a load balancer. A daemon serves
 some seconds after its start, and only with its key. The pools of these resources have no PGs.
+
+A "look" gathers facts. `_assets` describes each thing that works now; `Living.act` fails the test
+if a change by the orchestrator takes one away.
 """
 
 import errno
@@ -24,6 +27,7 @@ from tests.fakes.machines.pools import POOLS, REPLICATED
 FATAL_OPTION = "rgw_thread_pool_size"
 """A simulated gateway that has this option runs, and never serves."""
 
+# The prefix of the cephx user, by daemon type.
 _USERS = {"mds": "mds.", "rgw": "client.rgw.", "nfs": "client.nfs-ganesha."}
 _PROGRAMS = ("radosgw", "radosgw-admin", "ganesha.nfsd")
 _START_SECONDS = 10
@@ -41,7 +45,9 @@ class MdsClient(Client):
 
     def do_mds_fail(self, role_or_gid):
         """The MDS starts anew, as a standby."""
-        (mds,) = (x for x, gid in self._cluster.mds_map.gids.items() if str(gid) == role_or_gid)
+        (mds,) = (
+            name for name, gid in self._cluster.mds_map.gids.items() if str(gid) == role_or_gid
+        )
         self._cluster.started.pop(f"mds.{mds}")
 
 
@@ -74,6 +80,7 @@ class Serving(Living):
     # What the clients get
 
     def _why_not_serving(self, unit):
+        """Return why a daemon serves no clients, or "" if it does."""
         name = f"{unit.type}.{unit.id}"
         if f"{_USERS[unit.type]}{unit.id}" not in self.users:
             return "Ceph refuses its key"
@@ -81,6 +88,7 @@ class Serving(Living):
         return "" if is_ready and name not in self.misconfigured else "it does not answer"
 
     def serving(self, kind, without=()):
+        """Return the ids of a type's daemons that serve, except on the hosts in `without`."""
         placed = (unit for host, unit in self.units(kind) if host.name not in without)
         return sorted(unit.id for unit in placed if not self._why_not_serving(unit))
 
@@ -123,7 +131,9 @@ class Serving(Living):
         Living.settle(self)
         placed = (pair for kind in _USERS for pair in self.units(kind))
         running = (
-            f"{x.type}.{x.id}" for host, x in placed if host.reachable and x.active == "active"
+            f"{unit.type}.{unit.id}"
+            for host, unit in placed
+            if host.reachable and unit.active == "active"
         )
         self.started = {name: self.started.get(name, self.clock) for name in running}
         if self.mds_map and self.quorum():
@@ -202,7 +212,7 @@ class Serving(Living):
 
     def keep_filesystem(self, wanted):
         metadata, *data = (
-            self.pools[x]["id"] for x in (wanted["metadata_pool"], *wanted["data_pools"])
+            self.pools[name]["id"] for name in (wanted["metadata_pool"], *wanted["data_pools"])
         )
         self.mds_map = self.mds_map or MdsMap(wanted["name"], metadata, data)
         for setting in ("max_mds", "standby_replay", "standbys_wanted"):
@@ -231,9 +241,11 @@ class Serving(Living):
             yield partial(self.users.discard, f"{_USERS['nfs']}{server}")
 
     def _record(self, name, record):
+        """Note an NFS cluster or export as created, with its config hash and its pool's id."""
         self.made[name] = f"{record}-{self.pools['.nfs']['id']}"
 
     def _entries(self, variable, variables):
+        """Yield each item of a list variable of the target hosts, with its host."""
         for host in variables.targets:
             for entry in variables.hosts[host].get(variable, ()):
                 yield self.machines[host], entry
@@ -263,13 +275,17 @@ class Serving(Living):
             yield partial(self.users.discard, f"{_USERS[kind]}{entry['id']}")
 
     def _await(self, obstacle):
+        """Wait once if `obstacle()` returns a reason. Fail the task if it still does."""
         if obstacle():
             self.wait(_START_SECONDS)
         if why := obstacle():
             raise TaskError(why)
 
     def unit_of(self, user):
+        """Return the name of the daemon that has this cephx user: `rgw.a` for `client.rgw.a`."""
         names = (
-            f"{kind}.{user.removeprefix(x)}" for kind, x in _USERS.items() if user.startswith(x)
+            f"{kind}.{user.removeprefix(prefix)}"
+            for kind, prefix in _USERS.items()
+            if user.startswith(prefix)
         )
         return next(names, user)
